@@ -8,7 +8,7 @@ use super::stroke::Stroke;
 use crate::lesson::trace::Trace;
 use crate::sim::time::Time;
 
-/// The handle is caught within this distance of its middle.
+/// The handle is caught within this distance of its tip.
 const CATCH: f64 = 11.0;
 
 /// The line at the cursor. While playing it moves to the next event.
@@ -31,13 +31,10 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
             Shape::line(Point::new(0.0, RAIL - 6.0), Point::new(0.0, foot), "playhead-line"),
             Shape::Group(Group {
                 class: "playhead-grip".into(),
+                label: Some("drag the playhead to another event".into()),
                 grip: Some(Grip::Playhead),
                 shapes: vec![
-                    Shape::Circle {
-                        at: Point::new(0.0, foot + HANDLE / 2.0),
-                        r: CATCH,
-                        class: "catch".into(),
-                    },
+                    Shape::Circle { at: Point::new(0.0, foot), r: CATCH, class: "catch".into() },
                     Shape::path(handle.closed(), "playhead-handle"),
                 ],
                 ..Group::default()

@@ -4,6 +4,7 @@ use super::find::one;
 use super::sound;
 use crate::lesson::dials::Dials;
 use crate::lesson::document::Document;
+use crate::lesson::recorded::Recorded;
 use crate::lesson::shiviz::shiviz;
 use crate::lesson::trace::{Ending, RecordKind, Trace};
 use crate::lesson::{Link, SortedSet};
@@ -35,11 +36,13 @@ fn a_document_comes_back_as_the_same_diagram() {
         let execution = one(&text);
         sound(&execution);
         let trace = bare(trace);
+        // In a log everything has happened, wherever the playhead is; in a run only at its end.
+        let over = Recorded::of(&trace).trace();
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, to: 0.4, clocks: true, ..Default::default() };
-            for cursor in [0, trace.last() / 3, trace.last()] {
+            for (run, cursor) in [(&over, 0), (&over, trace.last() / 3), (&trace, trace.last())] {
                 let ours = spacetime(&execution.trace, cursor, &options);
-                let theirs = spacetime(&trace, cursor, &options);
+                let theirs = spacetime(run, cursor, &options);
                 assert!(ours == theirs, "{link} at {cursor}, {axis:?}");
             }
         }

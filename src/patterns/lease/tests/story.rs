@@ -116,13 +116,16 @@ fn tokens_are_badges() {
 /// Before the store has seen a token there are no lower ones that it could reject.
 #[test]
 fn a_store_speaks_of_lower_tokens_only_when_it_rejects_them() {
-    let highest = |query: &str| {
+    let highest = |query: &str, at: u32| {
         let seen = see(&format!("latency=constant&skip=all&{query}"));
-        let card = seen.stage().cards(seen.last()).swap_remove(3);
+        let card = seen.stage().cards(at.min(seen.last())).swap_remove(3);
         let row = card.rows.into_iter().find(|row| row.name == text::card::HIGHEST);
         row.expect("the store tells it").value
     };
-    assert_eq!(highest("do=1s.update.A.95"), "33, rejects lower ones");
-    assert_eq!(highest("off=reject-lower&do=1s.update.A.95"), "33, takes lower ones, too");
-    assert_eq!(highest("do=1s.crash.A"), "none yet");
+    assert_eq!(highest("do=1s.update.A.95", u32::MAX), "33, rejects lower ones");
+    assert_eq!(
+        highest("off=reject-lower&do=1s.update.A.95", u32::MAX),
+        "33, takes lower ones, too"
+    );
+    assert_eq!(highest("do=1s.update.A.95", 0), "none yet");
 }

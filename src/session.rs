@@ -26,6 +26,7 @@ pub mod rounds;
 pub mod survey;
 #[cfg(test)]
 mod tests;
+pub mod time_left;
 pub mod tour;
 pub mod variants;
 pub mod verdict;

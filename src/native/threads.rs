@@ -62,7 +62,7 @@ pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
     let parcels = survey.parcels(PARCELS * cores());
     let work = |(row, link, seeds): Parcel| (row, Tally::of(lesson, &link, seeds, || true));
     let told = |(row, tally): (usize, Tally)| {
-        survey.take(lesson, row, tally);
+        survey.take(row, tally);
         Ok(())
     };
     in_order(parcels.into_iter(), work, told).expect("a survey takes everything");

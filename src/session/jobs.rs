@@ -307,8 +307,8 @@ mod tests {
         for (row, link, seeds) in parcels.into_iter().rev() {
             for news in sent(&Order::Measure(link, seeds), false) {
                 let News::Measured(tally) = news else { panic!("{news:?}") };
-                others.take(lesson, row, tally.clone());
-                others.take(lesson, row, tally);
+                others.take(row, tally.clone());
+                others.take(row, tally);
             }
         }
         assert!(own.progress() == 1.0 && own == others);

@@ -5,7 +5,7 @@
 //! ```
 //!
 //! There is one mechanism for what a pattern declares ([`Sweep`]) and for what somebody asks of the
-//! experiment at hand (one line). It is run in slices, so that the page stays quick.
+//! experiment at hand (one line). Its runs are made in parcels, by whoever has time.
 
 mod table;
 mod tally;
@@ -151,7 +151,7 @@ impl Survey {
         let open = rows.filter_map(|(at, row)| Some((at, row, row.open(self.runs).next()?.0)));
         let Some((at, row, seed)) = open.min_by_key(|(_, row, _)| row.done) else { return false };
         let tally = Tally::of(lesson, &row.link, (seed, seed), || false);
-        self.take(lesson, at, tally);
+        self.take(at, tally);
         true
     }
 
@@ -173,14 +173,10 @@ impl Survey {
     }
 
     /// Adds what was measured of the row at this place.
-    pub fn take(&mut self, lesson: &dyn AnyLesson, at: usize, tally: Tally) {
-        let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) else {
-            return;
-        };
-        if row.done == 0 {
-            row.theory = lesson.theory(&lesson.params().resolve(&row.link.params).0);
+    pub fn take(&mut self, at: usize, tally: Tally) {
+        if let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
+            row.take(tally);
         }
-        row.take(tally);
     }
 
     /// Every row of every line.

@@ -1,5 +1,6 @@
 //! Looks for a solution of an exercise while the page goes on.
 
+use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
 use patternscope::lesson::Link;
 use patternscope::session::jobs::{News, Order, Sought};
@@ -46,9 +47,6 @@ impl Component for Seek {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        html! {
-            <progress max="1" value={format!("{:.2}", self.share)}
-                aria-label="Looking for a solution"></progress>
-        }
+        html! { <Underway label="Looking for a solution" share={self.share} /> }
     }
 }

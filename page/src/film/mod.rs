@@ -8,6 +8,7 @@ mod reel;
 mod video;
 
 use crate::widgets::scroll;
+use crate::widgets::underway::Underway;
 use make::{Format, Making, News, Order, bytes, make, still, weigh};
 use patternscope::session::Session;
 use picture::Size;
@@ -240,8 +241,9 @@ impl Film {
                     { format!("It plays for about {seconds}\u{a0}s. {about}") }</p>
                 // One button for both: one that went away would take the focus with it.
                 <div class="row">
-                    <progress max="1" value={format!("{:.3}", self.share.unwrap_or_default())}
-                        hidden={!is_made} aria-label="Making the film"></progress>
+                    if let Some(share) = self.share {
+                        <Underway label="Making the film" {share} />
+                    }
                     <button class={classes!("button", "small", (!is_made).then_some("primary"))}
                         data-test={test} {onclick}>{ words }</button>
                 </div>

@@ -1,10 +1,12 @@
 //! Every order: what is proved of the pattern by trying all stories within bounds, here and now.
 
 use crate::address::href;
+use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
-    Bounds, Catalog, Check, Checked, Counterexample, Found, Link, Mail, Pace, Timers, figure,
+    Bounds, Catalog, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers,
+    figure,
 };
 use patternscope::session::Session;
 use patternscope::session::jobs::{News, Order};
@@ -106,6 +108,7 @@ impl Checks {
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(at));
         let running = self.running.get(&at).is_some();
         let guarantee = ctx.props().session.trace.title_of(check.property);
+        let states = self.checked.get(&at).map_or(0, |checked| checked.states);
         let word = if running { "Stop" } else { "Try all" };
         html! {
             <li data-test="check">
@@ -115,6 +118,10 @@ impl Checks {
                         aria-label={format!("{word}: {}", check.title)}>{ word }</button>
                 </div>
                 <p class="hint">{ bounds(check, &self.asked(ctx, check)) }</p>
+                // How many states come before something breaks is not known.
+                if let (true, Expected::Holds(all)) = (running, check.expected) {
+                    <Underway label="States tried" share={f64::from(states) / f64::from(all)} />
+                }
                 <div role="status">
                     if let Some(checked) = self.checked.get(&at) {
                         { result(guarantee, check, checked) }

@@ -3,6 +3,7 @@
 
 use crate::address::href;
 use crate::panels::plot::{Asked, figures};
+use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
 use patternscope::lesson::{AnyLesson, Catalog, Link, Plot, SortedMap, Sweep};
 use patternscope::session::Session;
@@ -180,13 +181,11 @@ impl Many {
 
     /// Adds what was measured; whether it is to be drawn now.
     fn take(&mut self, asked: Question, row: usize, news: News) -> bool {
-        let lesson = self.catalog.get(&self.link.pattern);
-        let (Some(lesson), Some(survey), News::Measured(tally)) =
-            (lesson, self.surveys.get_mut(&asked), news)
-        else {
-            return false;
+        let (Some(survey), News::Measured(tally)) = (self.surveys.get_mut(&asked), news) else {
+            // Nobody can measure it now: the button offers to go on.
+            return self.running.remove(&asked).is_some();
         };
-        survey.take(lesson, row, tally);
+        survey.take(row, tally);
         let (now, is_over) = (js_sys::Date::now(), survey.progress() >= 1.0);
         if is_over {
             self.running.remove(&asked);
@@ -219,8 +218,7 @@ impl Many {
         let survey = self.surveys.get(&asked).filter(|_| self.runs(asked));
         html! {
             if let Some(survey) = survey {
-                <progress max="1" value={survey.progress().to_string()}
-                    aria-label="Runs made"></progress>
+                <Underway label="Runs made" share={survey.progress()} />
             }
         }
     }

@@ -7,4 +7,5 @@ pub mod icon;
 pub mod scroll;
 pub mod size;
 pub mod svg;
+pub mod underway;
 pub mod wheel;

@@ -2,7 +2,7 @@
 
 use super::{Sample, SurveyRow};
 use crate::lesson::trace::Standing;
-use crate::lesson::{AnyLesson, Link, Measured};
+use crate::lesson::{AnyLesson, Link, Measured, Theory};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -18,6 +18,9 @@ pub struct Tally {
     measures: Vec<Measure>,
     /// What was found broken: how often, and the first seed with which it was.
     broken: Vec<(Name, u32, u32)>,
+    /// What theory expects: metric, the bits of its mean, source. It comes with the first seed of a
+    /// row, because a model may take longer than a frame.
+    theory: Vec<(Name, u64, Name)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
@@ -38,6 +41,11 @@ impl Tally {
         mut is_time: impl FnMut() -> bool,
     ) -> Tally {
         let mut tally = Tally { seeds: (first, first), ..Tally::default() };
+        if first == 1 {
+            let theory = lesson.theory(&lesson.params().resolve(&link.params).0);
+            let sent = |it: &Theory| (it.metric.into(), it.mean.to_bits(), it.source.into());
+            tally.theory = theory.iter().map(sent).collect();
+        }
         lesson.measure_each(link, (first, last), &mut |seed, run| {
             tally.seeds.1 = seed;
             tally.add(seed, &run);
@@ -104,6 +112,10 @@ impl SurveyRow {
             let at = sample.seeds.partition_point(|seed| *seed < first);
             sample.seeds.splice(at..at, seeds);
             sample.figures.splice(at..at, figures.into_iter().map(f64::from_bits));
+        }
+        for (metric, mean, source) in tally.theory {
+            let (metric, source) = (kept(metric), kept(source));
+            self.theory.push(Theory { metric, mean: f64::from_bits(mean), source });
         }
         for (title, count, seed) in tally.broken {
             let broken = self.broken.entry(kept(title)).or_insert((0, seed));

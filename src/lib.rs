@@ -46,7 +46,7 @@
 //! - [`session::variants`] and [`session::survey`]: one experiment under other choices, and with
 //!   other luck.
 //! - [`session::jobs`]: what takes long, as orders and news in text. Workers take them, each this
-//!   same program without a page (`page/src/workers.rs`, `static/worker.js`); natively, threads do.
+//!   same program without a page (`page/src/workers`, `static/worker.js`); natively, threads do.
 //! - [`lesson::chart`]: what has a value at every moment, sampled from the state of the run;
 //!   [`view::chart`](mod@view::chart) draws it under the diagram.
 //! - [`lesson::sweep`]: what a pattern measures over the values of a parameter, beside theory; a
@@ -64,7 +64,7 @@
 //!   `cargo xtask seal`).
 //! - `xtask/split` takes the program of a release page apart, so that a pattern is loaded when it
 //!   is opened, and its checks when something is proved. The points where it does are the lines of
-//!   the catalog ([`patterns`]), `page/src/later.rs`, `page/src/workers.rs` and `page/src/logs`;
+//!   the catalog ([`patterns`]), `page/src/later.rs`, `page/src/workers` and `page/src/logs`;
 //!   who shows a link waits for its pattern (`page/src/arrival.rs`), and everything else finds it
 //!   there.
 //! - `native`: the same runs in a terminal; it exists only outside wasm32.

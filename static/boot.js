@@ -112,10 +112,11 @@
   }
 
   // Patterns may be apart from the engine, each in a file (xtask/src/chunks.rs): then the page has
-  // a list of [address, size] by name. They share the engine's memory, and all need "common".
+  // a list of [address, size] by name. They share the engine's memory, and all need "common";
+  // what is no pattern needs "search", too.
   const CHUNKS = new Map(JSON.parse(find('meta[name=chunks]')?.content ?? '[]'));
   const chunks = new Map();
-  const patterns = new Set();
+  const arrived = new Set();
   let run;
   const running = new Promise((resolve) => (run = resolve));
 
@@ -138,12 +139,13 @@
 
   async function bring(name) {
     if (has(name)) return;
-    const shared = name.endsWith('-checks') ? ['common', 'search'] : ['common'];
+    const isPattern = CHUNKS.has(`${name}-checks`);
+    const shared = isPattern ? ['common'] : ['common', 'search'];
     await Promise.all([...shared, name].map(chunk));
-    patterns.add(name);
+    for (const part of [...shared, name]) arrived.add(part);
   }
 
-  const has = (pattern) => patterns.has(pattern) || !CHUNKS.has(pattern);
+  const has = (name) => arrived.has(name) || !CHUNKS.has(name);
 
   // Another of this program, without a page (static/worker.js).
   function hire(heard, lost) {
@@ -158,10 +160,13 @@
     };
     const chunks = [...CHUNKS].map(([name, [url]]) => [name, new URL(url, document.baseURI).href]);
     worker.postMessage({ program, engine, chunks });
-    return (pattern, text) => worker.postMessage({ pattern, text });
+    return (pattern, message) => {
+      if (message === undefined) return worker.terminate();
+      worker.postMessage({ pattern, message }, message.buffer ? [message.buffer] : []);
+    };
   }
 
-  // For page/src/arrival.rs and page/src/workers.rs.
+  // For page/src/arrival.rs and page/src/workers.
   window.patternscope = {
     has,
     hire,

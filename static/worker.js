@@ -1,12 +1,12 @@
-// The same program without a page: works out what takes long (page/src/workers.rs).
+// The same program without a page: works out what takes long (page/src/workers).
 // The first message says where the program is, every other one is for the program.
 
 let exports;
+// The addresses of the parts that are not loaded yet, by name.
 let parts;
 let take;
-const there = new Map();
 
-self.patternscope = { serve: (next) => (take = next), tell: (text) => postMessage(text) };
+self.patternscope = { serve: (next) => (take = next), tell: (answer) => postMessage(answer) };
 
 // One after the other: nothing is worked out before its pattern is there.
 let turn = Promise.resolve();
@@ -20,15 +20,13 @@ async function begin({ program, engine, chunks }) {
   exports = await init({ module_or_path: engine });
 }
 
-async function pass({ pattern, text }) {
-  // Patterns and their checks may be apart from the engine, as in static/boot.js.
-  if (parts.has(pattern)) {
-    for (const name of ['common', 'search', pattern, `${pattern}-checks`]) {
-      if (!there.has(name)) there.set(name, load(parts.get(name)));
-      await there.get(name);
-    }
-  }
-  take(text);
+async function pass({ pattern, message }) {
+  // What is needed for it may be apart from the engine, as in static/boot.js.
+  const needed = ['common', 'search', pattern, `${pattern}-checks`];
+  const missing = needed.filter((name) => parts.has(name));
+  await Promise.all(missing.map((name) => load(parts.get(name))));
+  for (const name of missing) parts.delete(name);
+  take(message);
 }
 
 async function load(url) {

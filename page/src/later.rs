@@ -10,18 +10,23 @@
 use crate::Begin;
 use crate::arrival::{is_here, when_there};
 use crate::closing::Closing;
+use crate::diagram::findings::findings;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::home::Read;
 use crate::logs;
 use crate::logs::save::{Logged, SaveLog};
-use crate::panel::Panel;
+use crate::panel::{Panel, Steady};
 use crate::panels::guarantees::guarantees;
 use crate::panels::opened::{Measured, set, state};
 use crate::panels::paper::Paper;
 use crate::part::part;
 use crate::share::Share;
+use crate::stage::toolbar::toolbar;
+use crate::story::end;
+use crate::story::experiments::experiments;
 use patternscope::lesson::Link;
+use patternscope::view::aside::Side;
 use yew::prelude::*;
 
 /// How static/boot.js calls it.
@@ -46,6 +51,14 @@ pub enum Part {
     State(Panel),
     /// More than one run.
     Measure(Panel),
+    /// What can be done to what is selected on the stage.
+    Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
+    /// What the diagram says of a selected event, or of a cut.
+    Findings(Panel),
+    /// What stands below the story at the last event.
+    End(Panel),
+    /// The list of experiments.
+    Experiments(Panel),
     /// What only paper shows.
     Paper(Panel),
     /// Links, pictures, and what is prepared for others.
@@ -74,6 +87,12 @@ fn inside(part: &Part) -> Html {
         Part::Guarantees(panel) => guarantees(panel),
         Part::State(panel) => state(panel),
         Part::Measure(panel) => html! { <Measured ..panel.clone() /> },
+        Part::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
+        Part::Findings(panel) => findings(panel),
+        Part::End(panel) => end(panel),
+        Part::Experiments(panel) => html! {
+            <Steady panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
+        },
         Part::Paper(panel) => html! { <Paper ..panel.clone() /> },
         Part::Share(panel) => html! { <Share ..panel.clone() /> },
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
@@ -112,6 +131,8 @@ pub fn Later(Props { part }: &Props) -> Html {
             }
         });
     }
+    // The stage has no room for words, so they float above the page.
+    let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
     match (*standing, part) {
         (Standing::Here, Part::Log(begin)) => logs::draw(begin),
         (Standing::Here, part) => draw(part),
@@ -120,11 +141,13 @@ pub fn Later(Props { part }: &Props) -> Html {
         (_, Part::Share(_)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },
-        (Standing::Awaited, _) => html! { <p class="soft later" role="status">{ "Loading…" }</p> },
+        (Standing::Awaited, _) => html! {
+            <p class={classes!(class, "soft")} role="status">{ "Loading…" }</p>
+        },
         (Standing::Lost, _) => {
             let again = standing.setter();
             html! {
-                <p class="later" role="alert">
+                <p {class} role="alert">
                     { "This part of the page did not arrive. " }
                     <button class="button small"
                         onclick={move |_: MouseEvent| again.set(Standing::Awaited)}>

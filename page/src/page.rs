@@ -21,7 +21,6 @@ use super::present::Present;
 use super::progress::change;
 use super::stage::caption::caption;
 use super::stage::{Props, Stage};
-use super::story::experiments::experiments;
 use super::story::{self, Column};
 use super::transport::transport;
 use super::widgets::forms::node_lists;
@@ -121,9 +120,7 @@ pub fn Page(props: &Props) -> Html {
             { header(&panel, &modes) }
             <aside class="left" aria-label="Story">
                 { match *browsing {
-                    Some(Choice::Experiments) => html! {
-                        <Steady panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
-                    },
+                    Some(Choice::Experiments) => later(Part::Experiments, &panel),
                     Some(Choice::Exercises) => later(Part::Exercises, &panel),
                     None => html! { <Column ..panel.clone() /> },
                 } }

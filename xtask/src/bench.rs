@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use crate::chunks::WASM_OPT;
 use crate::page;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
@@ -49,7 +50,7 @@ fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
     let mut command = toolbox.shell.command("wasm-bindgen", words);
     shell::run(command.arg(&folder).arg(wasm))?;
     if toolbox.has_wasm_opt {
-        let mut command = toolbox.shell.command("wasm-opt", ["-O", "--output"]);
+        let mut command = toolbox.shell.command("wasm-opt", WASM_OPT);
         shell::run(command.arg(&module).arg(&module))?;
     }
     let page = toolbox.shell.root().join("benches/engine.html");

@@ -22,6 +22,10 @@ use crate::tools::{Tool, Toolbox};
 /// How the name of the engine ends.
 pub const ENGINE: &str = "_bg.wasm";
 
+/// How wasm-opt is called. Putting large functions into their only callers would take half of its
+/// time, and save no byte once the page is zipped.
+pub const WASM_OPT: [&str; 3] = ["-O", "--one-caller-inline-max-function-size=0", "--output"];
+
 /// Exchanges the program of the page in `folder` for one in parts.
 pub fn take_apart(folder: &Path) -> Result {
     let mut toolbox = Toolbox::open()?;
@@ -123,7 +127,7 @@ fn optimise(shell: &Shell, modules: &[PathBuf]) -> Result {
     let next = || waiting.lock().ok().and_then(|mut waiting| waiting.next());
     let work = || {
         while let Some(module) = next() {
-            let mut command = shell.command("wasm-opt", ["-O", "--output"]);
+            let mut command = shell.command("wasm-opt", WASM_OPT);
             shell::run(command.arg(module).arg(module))?;
         }
         Ok(())

@@ -13,12 +13,7 @@ const STEPS: usize = 5;
 
 /// The findings, beside the tools of the diagram.
 pub fn findings(panel: &Panel) -> Html {
-    html! {
-        <div class="findings">
-            { selected_event(panel) }
-            { cut(panel) }
-        </div>
-    }
+    html! { <>{ selected_event(panel) }{ cut(panel) }</> }
 }
 
 /// Could the cluster have been so?

@@ -1,11 +1,12 @@
 //! The space-time diagram and its window: zoomed, panned, and handles to be dragged.
 
 mod chart;
-mod findings;
+pub mod findings;
 mod legend;
 mod pane;
 
 use crate::keys::use_keys;
+use crate::later::{Part, later};
 use crate::motion::Layer;
 use crate::panel::{Panel, Steady};
 use crate::stage::Props;
@@ -15,7 +16,6 @@ use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::{Turn, use_wheel};
 use chart::{Beside, ChartOfRun};
-use findings::findings;
 use legend::signs;
 use pane::Pane;
 use patternscope::lesson::Trace;
@@ -286,7 +286,11 @@ impl Desk {
             <div class="tools">
                 <Steady panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
                 <p class="could" data-test="hint">{ session.hint() }</p>
-                { findings(&panel) }
+                <div class="findings">
+                    if cut || matches!(session.selected, Some(Target::Event(_))) {
+                        { later(Part::Findings, &panel) }
+                    }
+                </div>
                 if let Some((_, Some(_))) = session.previous {
                     <button class="button small" data-test="ghost"
                         aria-pressed={session.ghost.to_string()}

@@ -5,9 +5,10 @@
 //!                  all pictures ──▶ GIF or video ─▶ file
 //! ```
 
+use super::encoder::{Step, length};
+use super::encoding::Encoding;
 use super::picture::{Size, Studio};
 use super::plan::{self, Caption, Plan, Shot};
-use super::reel::{Colours, Reel};
 use super::video;
 use crate::address::window;
 use crate::save::{blob_of, download, outcome};
@@ -144,13 +145,13 @@ pub fn bytes(count: f64) -> String {
     }
 }
 
-/// The colours of some pictures, and about how many bytes all of them will take; `None` when it is
-/// stopped.
+/// An empty GIF in the colours of some pictures, and about how many bytes all of them will take;
+/// `None` when it is stopped.
 async fn sample(
     order: &Order,
     plan: &Plan,
     stopped: &Stopped,
-) -> Result<Option<(Reel, usize)>, JsValue> {
+) -> Result<Option<(Encoding, usize)>, JsValue> {
     let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
     // From one event to the next more changes than on the way there.
     let turns = |at: &usize| {
@@ -159,8 +160,8 @@ async fn sample(
     };
     let (turning, moving): (Vec<usize>, Vec<usize>) =
         (1..plan.shots.len()).map(|at| at - 1).partition(turns);
-    let (mut colours, mut pictures) = (Colours::default(), Vec::new());
-    colours.add(&studio.inks());
+    let (mut encoding, mut pictures) = (Encoding::begin().await, Vec::new());
+    encoding.take(Step::Count(&studio.inks())).await?;
     let some = |places: &[usize]| {
         let step = places.len().div_ceil(SAMPLES).max(1);
         places.iter().copied().step_by(step).collect::<Vec<usize>>()
@@ -172,29 +173,26 @@ async fn sample(
             return Ok(None);
         }
         let pixels = studio.pixels()?;
-        colours.add(&pixels);
+        encoding.take(Step::Count(&pixels)).await?;
         pictures.push(pixels);
     }
-    let palette = colours.palette();
     let (width, height) = order.size.pixels();
-    let new = || Reel::new(palette.clone(), (width as u16, height as u16)).map_err(failed);
-    let (mut trial, mut sum) = (new()?, 0);
+    let begin = Step::Begin(width as u16, height as u16);
+    encoding.take(begin).await?;
+    let mut sum = 0;
     let mut pairs = pictures.chunks(2);
     for (chosen, all) in chosen.iter().zip([&turning, &moving]) {
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
-            pause(0.0).await;
-            trial.add(&pair[0], 0).map_err(failed)?;
+            let before = length(&encoding.take(Step::Add(&pair[0], 0)).await?);
             // The first picture is there as a whole.
-            sum = if sum == 0 { trial.bytes() } else { sum };
-            pause(0.0).await;
-            let before = trial.bytes();
-            trial.add(&pair[1], 0).map_err(failed)?;
-            changed += trial.bytes() - before;
+            sum = if sum == 0 { before } else { sum };
+            changed += length(&encoding.take(Step::Add(&pair[1], 0)).await?) - before;
         }
         sum += changed * all.len() / chosen.len().max(1);
     }
-    Ok(Some((new()?, sum)))
+    encoding.take(begin).await?;
+    Ok(Some((encoding, sum)))
 }
 
 async fn gif(
@@ -203,24 +201,18 @@ async fn gif(
     stopped: &Stopped,
     told: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
-    let Some((mut reel, _)) = sample(order, plan, stopped).await? else { return Ok(None) };
+    let Some((mut encoding, _)) = sample(order, plan, stopped).await? else { return Ok(None) };
     let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
     for (number, shot) in (1..).zip(&plan.shots) {
         studio.draw(*shot, &plan.captions[shot.caption]).await?;
         if stopped.get() {
             return Ok(None);
         }
-        let pixels = studio.pixels()?;
-        pause(0.0).await;
-        reel.add(&pixels, shot.ms).map_err(failed)?;
+        encoding.take(Step::Add(&studio.pixels()?, shot.ms)).await?;
         told(f64::from(number) / plan.shots.len() as f64);
     }
-    let file = reel.end().map_err(failed)?;
+    let file = encoding.take(Step::End).await?;
     blob_of("image/gif", &Array::of1(&Uint8Array::from(&file[..]))).map(Some)
-}
-
-fn failed(error: gif::EncodingError) -> JsValue {
-    error.to_string().into()
 }
 
 /// Whether somebody sees the page.

@@ -1,5 +1,7 @@
 //! Moving pictures: a stretch of the run as a GIF or a video, and a picture for a slide.
 
+pub mod encoder;
+mod encoding;
 mod lines;
 mod make;
 mod picture;

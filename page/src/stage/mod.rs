@@ -9,6 +9,7 @@ mod disk;
 mod partition_gesture;
 pub mod toolbar;
 
+use crate::later::{Later, Part};
 use crate::motion::{Layer, Player};
 use crate::panel::Panel;
 use crate::widgets::gesture::{Drag, Phase, Pick, Wishes};
@@ -19,7 +20,6 @@ use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::aside::{aside, beside};
 use patternscope::view::{Target, TopologyOptions, enlarged, sides_of_line, topology};
 use std::rc::Rc;
-use toolbar::toolbar;
 use yew::prelude::*;
 
 /// About how large the toolbar of what is selected is, and that of a line.
@@ -136,8 +136,8 @@ pub fn Stage(props: &Props) -> Html {
             if knife.done {
                 { choice(&panel, knife, side, line.setter()) }
             }
-        } else {
-            { toolbar(&panel, side, place, &props.inspect) }
+        } else if session.selected.is_some() {
+            <Later part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
         }
         </>
     }

@@ -55,7 +55,7 @@ pub fn Column(panel: &Panel) -> Html {
                     { told(panel, &page) }
                     { question::earlier(panel, &page.earlier) }
                     if session.cursor == session.trace.last() {
-                        { end(panel) }
+                        { later(Part::End, panel) }
                     }
                 }
             </div>
@@ -257,7 +257,7 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
 }
 
 /// The end of a run: what to try next, what did not come, and what the pattern is for.
-fn end(panel: &Panel) -> Html {
+pub fn end(panel: &Panel) -> Html {
     let session = &panel.session;
     let missed: Vec<&NarratedPart> =
         session.trace.beats.iter().filter(|part| part.at.is_none()).collect();

@@ -2,8 +2,8 @@
 //!
 //! ```text
 //! program.wasm ─▶ main.wasm           what runs from the beginning; wasm-bindgen comes next
-//!                 common.wasm         what is needed by more than one of those below
-//!                 search.wasm         what works out orders, and what only checks have in common
+//!                 common.wasm         what a pattern has in common with any other of those below
+//!                 search.wasm         what works out orders, and what all but patterns have in common
 //!                 <name>.wasm         what only the split point of this name needs
 //!                 <name>_checks.wasm  what only its checks need; the one above comes before it
 //! ```
@@ -50,6 +50,7 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     options.main_out_path = &main;
     let SplitWasm { split_modules: mut files, prefetch_map: needs, .. } = transform(options)?;
     files.sort();
+    let patterns: Vec<&str> = needs.keys().filter_map(|name| name.strip_suffix(CHECKS)).collect();
     // There is a piece for every set of split points that have something in common: dozens, most
     // of them smaller than what it takes to ask for one.
     let mut parts: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
@@ -57,7 +58,7 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
         let piece = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let users = needs.iter().filter(|(_, pieces)| pieces.contains(&piece));
         let users: Vec<&str> = users.map(|(name, _)| name.as_str()).collect();
-        let part = piece.strip_prefix("split_").unwrap_or_else(|| part_of(&users));
+        let part = piece.strip_prefix("split_").unwrap_or_else(|| part_of(&users, &patterns));
         parts.entry(part.to_owned()).or_default().push(fs::read(&file)?);
     }
     for (name, pieces) in parts {
@@ -68,12 +69,12 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 /// The part in which a piece comes that several split points need.
-fn part_of<'n>(users: &[&'n str]) -> &'n str {
+fn part_of<'n>(users: &[&'n str], patterns: &[&str]) -> &'n str {
     let pattern = |name: &'n str| name.strip_suffix(CHECKS).unwrap_or(name);
     let first = users.first().map_or(COMMON, |name| pattern(name));
     if users.iter().all(|name| pattern(name) == first) {
         first
-    } else if users.iter().all(|name| *name == SEARCH || name.ends_with(CHECKS)) {
+    } else if users.iter().all(|name| !patterns.contains(name)) {
         SEARCH
     } else {
         COMMON
@@ -85,15 +86,15 @@ const COMMON: &str = "common";
 
 /// How the names of split points end that lead to checks.
 const CHECKS: &str = "_checks";
-/// The split point that leads to what works out orders. It comes before any checks.
+/// The split point that leads to what works out orders. It comes with all that is no pattern.
 const SEARCH: &str = "search";
 
 #[cfg(test)]
 mod tests {
-    use super::part_of;
-
     #[test]
     fn a_piece_comes_with_the_smallest_part_that_all_who_need_it_have_loaded() {
+        let part_of = |users: &[&'static str]| super::part_of(users, &["lease", "quorum"]);
+        assert_eq!(part_of(&["later", "your_log"]), "search");
         assert_eq!(part_of(&["lease_checks", "lease"]), "lease");
         assert_eq!(part_of(&["lease_checks", "quorum_checks"]), "search");
         assert_eq!(part_of(&["search", "quorum_checks"]), "search");

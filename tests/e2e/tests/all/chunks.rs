@@ -49,7 +49,7 @@ impl Site {
         let names = self.page.exec(
             "return performance.getEntriesByType('resource').map(e => e.name)\
              .map(n => n.match(/page-[0-9a-f]+-(.*)[.]wasm$/)?.[1])\
-             .filter(n => n && n !== 'later').sort().join(' ')",
+             .filter(n => n && n !== 'later' && n !== 'search').sort().join(' ')",
         );
         names.as_str().expect("names").to_owned()
     }

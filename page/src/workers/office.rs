@@ -1,93 +1,41 @@
-//! Who works out what takes long: workers beside the page, each the same program without a page
-//! (static/worker.js). Where a browser refuses them, the page does it itself between two frames.
-//!
-//! ```text
-//! panel ─ Order ─▶ begin ─┬─ text ─▶ worker: serve ─ text ─▶ heard ─ News ─▶ panel
-//!                         └─ no worker: Desk, 10 ms at a time ─────── News ─▶ panel
-//! ```
+//! The page's side: which worker gets an order, and what the page does where it has none.
 
-use crate::address::window;
+use super::{Told, hands, hire};
 use crate::arrival::when_there;
-use crate::part::part;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
-use patternscope::lesson::{Catalog, Link};
+use patternscope::lesson::Catalog;
 use patternscope::session::jobs::{Desk, News, Order};
-use patternscope::session::variants::{Outcome, Variants};
 use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use yew::Callback;
 
 /// How long the page may be busy before it looks up, in milliseconds.
 const PAGE_MS: f64 = 10.0;
-/// So often a worker tells how far it is, and hears whether to stop, in milliseconds.
-const WORKER_MS: f64 = 60.0;
 
-#[wasm_bindgen(js_namespace = patternscope)]
-extern "C" {
-    /// In a page (static/boot.js): begins a worker that calls `heard` with every text and `lost`
-    /// when it fails; what it says is called with a pattern and a text for it.
-    #[wasm_bindgen(catch)]
-    fn hire(heard: &JsValue, lost: &JsValue) -> Result<Function, JsValue>;
-    /// In a worker (static/worker.js): `take` gets every text from now on.
-    fn serve(take: &JsValue);
-    /// In a worker: tells the page.
-    fn tell(text: &str);
-}
-
-/// Something that is being worked out. Dropped, it is given up.
-pub struct Job(u32);
-
-impl Drop for Job {
-    fn drop(&mut self) {
-        OFFICE.with_borrow_mut(|office| office.give_up(self.0));
-    }
-}
-
-/// Has `order` worked out. `told` gets all news, and whether it is the last.
-pub fn begin(order: Order, told: Callback<(News, bool)>) -> Job {
+/// Has `order` worked out under this number.
+pub fn begin(number: u32, order: Order, told: Told) {
     OFFICE.with_borrow_mut(|office| {
-        office.last += 1;
-        let number = office.last;
         let worker = office.least_busy();
         office.asked.push(Asked { number, order, told, worker });
         office.give(number);
-        Job(number)
-    })
+    });
 }
 
-/// Has the runs made that a comparison still lacks. `told` gets the place of each and what it
-/// says.
-pub fn compare(variants: &Variants, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
-    let job = |(at, link): (usize, Link)| {
-        let told = told.clone();
-        let news = Callback::from(move |(news, _)| {
-            if let News::Compared(outcome) = news {
-                told.emit((at, outcome));
-            }
-        });
-        begin(Order::Compare(link), news)
-    };
-    variants.open().into_iter().map(job).collect()
-}
-
-/// How many can work at the same time: one for each core but one, which is the page's.
-pub fn hands() -> usize {
-    (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
+/// Gives up the order of this number.
+pub fn give_up(number: u32) {
+    OFFICE.with_borrow_mut(|office| office.give_up(number));
 }
 
 struct Asked {
     number: u32,
     /// What is still to be done of it.
     order: Order,
-    told: Callback<(News, bool)>,
+    told: Told,
     /// By its place; nobody but the page, where there is no worker.
     worker: Option<usize>,
 }
 
 struct Office {
-    last: u32,
     asked: Vec<Asked>,
     /// What takes texts for each worker.
     workers: Vec<Function>,
@@ -101,7 +49,6 @@ struct Office {
 
 thread_local! {
     static OFFICE: RefCell<Office> = RefCell::new(Office {
-        last: 0,
         asked: Vec::new(),
         workers: Vec::new(),
         alone: false,
@@ -159,10 +106,7 @@ impl Office {
     }
 
     /// Keeps what is still to be done, and says who wants to know.
-    fn note(
-        &mut self,
-        (number, news, is_over): &(u32, News, bool),
-    ) -> Option<Callback<(News, bool)>> {
+    fn note(&mut self, (number, news, is_over): &(u32, News, bool)) -> Option<Told> {
         let at = self.asked.iter().position(|asked| asked.number == *number)?;
         if *is_over {
             return Some(self.asked.remove(at).told);
@@ -209,7 +153,7 @@ fn begin_here(number: u32, can: bool) {
     }
     OFFICE.with_borrow_mut(|office| {
         if let Some(asked) = office.asked.iter().find(|asked| asked.number == number) {
-            begin_work(&mut office.desk, &(number, asked.order.clone()), &office.catalog);
+            office.desk.begin(number, asked.order.clone(), &office.catalog);
             office.go_on();
         }
     });
@@ -227,44 +171,3 @@ fn slice() {
         pass_on(told);
     }
 }
-
-/// What a worker does instead of showing a page.
-pub fn serve_orders() {
-    let (catalog, desk) =
-        (patternscope::patterns::catalog(), Rc::new(RefCell::new(Desk::default())));
-    let take = Closure::<dyn FnMut(String)>::new(move |text: String| {
-        let Ok((number, order)) = serde_json::from_str::<(u32, Option<Order>)>(&text) else {
-            return;
-        };
-        let rests = desk.borrow().is_empty();
-        match order {
-            Some(order) => begin_work(&mut desk.borrow_mut(), &(number, order), &catalog),
-            None => desk.borrow_mut().stop(number),
-        }
-        if rests {
-            work(desk.clone());
-        }
-    });
-    serve(&take.into_js_value());
-}
-
-/// Works as long as there is something to do, and listens now and then.
-fn work(desk: Rc<RefCell<Desk>>) {
-    let next = move || {
-        let until = js_sys::Date::now() + WORKER_MS;
-        let told = desk.borrow_mut().turn(&|| js_sys::Date::now() < until);
-        if let Some(told) = told {
-            tell(&serde_json::to_string(&told).unwrap_or_default());
-            work(desk);
-        }
-    };
-    Timeout::new(0, next).forget();
-}
-
-/// Lays an order with its number on the desk.
-fn lay(desk: &mut Desk, (number, order): &(u32, Order), catalog: &Catalog) {
-    desk.begin(*number, order.clone(), catalog);
-}
-
-part!("search":
-    fn begin_work(desk: &mut Desk, order: &(u32, Order), catalog: &Catalog) -> () = lay);

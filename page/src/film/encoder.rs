@@ -1,0 +1,114 @@
+//! The making of a GIF in steps that are plain bytes, so that a worker can take them.
+//!
+//! ```text
+//! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: the same colours, a new file
+//! ```
+
+use super::reel::{Colours, Palette, Reel};
+
+/// What an [`Encoder`] is to do. Pictures are red, green, blue and opacity of every pixel.
+#[derive(Copy, Clone, Debug)]
+pub enum Step<'p> {
+    /// Count the colours of this picture for the palette.
+    Count(&'p [u8]),
+    /// Begin a file of this width and height.
+    Begin(u16, u16),
+    /// Add a picture that stands so many milliseconds. The answer is for [`length`].
+    Add(&'p [u8], u32),
+    /// End the file, which is the answer.
+    End,
+}
+
+impl Step<'_> {
+    /// As it is sent: a letter, a number of four bytes, a picture.
+    pub fn bytes(self) -> Vec<u8> {
+        let (letter, number, picture): (u8, u32, &[u8]) = match self {
+            Step::Count(picture) => (b'C', 0, picture),
+            Step::Begin(width, height) => (b'B', u32::from(width) << 16 | u32::from(height), &[]),
+            Step::Add(picture, ms) => (b'A', ms, picture),
+            Step::End => (b'E', 0, &[]),
+        };
+        [&[letter][..], &number.to_le_bytes(), picture].concat()
+    }
+
+    fn read(bytes: &[u8]) -> Option<Step<'_>> {
+        let (letter, rest) = bytes.split_first()?;
+        let (number, picture) = rest.split_first_chunk()?;
+        let number = u32::from_le_bytes(*number);
+        match letter {
+            b'C' => Some(Step::Count(picture)),
+            b'B' => Some(Step::Begin((number >> 16) as u16, number as u16)),
+            b'A' => Some(Step::Add(picture, number)),
+            b'E' => Some(Step::End),
+            _ => None,
+        }
+    }
+}
+
+/// How many bytes the file has so far, by the answer to [`Step::Add`].
+pub fn length(answer: &[u8]) -> usize {
+    answer.try_into().map_or(0, usize::from_le_bytes)
+}
+
+/// What is kept from one step to the next.
+#[derive(Default)]
+pub struct Encoder {
+    colours: Option<Colours>,
+    palette: Option<Palette>,
+    reel: Option<Reel>,
+}
+
+impl Encoder {
+    /// Takes a step as it was sent, and answers it; `None` when it fails or is out of turn.
+    pub fn take(&mut self, step: &[u8]) -> Option<Vec<u8>> {
+        match Step::read(step)? {
+            Step::Count(picture) => {
+                self.colours.get_or_insert_default().add(picture);
+                Some(Vec::new())
+            }
+            Step::Begin(width, height) => {
+                if let Some(colours) = self.colours.take() {
+                    self.palette = Some(colours.palette());
+                }
+                self.reel = Some(Reel::new(self.palette.clone()?, (width, height)).ok()?);
+                Some(Vec::new())
+            }
+            Step::Add(picture, ms) => {
+                let reel = self.reel.as_mut()?;
+                reel.add(picture, ms).ok()?;
+                Some(reel.bytes().to_le_bytes().into())
+            }
+            Step::End => self.reel.take()?.end().ok(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Colours, Encoder, Reel, Step, length};
+
+    #[test]
+    fn steps_make_the_same_file_as_a_reel_whatever_was_tried_before() {
+        let picture: Vec<u8> = (0..3 * 2 * 4).map(|at| at * 10).collect();
+        let mut colours = Colours::default();
+        colours.add(&picture);
+        let mut reel = Reel::new(colours.palette(), (3, 2)).expect("a palette");
+        reel.add(&picture, 700).expect("a picture");
+
+        let mut encoder = Encoder::default();
+        let mut take = |step: Step<'_>| encoder.take(&step.bytes()).expect("an answer");
+        take(Step::Count(&picture));
+        take(Step::Begin(3, 2));
+        take(Step::Add(&[255; 24], 0));
+        take(Step::Begin(3, 2));
+        assert_eq!(length(&take(Step::Add(&picture, 700))), reel.bytes());
+        assert_eq!(take(Step::End), reel.end().expect("a file"));
+    }
+
+    #[test]
+    fn a_step_out_of_turn_has_no_answer() {
+        for step in [Step::Begin(1, 1), Step::Add(&[0; 4], 10), Step::End] {
+            assert_eq!(Encoder::default().take(&step.bytes()), None, "{step:?}");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Where a GIF is encoded: in a worker of its own, or in the page where a browser has none.
+//! Its pictures are always drawn by the page, because a worker cannot draw an SVG.
+
+use super::encoder::{Encoder, Step};
+use super::make::pause;
+use crate::workers::hire;
+use js_sys::{Function, Promise, Uint8Array};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+/// An [`Encoder`], wherever it is.
+pub enum Encoding {
+    Beside(Worker),
+    Here(Box<Encoder>),
+}
+
+impl Encoding {
+    /// In a worker, if one answers.
+    pub async fn begin() -> Encoding {
+        match Worker::hire() {
+            Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => Encoding::Beside(worker),
+            _ => Encoding::Here(Box::default()),
+        }
+    }
+
+    /// The answer to a step.
+    pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
+        let answer = match self {
+            Encoding::Beside(worker) => worker.ask(step).await,
+            Encoding::Here(encoder) => {
+                pause(0.0).await;
+                encoder.take(&step.bytes())
+            }
+        };
+        answer.ok_or_else(|| "the GIF cannot be encoded".into())
+    }
+}
+
+/// A worker that is asked one thing at a time. Dropped, it ends.
+pub struct Worker {
+    send: Function,
+    /// Takes the next answer.
+    waiting: Rc<Cell<Option<Function>>>,
+}
+
+impl Worker {
+    fn hire() -> Result<Worker, JsValue> {
+        let waiting: Rc<Cell<Option<Function>>> = Rc::default();
+        let asker = waiting.clone();
+        let heard = Closure::<dyn FnMut(JsValue)>::new(move |answer: JsValue| {
+            if let Some(asker) = asker.take() {
+                let _ = asker.call1(&JsValue::NULL, &answer);
+            }
+        });
+        // A worker that is lost answers with nothing.
+        let heard = heard.into_js_value();
+        Ok(Worker { send: hire(&heard, &heard)?, waiting })
+    }
+
+    async fn ask(&self, step: Step<'_>) -> Option<Vec<u8>> {
+        let answer = Promise::new(&mut |asker, _| self.waiting.set(Some(asker)));
+        self.send.call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.bytes()[..])).ok()?;
+        Some(JsFuture::from(answer).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
+    }
+}
+
+impl Drop for Worker {
+    fn drop(&mut self) {
+        let _ = self.send.call0(&JsValue::NULL);
+    }
+}

@@ -12,7 +12,8 @@ use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 
 /// In one build, or the features of what they share would differ and all of it be compiled twice.
-const NATIVE: &str = "--release --package patternscope --bench engine --package peers --bin peers";
+const NATIVE: &str = "--release --package patternscope --bin patternscope --bench engine \
+    --package peers --bin peers";
 const WASM: &str =
     "--profile page --target wasm32-unknown-unknown --package patternscope --bench engine";
 
@@ -20,13 +21,13 @@ pub fn bench(toolbox: &mut Toolbox) -> Result {
     toolbox.need(page::BUILD_TOOLS)?;
     toolbox.need(&[Tool::Chromium])?;
     page::build(toolbox)?;
-    let [engine, peers] = build(toolbox, NATIVE, ["engine", "peers"])?;
+    let [engine, peers, command] = build(toolbox, NATIVE, ["engine", "peers", "patternscope"])?;
     let [wasm] = build(toolbox, WASM, ["engine"])?;
     let folder = engine_page(toolbox, &wasm)?;
-    page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers])
+    page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
 }
 
-/// Where cargo puts these programs; that of benches/engine.rs gets a name that it makes up.
+/// Where cargo puts these programs; that of benches/engine gets a name that it makes up.
 fn build<const N: usize>(toolbox: &Toolbox, what: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
     let line = format!("build {what} --message-format json-render-diagnostics");
     let messages = shell::run_for_output(&mut toolbox.shell.cargo(&line))?;
@@ -53,7 +54,7 @@ fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
         let mut command = toolbox.shell.command("wasm-opt", WASM_OPT);
         shell::run(command.arg(&module).arg(&module))?;
     }
-    let page = toolbox.shell.root().join("benches/engine.html");
+    let page = toolbox.shell.root().join("benches/engine/index.html");
     fs::copy(&page, folder.join("index.html"))
         .map_err(|error| format!("{} cannot be copied: {error}.", page.display()))?;
     Ok(folder)

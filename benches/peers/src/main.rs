@@ -20,6 +20,9 @@ use two_phase::{checker, stateright};
 const ROUNDS: usize = 7;
 /// 50,816 states: about a second for either checker.
 const MANAGERS: u16 = 6;
+/// 288 states, so often that a clock can tell.
+const SMALL: u16 = 3;
+const SMALL_TIMES: u32 = 100;
 /// Less than a second each.
 const TRIALS_OF_LOOP: u32 = 1_000_000;
 const TRIALS_OF_MODEL: u32 = 200_000;
@@ -38,6 +41,11 @@ fn check() {
     line("two_phase_states_per_s", &ours);
     line("two_phase_stateright_states_per_s", &theirs);
     line("two_phase_per_stateright", &ratios(&ours, &theirs));
+    let [ours, theirs] = in_turns([
+        || (0..SMALL_TIMES).map(|_| checker::explore(SMALL).states).sum(),
+        || (0..SMALL_TIMES).map(|_| stateright::explore(SMALL).states).sum(),
+    ]);
+    line("two_phase_small_per_stateright", &ratios(&ours, &theirs));
 }
 
 /// Reads after a write a second, and the share of them that is fresh.
@@ -53,8 +61,8 @@ fn read() {
     line("fresh_loop_per_s", &plain);
     line("fresh_model_per_s", &model);
     line("fresh_engine_per_s", &engine);
-    line("fresh_loop_per_model", &ratios(&plain, &model));
-    line("fresh_loop_per_engine", &ratios(&plain, &engine));
+    line("fresh_model_per_loop", &ratios(&model, &plain));
+    line("fresh_engine_per_loop", &ratios(&engine, &plain));
 }
 
 /// Asks for so many reads. The compiler must not know that it has the answer already.

@@ -12,13 +12,20 @@ const ROUNDS: usize = 5;
 
 const RATIO: &str = "ratio";
 
-pub fn measure(table: &Table, native: &Path, folder: &Path) {
+/// How the names of figures begin that are about the checks of a pattern.
+pub const CHECKS: &str = "checks/";
+
+/// Adds its rows; what was measured natively.
+pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
     let page = attempt(|| Page::start_at(folder.to_owned()));
+    let in_browser = |word: &str| {
+        page.as_ref().map_err(String::clone).and_then(|page| attempt(|| in_page(page, word)))
+    };
     let (mut natively, mut in_wasm, mut ratios) = <(Side, Side, Side)>::default();
     for round in 1..=ROUNDS {
         eprintln!("the engine, round {round} of {ROUNDS}");
-        let native = run(native);
-        let wasm = page.as_ref().map_err(String::clone).and_then(|page| attempt(|| in_page(page)));
+        let native = run(native, &[]);
+        let wasm = in_browser("");
         natively.append(&native);
         in_wasm.append(&wasm);
         ratios.append(&native.and_then(|native| wasm.map(|wasm| compare(&wasm, &native))));
@@ -26,6 +33,7 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) {
     const EVENTS: &str = "engine_events_per_s";
     const EVENT: &str = "rederive_event_us";
     const RAFT: &str = "raft_events_per_s";
+    const SURVEY: &str = "survey_runs_per_s";
     for row in [
         natively.row("noise: the same work each time, native", "ms", "fixed_work_ms"),
         natively.row("engine alone, native", "events/s", EVENTS),
@@ -42,15 +50,31 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) {
         in_wasm.row("re-derive the default story, wasm", "ms", "story_ms"),
         in_wasm.row("seek in 10,000 events, wasm: median", "ms", "seek_median_ms").at_most(8.0),
         in_wasm.row("seek in 10,000 events, wasm: worst", "ms", "seek_worst_ms").at_most(8.0),
+        natively.row("curve over R and W, native", "runs/s", SURVEY).at_least(50_000.0),
+        in_wasm.row("curve over R and W, wasm", "runs/s", SURVEY),
+        ratios.row("  wasm / native", RATIO, SURVEY).at_least(0.6),
     ] {
         table.add(&row);
     }
     checks(&natively, &in_wasm, &ratios).iter().for_each(|row| table.add(row));
+    eprintln!("the engine at ten times the usual size");
+    natively.append(&run(native, &["scale"]));
+    in_wasm.append(&in_browser("scale"));
+    for (side, what, name, most_mb) in [
+        (&natively, "200,000 runs, native", "runs", 2_000.0),
+        (&in_wasm, "200,000 runs, wasm", "runs", 500.0),
+        (&natively, "2,000,000 states, native", "states", 2_000.0),
+        (&in_wasm, "200,000 states, wasm", "states", 500.0),
+    ] {
+        let what = format!("{what}: time / that of a tenth");
+        table.add(&side.row(&what, RATIO, &format!("{name}_growth")));
+        table.add(&side.row("  memory", "MB", &format!("{name}_mb")).at_most(most_mb));
+    }
+    natively
 }
 
 /// What the declared checks of every pattern look at, and of some in the browser, too.
 fn checks(natively: &Side, in_wasm: &Side, ratios: &Side) -> Vec<Row> {
-    const CHECKS: &str = "checks/";
     const STATES: &str = "states/s";
     let mut rows = Vec::new();
     for pattern in natively.after(CHECKS) {
@@ -64,8 +88,8 @@ fn checks(natively: &Side, in_wasm: &Side, ratios: &Side) -> Vec<Row> {
     rows
 }
 
-fn in_page(page: &Page) -> Result<Figures, String> {
-    page.visit("");
+fn in_page(page: &Page, word: &str) -> Result<Figures, String> {
+    page.visit(&format!("#{word}"));
     page.wait_until("the figures", "document.querySelector('pre').textContent");
     read(&page.text("pre"))
 }

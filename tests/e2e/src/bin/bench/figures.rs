@@ -38,6 +38,11 @@ impl Side {
         }
     }
 
+    /// Every sample of a figure; none where it was not measured.
+    pub fn samples(&self, name: &str) -> &[f64] {
+        self.figures.get(name).map_or(&[], Vec::as_slice)
+    }
+
     /// What follows `start` in the names of figures.
     pub fn after<'f>(&'f self, start: &'f str) -> impl Iterator<Item = &'f str> {
         self.figures.keys().filter_map(move |name| name.strip_prefix(start))
@@ -53,9 +58,10 @@ pub fn compare(one: &Figures, other: &Figures) -> Figures {
 }
 
 /// What `program` prints.
-pub fn run(program: &Path) -> Result<Figures, String> {
+pub fn run(program: &Path, words: &[&str]) -> Result<Figures, String> {
     let failed = |why: &str| format!("`{}` failed: {why}.", program.display());
-    let output = Command::new(program).output().map_err(|error| failed(&error.to_string()))?;
+    let output =
+        Command::new(program).args(words).output().map_err(|error| failed(&error.to_string()))?;
     match output.status.success() {
         true => read(&String::from_utf8_lossy(&output.stdout)),
         false => Err(failed(&output.status.to_string())),
@@ -75,7 +81,7 @@ pub fn read(report: &str) -> Result<Figures, String> {
     Ok(figures)
 }
 
-fn median(samples: &[f64]) -> f64 {
+pub fn median(samples: &[f64]) -> f64 {
     let mut sorted = samples.to_vec();
     sorted.sort_by(f64::total_cmp);
     sorted.get(sorted.len() / 2).copied().unwrap_or(f64::NAN)

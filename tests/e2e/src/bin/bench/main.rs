@@ -1,13 +1,15 @@
 //! Measures the built page and the engine in it, and prints one table with the aims.
 //!
 //! ```text
-//! bench <engine> <folder> <peers>
+//! bench <engine> <folder> <peers> <command>
+//!        │        │        │       └─ the native command
 //!        │        │        └─ benches/peers, built natively
-//!        └────────┴─ benches/engine.rs: built natively, and as a page for the browser
+//!        └────────┴─ benches/engine: built natively, and as a page for the browser
 //! ```
 //!
 //! `cargo xtask bench` builds all of it and runs this.
 
+mod cores;
 mod engine;
 mod figures;
 mod memory;
@@ -34,15 +36,16 @@ fn main() -> ExitCode {
 
 fn measure() -> Result<(), String> {
     let args: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
-    let [native, folder, peers] = args.as_slice() else {
+    let [native, folder, peers, command] = args.as_slice() else {
         return Err("`cargo xtask bench` runs this, with what it needs.".to_owned());
     };
     // Asked first: a mistake in it should not be told after a quarter of an hour.
     let minutes = memory::minutes()?;
     let table = Table::begin();
     table.measure("what the page weighs", || weight::measure(&e2e::dist_folder()));
-    engine::measure(&table, native, folder);
-    table.measure("the engine and its peers", || Ok(peers::measure(peers)));
+    let natively = engine::measure(&table, native, folder);
+    table.measure("the engine and its peers", || Ok(peers::measure(peers, &natively)));
+    table.measure("two cores / one", || cores::measure(command, &natively));
     page::measure(&table, minutes);
     Ok(())
 }

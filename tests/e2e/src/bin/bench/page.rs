@@ -41,6 +41,7 @@ pub fn measure(table: &Table, minutes: f64) {
     }
     table.measure("jump in a 10,000-event run", || Ok(vec![jumping(page)]));
     table.measure("zoom and pan in 10,000 events", || Ok(looking(page)));
+    table.measure("frames while measuring", || Ok(measuring(page).into()));
     table.measure("memory while playing", || memory::measure(page, minutes));
 }
 
@@ -123,7 +124,26 @@ fn looking(page: &Page) -> Vec<Row> {
     rows
 }
 
-/// As in benches/engine.rs: a write and a read in turns, at one clinic after the other.
+/// Frames while every sweep and every check of a pattern is worked out at once.
+fn measuring(page: &Page) -> [Row; 2] {
+    eprintln!("the page, measuring and proving");
+    let (mut missed, mut longest) = (Vec::new(), Vec::new());
+    for _ in 0..WINDOWS {
+        page.visit("#/quorum");
+        page.click("[data-test=panel-measure]");
+        page.wait_for("[data-test=check-run]");
+        let gaps = numbers(&page.exec("return watch.measureAll()"));
+        let due: f64 = gaps.iter().map(|gap| (2.0 * gap / TWO_FRAMES).round().max(1.0)).sum();
+        missed.push(100.0 * (due - gaps.len() as f64) / due);
+        longest.push(gaps.into_iter().fold(0.0, f64::max));
+    }
+    [
+        Row::new("frames missed while all is measured and proved", "%", missed),
+        Row::new("  the longest time between two frames", "ms", longest).at_most(17.0),
+    ]
+}
+
+/// As in benches/engine: a write and a read in turns, at one clinic after the other.
 fn long_link() -> String {
     let act = |number: usize| {
         let (ms, clinic) = ((number + 1) * 20, ["A", "B", "C", "D", "E"][number % 5]);

@@ -2,26 +2,37 @@
 
 use std::path::Path;
 
-use crate::figures::{Side, run};
+use crate::engine::CHECKS;
+use crate::figures::{Side, median, run};
 use crate::table::Row;
 
 const RATIO: &str = "ratio";
 const STATES: &str = "states/s";
 const READS: &str = "reads/s";
 
-pub fn measure(program: &Path) -> Vec<Row> {
+/// `engine` is what the engine has measured natively just before.
+pub fn measure(program: &Path, engine: &Side) -> Vec<Row> {
     eprintln!("the engine and its peers");
     let mut all = Side::default();
-    all.append(&run(program));
-    vec![
+    all.append(&run(program, &[]));
+    let mut rows = vec![
         all.row("two-phase commit of TLA+, our checker", STATES, "two_phase_states_per_s"),
         all.row("  the same by Stateright", STATES, "two_phase_stateright_states_per_s"),
         all.row("  ours / Stateright", RATIO, "two_phase_per_stateright").at_least(1.0),
+        all.row("  with 3 participants", RATIO, "two_phase_small_per_stateright").at_least(1.0),
         all.row("reads after a write, a loop for nothing else", READS, "fresh_loop_per_s"),
         all.row("  the same by our theory", READS, "fresh_model_per_s"),
-        all.row("  loop / theory", RATIO, "fresh_loop_per_model"),
+        all.row("  theory / loop", RATIO, "fresh_model_per_loop").at_least(0.5),
         all.row("  the same by runs of the engine", READS, "fresh_engine_per_s"),
-        all.row("  loop / engine", RATIO, "fresh_loop_per_engine"),
+        all.row("  engine / loop", RATIO, "fresh_engine_per_loop"),
         all.row("  share of fresh reads, by all three", "", "fresh_share"),
-    ]
+    ];
+    let stateright = median(all.samples("two_phase_stateright_states_per_s"));
+    for pattern in engine.after(CHECKS).filter(|_| stateright.is_finite()) {
+        let rates = engine.samples(&format!("{CHECKS}{pattern}"));
+        let ratios = rates.iter().map(|rate| rate / stateright).collect();
+        let what = format!("checks of {pattern} / Stateright");
+        rows.push(Row::new(&what, RATIO, ratios).at_least(1.0 / 3.0));
+    }
+    rows
 }

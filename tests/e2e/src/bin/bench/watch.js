@@ -104,6 +104,22 @@ window.watch = (() => {
     return changed ? { spent, elements } : null;
   };
 
+  // The times between frames from when every sweep and check is begun until the last is over.
+  watch.measureAll = async () => {
+    if (find("play").title === "Pause") find("play").click();
+    const buttons = [...document.querySelectorAll("[data-test=sweep-run], [data-test=check-run]")];
+    for (const button of buttons) button.click();
+    await painted();
+    const gaps = [];
+    let before = await new Promise(request);
+    while (buttons.some((button) => button.textContent === "Stop")) {
+      const now = await new Promise(request);
+      gaps.push(now - before);
+      before = now;
+    }
+    return gaps;
+  };
+
   // The memory that the page's engine exports, however it is instantiated. Patterns that come
   // apart from it use the same and export none.
   for (const name of ["instantiate", "instantiateStreaming"]) {

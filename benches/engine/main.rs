@@ -11,6 +11,8 @@
 //! its statistics assume a quiet machine. Here native and wasm take turns, so that what slows the
 //! machine down slows both, and the figures to trust are medians and their ratio.
 
+mod scale;
+
 use patternscope::lesson::{AnyLesson, Check, Entry, Expected, Lesson, Link, Trace, limits};
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
@@ -35,14 +37,24 @@ const SOUGHT: usize = 200;
 const SEEKS: u32 = 5;
 /// Distinct states of one check: all that most of them have, and some seconds for all of them.
 const STATES: u32 = 10_000;
+/// Runs for the curve over R and W: less than a second.
+const SURVEYED: u32 = 15_000;
 
-fn measure() -> String {
+/// Takes a figure: its name, and every sample.
+type Line<'l> = &'l mut dyn FnMut(&str, &[f64]);
+
+/// The figures of speed, or with the word `scale` those of size.
+fn measure(word: &str) -> String {
     let mut report = String::new();
-    let mut line = |name: &str, samples: &[f64]| {
+    let figures: fn(Line<'_>) = if word == "scale" { scale::measure } else { speed };
+    figures(&mut |name, samples| {
         let samples: Vec<String> = samples.iter().map(|sample| format!("{sample:.4}")).collect();
         writeln!(report, "{name} {}", samples.join(" ")).expect("a string takes everything");
-    };
+    });
+    report
+}
 
+fn speed(line: Line<'_>) {
     // First of all, as on opening a link: the browser has not optimised the code yet.
     let text = link(OPERATIONS_5000);
     let (cold_ms, events) = timed(|| derive(&text).records.len());
@@ -87,7 +99,9 @@ fn measure() -> String {
     for lesson in checked() {
         line(&format!("checks/{}", lesson.about().name), &[explore(lesson)]);
     }
-    report
+
+    let (ms, runs) = timed(|| scale::survey(SURVEYED));
+    line("survey_runs_per_s", &[f64::from(runs) * 1e3 / ms]);
 }
 
 /// A write and a read in turns, at one clinic after the other.
@@ -192,7 +206,7 @@ fn timed<T>(what: impl FnOnce() -> T) -> (f64, T) {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
-    print!("{}", measure());
+    print!("{}", measure(&std::env::args().nth(1).unwrap_or_default()));
 }
 
 /// Whose checks are run: everybody's.
@@ -226,8 +240,8 @@ fn checked() -> [&'static dyn AnyLesson; 2] {
 
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen::prelude::wasm_bindgen]
-pub fn run() -> String {
-    measure()
+pub fn run(word: &str) -> String {
+    measure(word)
 }
 
 #[cfg(target_arch = "wasm32")]

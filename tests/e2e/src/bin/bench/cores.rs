@@ -1,0 +1,35 @@
+//! What a second core is worth to the native command, which `taskset` keeps to one or two.
+
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use crate::engine::CHECKS;
+use crate::figures::Side;
+use crate::table::Row;
+
+const ROUNDS: usize = 5;
+
+/// For the checks of every pattern that `engine` has measured, and for many runs.
+pub fn measure(command: &Path, engine: &Side) -> Result<Vec<Row>, String> {
+    eprintln!("the command, on one core and on two");
+    let checks = engine.after(CHECKS).map(|pattern| ["--check", "all", pattern]);
+    let runs = [["--sweep", "latency", "quorum"], ["--seeds", "1..2000", "quorum"]];
+    let row = |words: [&str; 3]| {
+        let gain = |_| Ok(seconds("0", command, &words)? / seconds("0,1", command, &words)?);
+        let gains = (0..ROUNDS).map(gain).collect::<Result<Vec<f64>, String>>()?;
+        Ok(Row::new(&format!("two cores / one: {}", words.join(" ")), "ratio", gains).at_least(1.6))
+    };
+    checks.chain(runs).map(row).collect()
+}
+
+fn seconds(cores: &str, command: &Path, words: &[&str]) -> Result<f64, String> {
+    let mut taskset = Command::new("taskset");
+    taskset.args(["--cpu-list", cores]).arg(command).args(words).stdout(Stdio::null());
+    let begin = Instant::now();
+    match taskset.status() {
+        Ok(status) if status.success() => Ok(begin.elapsed().as_secs_f64()),
+        Ok(status) => Err(format!("`{}` failed on cores {cores}: {status}.", words.join(" "))),
+        Err(error) => Err(format!("`taskset`, which Linux has, cannot be started: {error}.")),
+    }
+}

@@ -82,6 +82,8 @@ pub struct Device {
     pub features: Vec<(String, String)>,
 }
 
+const AS_OPENED: Device = Device { size: None, scale: 1.0, medium: "screen", features: Vec::new() };
+
 /// So often a driver is started before it is given up.
 const STARTS: u32 = 3;
 
@@ -102,8 +104,7 @@ impl Driver {
             .map_err(|error| format!("The asynchronous runtime does not start: {error}."))?;
         let profile = new_profile_folder()?;
         let (process, mut stdout, port) = announced(browser, &profile)?;
-        let device =
-            Device { size: None, scale: 1.0, medium: "screen", features: Vec::new() }.into();
+        let device = RefCell::new(AS_OPENED);
         // From here on, dropping the value cleans up.
         let mut driver = Self { browser, process, profile, runtime, client: None, device };
         // Read on: a driver that cannot write any more stands still, and so does its browser.
@@ -129,6 +130,24 @@ impl Driver {
             let (error, browser) = (error.to_string().replace('\n', " "), self.browser);
             format!("{browser:?} does not start ({error}): {}.", browser.program().2)
         })
+    }
+
+    /// Leaves one new tab, with no key held, nothing pretended and nothing in the console.
+    pub fn renew(&self) -> Result<(), String> {
+        let client = self.client();
+        let replaced = self.block_on(async {
+            client.release_actions().await?;
+            let old = client.windows().await?;
+            let new = client.new_window(true).await?.handle;
+            for tab in old {
+                client.switch_to_window(tab).await?;
+                client.close_window().await?;
+            }
+            client.switch_to_window(new).await
+        });
+        replaced.map_err(explain)?;
+        self.pretend(|device| *device = AS_OPENED)?;
+        self.console_errors().map(drop).map_err(explain)
     }
 
     pub fn client(&self) -> &Client {

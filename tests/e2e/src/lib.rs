@@ -1,7 +1,7 @@
 //! End-to-end harness: the built page on a static host, opened in a real browser.
 //!
 //! A test is a plain function: it opens a [`Page`], acts as a reader would, and asserts. Each page
-//! has its own server, driver and browser profile, so tests share nothing and may run in parallel.
+//! has its own server, origin and tab, so tests leave each other nothing and may run in parallel.
 //! The browser is the one that E2E_BROWSER names, `chromium` or `firefox`.
 
 mod axe;
@@ -10,6 +10,7 @@ mod driver;
 mod firefox;
 mod input;
 mod page;
+mod pool;
 mod server;
 
 use std::env;

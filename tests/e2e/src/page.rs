@@ -11,20 +11,21 @@ use fantoccini::{Client, Locator};
 use serde_json::{Value, json};
 
 use crate::chromium;
-use crate::driver::{Browser, ColorScheme, Driver, explain};
+use crate::driver::{Browser, ColorScheme, explain};
+use crate::pool::Lent;
 use crate::server::StaticServer;
 
 /// How long a call waits for what it looks for. Much more than any page should need.
 const PATIENCE: Duration = Duration::from_secs(15);
 const POLL: Duration = Duration::from_millis(40);
 
-/// The page in a browser of its own.
+/// The page in a browser that it has to itself.
 ///
 /// Calls that name an element by CSS selector take the first that matches and wait for one to
 /// appear. A call that fails panics, naming what it looked for; a test that fails for whatever
 /// reason leaves a screenshot in `target/e2e-failures/`.
 pub struct Page {
-    driver: Driver,
+    driver: Lent,
     server: StaticServer,
 }
 
@@ -49,7 +50,7 @@ impl Page {
     /// The same for the page of another folder.
     pub fn start_at(folder: PathBuf) -> Result<Self, String> {
         let server = StaticServer::start(folder)?;
-        Ok(Self { driver: Driver::start(Browser::chosen()?)?, server })
+        Ok(Self { driver: Lent::take()?, server })
     }
 
     /// The browser it is in.

@@ -7,8 +7,8 @@ use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -29,9 +29,7 @@ impl StaticServer {
             let folder = folder.display();
             return Err(format!("There is no page in {folder}: run `cargo xtask build` first."));
         }
-        let bound = TcpListener::bind("127.0.0.1:0");
-        let (listener, address) = bound
-            .and_then(|listener| listener.local_addr().map(|address| (listener, address)))
+        let (listener, address) = listen_anew()
             .map_err(|error| format!("The page cannot be served on a local port: {error}."))?;
         let over = Arc::new(AtomicBool::new(false));
         let thread = thread::spawn({
@@ -63,6 +61,20 @@ impl Drop for StaticServer {
         let _ = TcpStream::connect(self.address);
         if let Some(thread) = self.thread.take() {
             let _ = thread.join();
+        }
+    }
+}
+
+/// On a port that this program has not had: a browser remembers what an origin has stored.
+fn listen_anew() -> io::Result<(TcpListener, SocketAddr)> {
+    static HAD: Mutex<Vec<SocketAddr>> = Mutex::new(Vec::new());
+    let mut had = HAD.lock().unwrap_or_else(PoisonError::into_inner);
+    loop {
+        let listener = TcpListener::bind("127.0.0.1:0")?;
+        let address = listener.local_addr()?;
+        if !had.contains(&address) {
+            had.push(address);
+            return Ok((listener, address));
         }
     }
 }

@@ -95,3 +95,21 @@ fn a_screen_can_be_any_and_paper() {
     page.emulate_print();
     assert_eq!(matches("print"), true);
 }
+
+/// Most often the second page is in the browser of the first.
+#[test]
+fn a_page_finds_nothing_of_the_one_before() {
+    let traces = "return [localStorage.length, sessionStorage.length, history.length > 5,
+        innerWidth == 360, matchMedia('(prefers-reduced-motion: reduce)').matches].join()";
+    for _ in 0..2 {
+        let page = open("traces", "<body>");
+        assert_eq!(page.exec(traces), "0,0,false,false,false");
+        page.assert_no_console_errors();
+        page.set_viewport(360, 640);
+        page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
+        page.exec(
+            "localStorage.left = sessionStorage.left = 'behind'; console.error('left behind');
+             for (const entry of 'abcde') history.pushState(null, '', '#' + entry)",
+        );
+    }
+}

@@ -1,0 +1,60 @@
+//! Browsers that wait for the next page: starting one takes longer than most tests.
+//!
+//! A page gets a new tab, so it has its own history and device, and an origin that no other page
+//! has had (server.rs), so it has its own storage, caches and service worker.
+
+use std::ffi::c_int;
+use std::mem;
+use std::ops::Deref;
+use std::sync::{Mutex, MutexGuard, Once, PoisonError};
+use std::thread;
+
+use crate::driver::{Browser, Driver};
+
+fn idle() -> MutexGuard<'static, Vec<Driver>> {
+    static IDLE: Mutex<Vec<Driver>> = Mutex::new(Vec::new());
+    IDLE.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// A browser that nobody else uses as long as this value lives.
+pub struct Lent(Option<Driver>);
+
+impl Lent {
+    /// One that waits, or a new one.
+    pub fn take() -> Result<Self, String> {
+        static AT_EXIT: Once = Once::new();
+        AT_EXIT.call_once(|| assert_eq!(atexit(end_all), 0, "browsers would be left running"));
+        let waiting = idle().pop();
+        let driver = waiting.map_or_else(|| Driver::start(Browser::chosen()?), Ok)?;
+        Ok(Self(Some(driver)))
+    }
+}
+
+impl Deref for Lent {
+    type Target = Driver;
+
+    fn deref(&self) -> &Driver {
+        self.0.as_ref().expect("it is given back only when dropped")
+    }
+}
+
+/// A browser in which something has failed ends.
+impl Drop for Lent {
+    fn drop(&mut self) {
+        if let Some(driver) = self.0.take().filter(|it| !thread::panicking() && it.renew().is_ok())
+        {
+            idle().push(driver);
+        }
+    }
+}
+
+// Rust drops no statics, and its test harness has no step after the last test.
+unsafe extern "C" {
+    safe fn atexit(call: extern "C" fn()) -> c_int;
+}
+
+/// On a new thread, because the one that exits has lost the thread-locals that tokio needs.
+extern "C" fn end_all() {
+    let all = mem::take(&mut *idle());
+    let _ = thread::spawn(move || drop(all)).join();
+}

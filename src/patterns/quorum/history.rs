@@ -45,8 +45,8 @@ pub struct History {
     entries: SortedMap<OpId, Rc<Entry>>,
     /// Confirmed writes in the order of confirmation: version and place.
     saved: Vec<(Version, u32)>,
-    /// Which operations they were, in the same order.
-    writers: Vec<OpId>,
+    /// Those writes themselves, in the same order: every read looks at all of them.
+    writers: Vec<Rc<Entry>>,
     /// The first write that was given another time than the true one: by whom.
     skewed: Option<NodeId>,
     /// The highest of them.
@@ -111,13 +111,14 @@ impl History {
     fn end(&mut self, op: OpId, now: Time, ended: Ended) {
         self.clock += 1;
         self.ended = Some(op);
-        let entry = Rc::make_mut(self.entries.get_mut(&op).expect("what ends has begun"));
-        if let (Ended::Saved, Some(version)) = (&ended, entry.version) {
+        let entry = self.entries.get_mut(&op).expect("what ends has begun");
+        let saved = entry.version.filter(|_| ended == Ended::Saved);
+        Rc::make_mut(entry).ended.get_or_insert((self.clock, now, ended));
+        if let Some(version) = saved {
             self.saved.push((version, self.clock));
-            self.writers.push(op);
+            self.writers.push(Rc::clone(entry));
             self.highest = self.highest.max(Some(version));
         }
-        entry.ended.get_or_insert((self.clock, now, ended));
     }
 
     /// Every operation, by name.
@@ -192,7 +193,7 @@ impl History {
 
     /// Confirmed writes, in the order in which they were confirmed.
     pub fn confirmed(&self) -> impl DoubleEndedIterator<Item = &Entry> {
-        self.writers.iter().map(|op| &*self.entries[op])
+        self.writers.iter().map(|entry| &**entry)
     }
 
     /// The versions that a read which began at `place` has missed when it returned `copy`: writes

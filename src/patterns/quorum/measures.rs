@@ -77,14 +77,17 @@ struct Trip {
     back: u64,
 }
 
-/// The first `count` of these whose answers are back, with their places; of those that are back at
-/// once the one with the lower place comes first.
-fn first(trips: &[Trip], count: u16) -> impl Iterator<Item = (usize, &Trip)> {
-    let all = trips.iter().enumerate();
-    all.clone().filter(move |(at, trip)| {
-        let earlier = |(other, it): &(usize, &Trip)| (it.back, *other) < (trip.back, *at);
-        all.clone().filter(earlier).count() < usize::from(count)
-    })
+/// When the last of the first `count` answers is back.
+fn complete(trips: &[Trip], count: u16) -> u64 {
+    let counted = |at: usize| u64::from(is_among_first(trips, at, count)) * trips[at].back;
+    (0..trips.len()).map(counted).fold(0, u64::max)
+}
+
+/// Whether the answer at this place is one of the first `count`; of those that are back at once the
+/// one with the lower place comes first. Without branches, because no processor foresees chance.
+fn is_among_first(trips: &[Trip], at: usize, count: u16) -> bool {
+    let earlier = |(other, it): (usize, &Trip)| it.back < trips[at].back + u64::from(other < at);
+    trips.iter().enumerate().map(earlier).map(u16::from).sum::<u16>() < count
 }
 
 /// Draws `runs` writes and reads from the delays of the pattern, by the WARS model.
@@ -112,15 +115,15 @@ pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
     for _ in 0..runs {
         ask(0, &mut write);
         ask(2, &mut read);
-        let saved = first(&write, quorum.w).fold(0, |last, (_, trip)| trip.back.max(last));
-        let (mut answered, mut is_fresh) = (0, false);
-        for (at, trip) in first(&read, quorum.r) {
-            answered = trip.back.max(answered);
-            is_fresh |= saved + after.0 + trip.there >= write[at].there;
+        let saved = complete(&write, quorum.w);
+        let mut is_fresh = false;
+        for (at, trip) in read.iter().enumerate() {
+            let has_it = saved + after.0 + trip.there >= write[at].there;
+            is_fresh |= has_it & is_among_first(&read, at, quorum.r);
         }
         fresh += u32::from(is_fresh);
         writes.push(saved);
-        reads.push(answered);
+        reads.push(complete(&read, quorum.r));
     }
     let sorted = |mut all: Vec<u64>| {
         sort_numbers(&mut all);

@@ -122,6 +122,8 @@
 //! - `metrics`: by name, null where a run has none; units are in the names.
 //! - `end`: why the run ended.
 //! - `digest`: what a shared link carries in `run=`.
+//! - `logged`, only where the page has saved somebody's own log: `{line, when, fields}` for every
+//!   event, as that log has them.
 //!
 //! `--mermaid`, `--shiviz` and `--svg` print the same run for other programs and for people, and
 //! `--seeds A..B` prints a line for every seed: `{seed, metrics, properties, events, digest}`.

@@ -13,7 +13,7 @@
 use super::HOSTS_MAX;
 use super::entry::{Entry, short};
 use super::notes::Notes;
-use crate::sim::sorted::{sort_by, sort_by_key};
+use crate::sim::sorted::{SortedSet, sort_by, sort_by_key};
 
 /// So many entries of clocks are compared with others; then an arrow may repeat another.
 const WORK_MAX: usize = 200_000_000;
@@ -93,6 +93,26 @@ pub(super) struct Told {
     pub(super) edges: Vec<Edge>,
 }
 
+/// Where clocks leave out the hosts that they have not heard of, a 0 of a host that counts from 0
+/// is its first event. Such hosts then count from 1.
+pub(super) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
+    if entries.iter().flat_map(|entry| &entry.clock).all(|clock| clock.len() >= hosts.count) {
+        return;
+    }
+    let mut from_zero: SortedSet<String> = SortedSet::new();
+    for entry in entries.iter().filter(|entry| entry.own() == Some(0)) {
+        if from_zero.insert(entry.host.clone()) {
+            let host = short(&entry.host);
+            notes.remark(entry.line, || {
+                format!("{host} counts its events from 0, so its counts are shown one higher.")
+            });
+        }
+    }
+    for (host, count) in entries.iter_mut().flat_map(|entry| &mut entry.clock).flatten() {
+        *count = count.saturating_add(from_zero.contains(host.as_str()).into());
+    }
+}
+
 /// Reads the clocks of `entries`.
 pub(super) fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Told {
     let mut reader = Reader {
@@ -105,6 +125,7 @@ pub(super) fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Told 
         work: 0,
     };
     reader.lay(notes);
+    (0..hosts.count).for_each(|host| reader.lower_slips(host, notes));
     let (mut known, mut asked) = (vec![0; hosts.count], vec![0; hosts.count]);
     for host in 0..hosts.count {
         reader.follow(host, (&mut known, &mut asked), notes);
@@ -138,6 +159,16 @@ fn numbered(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Vec<Vec<(u32
         all.push(clock);
     }
     all
+}
+
+/// How many events of `host` a clock knows.
+fn count_of(clock: &[(u32, u64)], host: u32) -> u64 {
+    clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
+}
+
+/// "1 event", "2 events"
+fn events(count: u64) -> String {
+    format!("{count} event{}", if count == 1 { "" } else { "s" })
 }
 
 struct Reader<'e> {
@@ -194,7 +225,8 @@ impl Reader<'_> {
             1 => {}
             0 => notes.remark(self.line(*at), || {
                 format!(
-                    "{host} counts its events from 0, so nobody can say that they know the first."
+                    "{host} counts its events from 0, but in other clocks 0 means none, so a \
+                     message from its first event has no arrow."
                 )
             }),
             _ => notes.remark(self.line(*at), || {
@@ -203,7 +235,7 @@ impl Reader<'_> {
         }
         for pair in lane.windows(2) {
             let ((before, earlier), (count, at)) = (pair[0], pair[1]);
-            if !counts(at) || count == before + 1 {
+            if !counts(at) || count - before == 1 {
                 continue;
             }
             let (line, other) = (self.line(at), self.line(earlier));
@@ -218,6 +250,49 @@ impl Reader<'_> {
                 }),
             }
         }
+    }
+
+    /// Lowers a count that the next clock of its host takes back, if it cannot be true anyway.
+    /// Believed, one wrong digit would hide the messages that come after it.
+    fn lower_slips(&mut self, host: usize, notes: &mut Notes) {
+        let mut lane = self.lanes[host].clone();
+        lane.retain(|at| self.entries[*at as usize].own().is_some());
+        for pair in lane.windows(2).rev() {
+            let [at, next] = [pair[0], pair[1]];
+            for place in 0..self.clocks[at as usize].len() {
+                let (other, count) = self.clocks[at as usize][place];
+                let lower = count_of(&self.clocks[next as usize], other);
+                if lower < count && self.is_slip(at, (other, count), lower) {
+                    notes.wrong(self.line(at), || {
+                        format!(
+                            "{} cannot know {} of {} yet, and in line {} it knows {lower}. The \
+                             diagram takes {lower} here, too.",
+                            short(self.name(host)),
+                            events(count),
+                            short(self.name(other as usize)),
+                            self.line(next),
+                        )
+                    });
+                    self.clocks[at as usize][place].1 = lower;
+                }
+            }
+            self.clocks[at as usize].retain(|(_, count)| *count > 0);
+        }
+    }
+
+    /// Whether entry `at` cannot know that event of `other`, of which the next knows only `lower`.
+    fn is_slip(&mut self, at: u32, (other, count): (u32, u64), lower: u64) -> bool {
+        // A clock that leaves a host out may have forgotten it; one that names it is a witness.
+        let is_denied = lower > 0;
+        let Ok(place) = self.counts[other as usize].binary_search(&count) else { return is_denied };
+        let theirs = &self.clocks[self.lanes[other as usize][place] as usize];
+        let (host, ours) = (self.hosts.of[at as usize], &self.clocks[at as usize]);
+        let comes_later = count_of(theirs, host) >= count_of(ours, host).max(1);
+        if comes_later || !is_denied || self.work > WORK_MAX {
+            return comes_later;
+        }
+        self.work += theirs.len();
+        theirs.iter().any(|(third, count)| *count > count_of(ours, *third))
     }
 
     /// Finds what the entries of a host follow from. `known` and `asked` have a 0 for every host.
@@ -258,8 +333,9 @@ impl Reader<'_> {
             if let (Some((other, count, was)), Some(before)) = (forgot, before) {
                 notes.wrong(self.line(at), || {
                     format!(
-                        "{} knows {count} events of {} here, but knew {was} in line {}.",
+                        "{} knows {} of {} here, but knew {was} in line {}.",
                         short(&self.entries[at as usize].host),
+                        events(count),
                         short(self.name(other as usize)),
                         self.line(before),
                     )
@@ -335,8 +411,9 @@ impl Reader<'_> {
         if let Some((from, third, count)) = less {
             notes.wrong(self.line(at), || {
                 format!(
-                    "it follows from line {}, which knows {count} events of {}, but knows only {}.",
+                    "it follows from line {}, which knows {} of {}, but its own clock has only {}.",
                     self.line(from),
+                    events(count),
                     short(self.name(third as usize)),
                     known[third as usize],
                 )

@@ -12,6 +12,7 @@ use crate::sim::lines::Lines;
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{NodeId, Time};
+use serde::Deserialize;
 use serde_json::Value;
 
 /// The run in a document; `None` for what is none.
@@ -101,10 +102,13 @@ impl Reader<'_> {
             when: record.time.exact().to_string(),
             fields: Vec::new(),
         });
-        let told = told.collect();
+        let (name, told) = match Vec::<Told>::deserialize(&self.all["logged"]) {
+            Ok(logged) if logged.len() == count => (String::new(), logged),
+            _ => (text(self.all, "link"), told.collect()),
+        };
         let is_timed = records.iter().any(|record| record.time > Time(0));
         let recorded = Recorded { cast, records, letters, stretches, merges, keepers, is_timed };
-        Some(Execution::new(text(self.all, "link"), recorded, told, Vec::new()))
+        Some(Execution::new(name, recorded, told, Vec::new()))
     }
 
     fn record(&self, at: u32, event: &Value, letters: usize) -> Option<Record> {

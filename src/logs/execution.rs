@@ -12,11 +12,12 @@ use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::sim::time::{NodeId, Span, Time, parse_us};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
 /// What a log says of an event, besides what is drawn.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Told {
     /// Its line in the log, from 1; 0 for what has none.
     pub line: u32,
@@ -68,6 +69,7 @@ impl Execution {
             us.iter_mut().for_each(|us| us.reverse());
         }
         let hosts = Hosts::of(&entries)?;
+        clocks::count_from_one(&mut entries, &hosts, &mut notes);
         let mut told = clocks::read(&entries, &hosts, &mut notes);
         let has_clocks = entries.iter().any(|entry| entry.clock.is_some());
         if let (false, Some(us)) = (has_clocks, &us) {

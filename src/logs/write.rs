@@ -1,10 +1,12 @@
-//! An execution as a log for ShiViz, and as a table for spreadsheets. Clocks are counted anew, from
-//! 1 at every host, so that others accept them.
+//! An execution as a JSON document, as a log for ShiViz, and as a table for spreadsheets. For the
+//! last two clocks are counted anew, from 1 at every host, so that others accept them.
 
-use super::Execution;
-use crate::lesson::Trace;
+use super::{Execution, Told};
+use crate::lesson::document::Document;
 use crate::lesson::exercise::hand_in::cell;
 use crate::lesson::trace::{Ending, Record, RecordKind};
+use crate::lesson::{Link, Trace};
+use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Write;
 use std::ops::Range;
@@ -17,6 +19,20 @@ const LENGTH_MAX: usize = 100_000_000;
 /// How ShiViz reads a log that says times, and one that does not.
 const TIMED: &str = r"\[(?<time>[^\]]*)\] (?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const UNTIMED: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+
+/// The document of a run, and in `logged` what the log says of every event besides.
+pub fn json(execution: &Execution) -> Result<String, String> {
+    #[derive(Serialize)]
+    struct Logged<'e, D> {
+        #[serde(flatten)]
+        document: D,
+        logged: &'e [Told],
+    }
+    let link = Link::of(execution.trace.pattern);
+    let document = Document::new(&link, &execution.trace);
+    serde_json::to_string(&Logged { document, logged: &execution.told })
+        .map_err(|why| why.to_string())
+}
 
 /// The log for ShiViz. The error is a sentence.
 pub fn shiviz(execution: &Execution) -> Result<String, String> {

@@ -180,7 +180,8 @@ pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scen
         label: format!(
             "Space-time diagram: {} nodes and {} events{}. The playhead is at event {}{}.",
             trace.cast.len(),
-            trace.records.len(),
+            // The start of a log is ours.
+            trace.records.len() - usize::from(trace.is_recorded()),
             when(" until ", trace.last()),
             plot.cursor,
             when(", ", plot.cursor),

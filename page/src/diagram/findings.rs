@@ -110,7 +110,7 @@ fn alone(panel: &Panel, event: u32) -> Html {
     html! {
         <>
             <span class="words"><b>{ format!("Event {event}: ") }</b>
-                { "what is faint did not influence it, nor did it influence that." }
+                { "its past and future stay clear; concurrent events are faint." }
                 if session.cursor == event {
                     <span class="soft">{ " Shift and click another to compare." }</span>
                 }

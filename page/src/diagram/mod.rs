@@ -20,7 +20,7 @@ use legend::signs;
 use pane::Pane;
 use patternscope::lesson::Trace;
 use patternscope::lesson::trace::RecordKind;
-use patternscope::session::{Action, Time};
+use patternscope::session::{Action, NodeId, Session, Time};
 use patternscope::view::{
     Axis, Ghost, Grip, SpacetimeOptions, Target, event_near, fold, frontier_at, lane_height,
     share_at, sides, spacetime, time_at,
@@ -84,7 +84,7 @@ pub fn Diagram(props: &Props) -> Html {
     );
     let asked = props.lanes.clone();
     let room_for = asked.as_ref().map_or(room_for, |lanes| lanes.len());
-    let lanes = asked.or((*telling).clone());
+    let lanes = asked.or_else(|| Some(with_playhead((*telling).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
     let options = SpacetimeOptions {
         width,
@@ -140,6 +140,16 @@ pub fn Diagram(props: &Props) -> Html {
             { desk.tools(&everybody) }
         </section>
     }
+}
+
+/// A log is searched and not played, so the event at its playhead needs a lane: that of the last.
+fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
+    let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_recorded());
+    let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
+    let mut lanes = lanes.to_vec();
+    lanes.pop();
+    lanes.insert(lanes.partition_point(|other| *other < node), node);
+    lanes.into()
 }
 
 impl Desk {

@@ -6,9 +6,9 @@
 //!                                     └─ Search ─▶ Finder ─ Found ─▶┘
 //! ```
 
-mod compared;
 mod finder;
 mod intake;
+mod lists;
 pub mod save;
 mod side;
 
@@ -17,9 +17,9 @@ use crate::exercise::bytes_of;
 use crate::keys::{Listener, listen_first};
 use crate::part::part;
 use crate::words::set_title;
-use compared::{Compared, compared};
 use finder::Finder;
 use intake::{Drops, Typed, intake};
+use lists::{Compared, compared};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};

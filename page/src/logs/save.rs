@@ -1,8 +1,6 @@
 //! Saves a log for other programs: it comes with what else is saved, and not with the log's page.
 
 use crate::save::{save_drawing, save_text, whole};
-use patternscope::lesson::Link;
-use patternscope::lesson::document::Document;
 use patternscope::logs::{Execution, write};
 use patternscope::session::NodeId;
 use patternscope::view::{Axis, Sheet, SpacetimeOptions, spacetime};
@@ -71,14 +69,14 @@ fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
         Format::Shiviz => ("text/plain", "shiviz.log", write::shiviz(execution)),
         // Not the name of a table that somebody has opened.
         Format::Table => ("text/csv", "events.csv", write::table(execution)),
-        Format::Json => {
-            let link = Link::of(execution.trace.pattern);
-            let text = serde_json::to_string(&Document::new(&link, &execution.trace));
-            ("application/json", "json", text.map_err(|why| why.to_string()))
-        }
+        Format::Json => ("application/json", "json", write::json(execution)),
+    };
+    let caveat = match execution.notes.iter().any(|note| note.is_wrong) {
+        true => " It has what the diagram shows, without the contradictions of your log.",
+        false => "",
     };
     news.set(match text {
-        Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text),
+        Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text) + caveat,
         Err(why) => why,
     });
 }

@@ -1,6 +1,7 @@
 //! One execution on the page: its diagram, and everything that can be asked of it.
 
 use super::Msg;
+use super::lists::influences;
 use super::save::Logged;
 use crate::address::window;
 use crate::diagram::Diagram;
@@ -11,6 +12,7 @@ use crate::widgets::icon::icon;
 use patternscope::logs::search::{found, next};
 use patternscope::logs::{Execution, Note};
 use patternscope::session::{NodeId, Session};
+use patternscope::view::Target;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::html::Scope;
@@ -33,13 +35,24 @@ pub struct Side {
     found: Vec<u32>,
     /// The hosts that are shown; `None`: as many as have room.
     lanes: Option<Rc<[NodeId]>>,
+    /// How many hosts have a name that is asked for, if any is.
+    named: Option<usize>,
 }
 
 impl Side {
     pub fn new(place: (usize, usize), execution: Rc<Execution>) -> Side {
         let session = Rc::new(Session::of_log(execution.trace.clone()));
         let player = Player::new(Callback::noop());
-        Side { place, execution, session, player, words: String::new(), found: vec![], lanes: None }
+        Side {
+            place,
+            execution,
+            session,
+            player,
+            words: String::new(),
+            found: vec![],
+            lanes: None,
+            named: None,
+        }
     }
 
     /// Searches for `words`, and goes to the first event from here on that says them.
@@ -74,7 +87,9 @@ impl Side {
             parts.iter().any(|part| !part.is_empty() && name.contains(part))
         };
         let all = (0..).map(NodeId).take(self.execution.trace.cast.len());
-        let lanes: Vec<NodeId> = all.filter(fits).take(BUTTONS_MAX).collect();
+        let mut lanes: Vec<NodeId> = all.filter(fits).collect();
+        self.named = parts.iter().any(|part| !part.is_empty()).then_some(lanes.len());
+        lanes.truncate(BUTTONS_MAX);
         self.lanes = (!lanes.is_empty()).then(|| lanes.into());
     }
 
@@ -107,6 +122,9 @@ impl Side {
                 <div class="frame" style={format!("height:clamp(230px,{height}px,66vh)")}>
                     <Diagram ..props />
                 </div>
+                if let Some(Target::Event(event)) = self.session.selected {
+                    { influences(link, at, &self.execution, event) }
+                }
             </section>
         }
     }
@@ -194,13 +212,21 @@ impl Side {
     fn hosts(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
         let trace = &self.execution.trace;
         if trace.cast.len() > BUTTONS_MAX {
-            let onchange = link.callback(move |event: Event| {
+            let oninput = link.callback(move |event: InputEvent| {
                 Msg::Choose(at, event.target_unchecked_into::<HtmlInputElement>().value())
             });
+            let named = match self.named {
+                Some(0) => "No host has such a name.".to_string(),
+                Some(many) if many > BUTTONS_MAX => format!("{BUTTONS_MAX} of {many} are shown."),
+                _ => String::new(),
+            };
             return html! {
+                <>
                 <input class="text" type="search" placeholder="Hosts: a part of a name, another"
                     aria-label="Show only hosts whose names contain" data-test="log-hosts" size="30"
-                    {onchange} />
+                    {oninput} />
+                <span role="status" class="soft" data-test="log-named">{ named }</span>
+                </>
             };
         }
         let host = |node: NodeId| {

@@ -86,3 +86,11 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
         }
     }
 }
+
+#[test]
+fn a_saved_document_keeps_the_lines_and_times_of_a_log() {
+    let log = one("time,host,event,level\n10:00:01,a,asks,info\n10:00:03,b,fails,error\n");
+    let again = one(&crate::logs::write::json(&log).expect("a document"));
+    assert_eq!((again.told[2].line, again.told[2].when.as_str()), (3, "10:00:03"));
+    assert_eq!((again.name, again.told), (log.name, log.told));
+}

@@ -46,9 +46,29 @@ fn where_clocks_contradict_each_other_it_is_told_and_the_rest_is_shown() {
     check(
         &["a 1", "a 2", "b 1 a 2", "c 1 b 1 a 1"],
         &["a 1 → c 1", "a 2 → b 1", "b 1 → c 1"],
-        &["! 7: it follows from line 5, which knows 2 events of a, but knows only 1"],
+        &["! 7: it follows from line 5, which knows 2 events of a, but its own clock has only 1"],
     );
     check(&["a 1", "b 1 a 1 b 1"], &["a 1 → b 1"], &[]);
+}
+
+#[test]
+fn one_count_that_is_too_high_hides_no_message() {
+    let arrows = ["a 1 → b 1", "a 3 → b 3", "b 2 → a 2"];
+    for count in [2, 3, 31] {
+        let slip = format!("b 1 a {count}");
+        let note = format!("! 3: b cannot know {count} events of a yet, and in line 5 it knows 1.");
+        check(&["a 1", &slip, "b 2 a 1", "a 2 b 2", "a 3 b 2", "b 3 a 3"], &arrows, &[&note]);
+    }
+    // What may be true is believed, and the next clock is the one that is wrong.
+    check(&["a 1", "a 2", "b 1 a 2", "b 2 a 1"], &["a 2 → b 1"], &["! 7: b knows 1 event of a"]);
+}
+
+#[test]
+fn a_0_is_an_event_only_where_clocks_leave_out_what_they_do_not_know() {
+    let notes = ["1: a counts its events from 0, so", "3: b counts its events from 0, so"];
+    check(&["a 0", "b 0 a 0"], &["a 1 → b 1"], &notes);
+    let notes = ["1: a counts its events from 0, but", "3: b counts its events from 0, but"];
+    check(&["a 0 b 0", "b 0 a 0"], &[], &notes);
 }
 
 #[test]

@@ -66,6 +66,31 @@ fn a_stretch_of_a_run_is_saved_as_a_gif() {
     page.assert_no_console_errors();
 }
 
+#[test]
+fn a_gif_is_the_same_from_a_worker_and_from_the_page() {
+    let counted = "window.Worker = class extends Worker {
+        constructor(...how) {
+            super(...how);
+            window.busy += 1;
+            this.addEventListener('message', () => window.answers += 1);
+        }
+        terminate() { super.terminate(); window.busy -= 1; }
+    };";
+    let refused = "window.Worker = function () { throw new DOMException('none here') };";
+    let [beside, here] = [(counted, true), (refused, false)].map(|(script, is_beside)| {
+        let page = open("#/quorum?at=5");
+        page.exec(&format!("window.busy = window.answers = 0; {script}"));
+        choose(&page, "film-from", 3);
+        choose(&page, "film-to", 4);
+        page.click("[data-test=film-make]");
+        page.wait_until("a film, and no worker left", "saved.length == 1 && busy == 0");
+        assert_eq!(page.exec("return answers > 5"), is_beside);
+        page.assert_no_console_errors();
+        page.exec("return saved[0].bytes.join()")
+    });
+    assert!(beside == here, "the two files differ");
+}
+
 /// What a part tells of has happened when the story stops there.
 #[test]
 fn this_part_is_what_led_to_its_stop() {

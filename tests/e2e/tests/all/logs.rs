@@ -38,6 +38,9 @@ fn a_pasted_log_is_drawn_and_its_contradiction_is_told() {
     page.click("[data-test=contradiction] button");
     page.wait_text("[data-test=log-event]", "Event 3 · line 5 bob: <b>forgets</b>");
     assert_eq!(page.count("[data-test=log-event] b b"), 0, "what people wrote stays text");
+    page.wait_text("[data-test=log-past] h2", "2 events could have influenced event 3");
+    page.click("[data-test=log-past] button");
+    page.wait_text("[data-test=log-future]", "bob: <b>forgets</b>");
     page.assert_no_console_errors();
 }
 
@@ -73,6 +76,23 @@ fn a_log_of_ten_thousand_events_is_searched_without_waiting() {
     page.wait_text("[data-test=log-event]", "Event 20");
     fs::remove_file(path).expect("removed");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn among_many_hosts_what_is_found_has_a_lane() {
+    let rows: Vec<String> = (0..300).map(|at| format!("h{at},works on #{at}.")).collect();
+    let (page, path) = (open(), file("hosts.csv", &format!("host,event\n{}", rows.join("\n"))));
+    choose(&page, &path);
+    page.type_keys("[data-test=log-search]", "#297.");
+    page.wait_until(
+        "its lane",
+        "[...document.querySelectorAll('.diagram text')].some(it => it.textContent == 'h297')",
+    );
+    page.type_keys("[data-test=log-hosts]", "h1");
+    page.wait_text("[data-test=log-named]", "24 of 111 are shown.");
+    page.type_keys("[data-test=log-hosts]", "z");
+    page.wait_text("[data-test=log-named]", "No host has such a name.");
+    fs::remove_file(path).expect("removed");
 }
 
 #[test]

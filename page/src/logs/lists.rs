@@ -1,0 +1,89 @@
+//! Lists of events: what only one of two executions has, and what an event has to do with.
+
+use super::{Msg, YourLog};
+use patternscope::lesson::trace::Relation;
+use patternscope::logs::Execution;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// So many events are in a list at most.
+const LISTED: usize = 100;
+
+/// Two executions that are compared.
+pub struct Compared<'c> {
+    /// How many events both have.
+    pub shared: usize,
+    /// The name of each, and the events that only it has.
+    pub only: [(String, &'c Execution, &'c Vec<u32>); 2],
+}
+
+/// The two lists, if two executions are compared.
+pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
+    let Some(Compared { shared, only }) = found else { return html! {} };
+    let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
+        html! {
+            <section class="card" data-test={format!("only-{at}")}>
+                <h2>{ format!("{} only in {name}", events(only.len())) }</h2>
+                { list(link, at, execution, only) }
+            </section>
+        }
+    };
+    html! {
+        <>
+            <p role="status" data-test="log-difference">
+                { format!("{} are the same in both: same host, same text.", events(*shared)) }
+            </p>
+            <div class="beside">{ for only.iter().enumerate().map(list) }</div>
+        </>
+    }
+}
+
+/// The past and the future of an event on this side, each with the nearest first.
+pub fn influences(link: &Scope<YourLog>, side: usize, execution: &Execution, event: u32) -> Html {
+    let relations = execution.trace.relations(event);
+    let is = |relation: Relation, at: u32| relations[at as usize] == relation;
+    let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
+    let past: Vec<u32> = earlier.filter(|at| is(Relation::Before, *at)).collect();
+    let future: Vec<u32> = later.filter(|at| is(Relation::After, *at)).collect();
+    html! {
+        <div class="beside">
+            <section class="card" data-test="log-past">
+                <h2>{ format!("{} could have influenced event {event}", events(past.len())) }</h2>
+                { list(link, side, execution, &past) }
+            </section>
+            <section class="card" data-test="log-future">
+                <h2>{ format!("Event {event} could have influenced {}", events(future.len())) }</h2>
+                { list(link, side, execution, &future) }
+            </section>
+        </div>
+    }
+}
+
+fn events(count: usize) -> String {
+    match count {
+        1 => "1 event".to_string(),
+        many => format!("{many} events"),
+    }
+}
+
+/// Each leads to its place in the diagram of this side.
+fn list(link: &Scope<YourLog>, side: usize, execution: &Execution, events: &[u32]) -> Html {
+    let trace = &execution.trace;
+    let one = |event: &u32| {
+        let (event, record) = (*event, trace.record(*event));
+        let host = record.node.map_or("", |node| trace.name(node));
+        let go = link.callback(move |_: MouseEvent| Msg::Look(side, event));
+        html! {
+            <li><button class="inline" onclick={go}>{ format!("Event {event}") }</button>
+                { " " }<b>{ host }</b>{ ": " }{ &record.text }</li>
+        }
+    };
+    html! {
+        <>
+            <ul class="events">{ for events.iter().take(LISTED).map(one) }</ul>
+            if events.len() > LISTED {
+                <p class="soft">{ format!("{} more are not listed.", events.len() - LISTED) }</p>
+            }
+        </>
+    }
+}

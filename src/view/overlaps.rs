@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! A   ├──── holds, 33 ──╱╱╱╱┤
-//!                       ╱╱╱╱  both: 420ms
+//!                       ╱╱╱╱  2 holders: 420ms
 //! B                    ├╱╱╱╱─────── holds, 34 ────┤
 //! ```
 
@@ -86,7 +86,7 @@ pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     let now = plot.trace.record(plot.cursor).time;
     let mut shapes = Vec::new();
     for Drawn { overlap, left, right, top, low } in drawn(plot) {
-        let text = format!("both: {}", overlap.to.since(overlap.from));
+        let text = format!("2 holders: {}", overlap.to.since(overlap.from));
         let wide = text_width(&text, SIZE, Face::Sans);
         let inside = |at: &Point| plot.scale.shows(at.x) && plot.scale.shows(at.x + wide);
         let y = (top + low) / 2.0 + 4.2;

@@ -399,7 +399,8 @@ fn value(panel: &Panel, name: &str) -> Html {
     let Some(param) = declared.params.get(name) else { return html! {} };
     let text = param.text(declared.values.get(param.name));
     let (least, most) = param.range_for(&declared.values);
-    let is_number = matches!(param.kind, Kind::Number { .. });
+    // A field for numbers would show nothing of "10%" or "off".
+    let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();

@@ -142,6 +142,11 @@ fn defaults(trace: &Trace, spec: &CommandSpec) -> Vec<String> {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(_, _, default) => default.to_string(),
         ArgKind::Row(..) => String::new(),
+        // The first of its kind is the one that is asked.
+        ArgKind::Node(kind) if kind == spec.to => {
+            let last = trace.cast.iter().rfind(|actor| actor.kind == kind);
+            last.map_or_else(String::new, |actor| actor.code.clone())
+        }
         ArgKind::Node(kind) => {
             // A second node of a kind is another one: money goes from one account to the next.
             let earlier = spec.args.iter().take_while(|other| other.label != arg.label);
@@ -187,10 +192,10 @@ fn field(
             let codes: Vec<String> = trace.cast.iter().map(|actor| actor.code.clone()).collect();
             let pick = set.reform(move |node: NodeId| codes[node.index()].clone());
             html! {
-                <>
-                    <span class="soft" aria-hidden="true">{ arg.label }</span>
+                <span>
+                    <span class="soft" aria-hidden="true">{ arg.label }{ "\u{a0}" }</span>
                     { node_select(trace, kind, chosen, arg.label, pick) }
-                </>
+                </span>
             }
         }
     }

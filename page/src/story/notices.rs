@@ -111,7 +111,7 @@ fn broken(panel: &Panel) -> Option<Html> {
     let now = session.stands(verdict);
     Some(html! {
         <p class="notice bad" data-test="broken"><span><b>{ verdict.title }</b>
-            { if verdict.promised.is_ok() { ": broken. " } else { ": not in this run. " } }
+            { if verdict.promised.is_ok() { ": broken. " } else { ": does not hold here. " } }
             { capital(&now.words) }{ ". " }{ for now.event.map(|event| go_to(panel, event)) }</span>
         </p>
     })

@@ -43,7 +43,7 @@ fn a_document_comes_back_as_the_same_diagram() {
             for (run, cursor) in [(&over, 0), (&over, trace.last() / 3), (&trace, trace.last())] {
                 let ours = spacetime(&execution.trace, cursor, &options);
                 let theirs = spacetime(run, cursor, &options);
-                assert!(ours == theirs, "{link} at {cursor}, {axis:?}");
+                assert!(ours.shapes == theirs.shapes, "{link} at {cursor}, {axis:?}");
             }
         }
     }

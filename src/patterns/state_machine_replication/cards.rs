@@ -6,7 +6,7 @@ use super::message::{Item, Timer};
 use super::rules::Answer;
 use super::state::{Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Votes, Wants};
 use super::text::{card as words, letter, node};
-use super::voters::Voters;
+use super::voters::{Seat, Voters};
 use super::{Raft, Replication};
 use crate::lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
 use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
@@ -15,6 +15,9 @@ use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
 pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         Node::Server(_) if raft.replication == Replication::None => (String::new(), Tone::Plain),
+        Node::Server(server) if raft.seat(world, id) != Seat::Votes => {
+            (words::term_outside(server.term), tone(server))
+        }
         Node::Server(server) => (words::term(server.term), tone(server)),
         Node::Sensor(client) => (words::number(client.sequence), Tone::Plain),
         Node::Desk(desk) => (words::event(desk.subscriber.next - 1), Tone::Plain),
@@ -46,9 +49,10 @@ pub(super) fn glance(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
             Card { line: words::last_event(subscriber), ..Card::default() }
         }
         Node::Desk(desk) => {
-            let line = match desk.client.open {
-                Some(_) => words::waits(&desk.client),
-                None => words::last_event(&desk.subscriber),
+            let is_only_told = desk.client.told.is_some() && desk.subscriber.last.is_none();
+            let line = match desk.client.open.is_some() || is_only_told {
+                true => words::waits(&desk.client),
+                false => words::last_event(&desk.subscriber),
             };
             Card { line, tone: asking(&desk.client), ..Card::default() }
         }

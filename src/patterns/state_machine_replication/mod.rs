@@ -538,7 +538,8 @@ impl Lesson for Raft {
             },
             ArgSpec { label: text::VALUE, kind: ArgKind::Number(-50, 1_000, 85) },
         ];
-        const WHICH: &[ArgSpec] = &[ArgSpec { label: text::NODE, kind: ArgKind::Node("node") }];
+        const NEW: &[ArgSpec] = &[ArgSpec { label: text::TO_ADD, kind: ArgKind::Node("node") }];
+        const OLD: &[ArgSpec] = &[ArgSpec { label: text::TO_REMOVE, kind: ArgKind::Node("node") }];
         let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
         vec![
             spec("reading", text::SEND_READING, "sensor", READING),
@@ -549,8 +550,8 @@ impl Lesson for Raft {
             spec("unsubscribe", text::UNSUBSCRIBE, "operators", &[]),
             spec("damage", text::DAMAGE, "node", &[]),
             spec("repair", text::REPAIR, "node", &[]),
-            spec("add", text::ADD, "node", WHICH),
-            spec("remove", text::REMOVE, "node", WHICH),
+            spec("add", text::ADD, "node", NEW),
+            spec("remove", text::REMOVE, "node", OLD),
         ]
     }
 

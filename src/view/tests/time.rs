@@ -163,7 +163,7 @@ fn two_holders_are_shaded_and_one_is_not() {
         bands(&scene),
         ["Node A and Node B both have the lease, from 5.08\u{a0}s until 5.5\u{a0}s: 420\u{a0}ms"]
     );
-    assert_eq!(texts(&scene, "overlap-text")[0].1, "both: 420\u{a0}ms");
+    assert_eq!(texts(&scene, "overlap-text")[0].1, "2 holders: 420\u{a0}ms");
     for query in [
         "lease",
         "lease?latency=constant&skip=all&do=1s.cut.A-L",

@@ -339,3 +339,10 @@ fn a_missing_rule_breaks_something_in_random_runs() {
     let found = (0..2_000).find_map(|number| play(number, "compare-logs").err());
     assert!(found.is_some(), "nothing breaks");
 }
+
+#[test]
+fn the_stage_says_which_nodes_are_not_among_the_voters() {
+    let trace = run(link("replace"));
+    let is_out = |event: u32, id: NodeId| trace.stage().card(event, id).badge.starts_with("out");
+    assert_eq!([is_out(0, A), is_out(0, D), is_out(trace.last(), D)], [false, true, false]);
+}

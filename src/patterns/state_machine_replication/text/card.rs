@@ -137,6 +137,11 @@ pub fn term(term: u32) -> String {
     format!("T{term}")
 }
 
+/// Of a node that is not among the voters.
+pub fn term_outside(term: u32) -> String {
+    format!("out T{term}")
+}
+
 pub fn number(number: u32) -> String {
     format!("#{number}")
 }

@@ -384,7 +384,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "replace",
-        "A crashed node is replaced while the cluster works",
+        "A new member is added, and a crashed one is removed",
         "Node B has crashed for good, and Node D stands by. Watch Node D from 500 ms on: it copies \
          the log, then it votes. Only when that is committed does Node B lose its vote.",
     ),
@@ -490,9 +490,10 @@ pub const SUBSCRIBE: &str = "Subscribe to the event stream";
 pub const UNSUBSCRIBE: &str = "Unsubscribe";
 pub const DAMAGE: &str = "Damage the log's disk";
 pub const REPAIR: &str = "Put in a new disk";
-pub const ADD: &str = "Add a node to the cluster";
-pub const REMOVE: &str = "Remove a node from the cluster";
-pub const NODE: &str = "node";
+pub const ADD: &str = "Ask the leader to add a node";
+pub const REMOVE: &str = "Ask the leader to remove a node";
+pub const TO_ADD: &str = "node to add";
+pub const TO_REMOVE: &str = "node to remove";
 pub const NOT_SENSED: &str = "a sensor reads temperature, vibration or energy";
 
 pub fn no_command(verb: &str) -> String {

@@ -242,7 +242,9 @@ impl fmt::Display for Note {
             Note::Denied { tx } => {
                 write!(f, "{tx} is rejected: the account does not hold enough money.")
             }
-            Note::Audited { sum, .. } => write!(f, "{} is the sum of all balances.", money(*sum)),
+            Note::Audited { sum, .. } => {
+                write!(f, "{} is the sum of the balances that it has read.", money(*sum))
+            }
             Note::Pending { tx, amount } => {
                 write!(f, "{} of it is pending until {tx} is complete.", money(*amount))
             }

@@ -284,8 +284,8 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "saga-audit",
         "During a saga, an audit finds $1,000 too little",
-        "The audit at 30 ms reads A after the debit and B before the credit. No money is lost, but \
-         the audit sees a transfer that is half done.",
+        "The audit at 30 ms reads Node 1 after the debit and Node 2 before the credit. No money is \
+         lost, but the audit sees a transfer that is half done.",
     ),
     phrase(
         "saga-seen",

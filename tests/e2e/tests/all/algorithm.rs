@@ -112,3 +112,9 @@ fn on_a_phone_the_algorithm_has_a_tab() {
     page.click("[data-test=switch-read-repair]");
     page.wait_for("[data-test=line-read-repair].off");
 }
+
+#[test]
+fn a_setting_with_a_unit_is_shown_in_its_line() {
+    let page = open("#/state-machine-replication?reads=lease&drift=20%25");
+    assert_eq!(page.prop("[data-test=value-drift]", "value").as_deref(), Some("20%"));
+}

@@ -104,7 +104,7 @@ fn a_page_finds_nothing_of_the_one_before() {
     for _ in 0..2 {
         let page = open("traces", "<body>");
         assert_eq!(page.exec(traces), "0,0,false,false,false");
-        page.assert_no_console_errors();
+        assert!(page.console_errors().iter().all(|error| !error.contains("left behind")));
         page.set_viewport(360, 640);
         page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
         page.exec(

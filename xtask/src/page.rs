@@ -18,6 +18,9 @@ const FIRST_PAGE: u32 = 300;
 /// What the page is not made of: an edit there does not build it anew.
 const NOT_THE_PAGE: [&str; 3] = ["benches", "tests", "xtask"];
 
+/// How Trunk.toml has the page built that is being worked on.
+const TO_SERVE: &str = "--profile serve";
+
 /// How the page to publish is built, as trunk and as cargo call it. Not `--release`: trunk would
 /// have wasm-opt work for minutes on a program that `seal`, at the end of the build, takes apart.
 const TO_PUBLISH: (&str, &str) =
@@ -50,7 +53,7 @@ impl ServeOptions {
 pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     // Trunk would find that out after the build.
     free(options.port)?;
-    let program = "wasm32-unknown-unknown/debug/page.wasm";
+    let program = "wasm32-unknown-unknown/serve/page.wasm";
     let is_first = !chunks::target_folder(&toolbox.shell)?.join(program).is_file();
     let tools = toolbox.seconds_to_serve()?;
     let page = if is_first { FIRST_PAGE } else { 0 };
@@ -59,7 +62,7 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
         say(&format!("The first page takes {time}: {} compiled once.", what(tools, page)));
     }
     toolbox.need(&[Tool::WasmTarget])?;
-    let meanwhile = if tools > 0 && is_first { compile_meanwhile(toolbox, "") } else { None };
+    let meanwhile = if tools > 0 && is_first { compile_meanwhile(toolbox, TO_SERVE) } else { None };
     let installed = toolbox.need(&[Tool::WasmBindgen, Tool::Trunk]);
     if let Some(mut page) = meanwhile {
         match installed {

@@ -87,7 +87,7 @@ fn cargo(toolbox: &Toolbox, words: &str) -> Result {
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     let words = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
     let mut command = toolbox.shell.cargo(words);
-    command.env_remove(other_driver);
+    command.args(["--profile", "serve"]).env_remove(other_driver);
     // The defaults, 20 and 5 seconds, are tight for a busy machine that starts a browser cold.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
     command.env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");

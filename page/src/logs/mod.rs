@@ -18,6 +18,7 @@ use crate::keys::{Listener, listen_first};
 use crate::part::part;
 use crate::words::set_title;
 use finder::Finder;
+use gloo_timers::callback::Timeout;
 use intake::{Drops, Typed, intake};
 use lists::{Compared, compared};
 use patternscope::guide::Page;
@@ -146,7 +147,8 @@ impl Component for YourLog {
             Msg::Look(side, event) => {
                 self.act(side, Action::Go(event));
                 self.act(side, Action::Select(Some(Target::Event(event))));
-                side::bring_up(side);
+                // When the lists below it are drawn, so that the page is long enough.
+                Timeout::new(0, move || side::bring_up(side)).forget();
             }
             Msg::Seek(side, words) => {
                 if let Some(event) = self.sides.get_mut(side).and_then(|side| side.seek(words)) {

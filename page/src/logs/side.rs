@@ -118,7 +118,7 @@ impl Side {
                 </p>
                 { self.notes(link, at) }
                 <div class="row">{ self.search(link, at) }{ self.hosts(link, at) }</div>
-                { self.event() }
+                { self.event(link, at) }
                 <div class="frame" style={format!("height:clamp(230px,{height}px,66vh)")}>
                     <Diagram ..props />
                 </div>
@@ -246,7 +246,7 @@ impl Side {
     }
 
     /// Everything that the log says of the event that is looked at.
-    fn event(&self) -> Html {
+    fn event(&self, link: &Scope<super::YourLog>, side: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
         let (record, told) = (trace.record(at), &self.execution.told[at as usize]);
         let host = record.node.map(|node| trace.name(node));
@@ -262,6 +262,9 @@ impl Side {
                 { for told.fields.iter().map(|(name, value)| html! {
                     <span class="soft">{ " · " }{ name }{ ": " }{ value }</span>
                 }) }
+                { " " }<button class="inline" data-test="log-causes"
+                    onclick={link.callback(move |_: MouseEvent| Msg::Look(side, at))}>
+                    { "Show what could have influenced it" }</button>
             </p>
         }
     }

@@ -77,8 +77,8 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
                 <summary class="button small">{ "More" }</summary>
                 <div class="forms">
                     { for commands.map(|spec| html! {
-                        <Command key={spec.verb} spec={*spec} session={session.clone()}
-                            send={panel.send.clone()} to={node} />
+                        <Command key={format!("{} {}", spec.verb, node.0)} spec={*spec}
+                            session={session.clone()} send={panel.send.clone()} to={node} />
                     }) }
                     if clock {
                         <Clock key="clock" session={session.clone()} send={panel.send.clone()}

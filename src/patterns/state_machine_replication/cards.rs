@@ -6,7 +6,7 @@ use super::message::{Item, Timer};
 use super::rules::Answer;
 use super::state::{Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Votes, Wants};
 use super::text::{card as words, letter, node};
-use super::voters::{Seat, Voters};
+use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
 use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
@@ -15,10 +15,14 @@ use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
 pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         Node::Server(_) if raft.replication == Replication::None => (String::new(), Tone::Plain),
-        Node::Server(server) if raft.seat(world, id) != Seat::Votes => {
-            (words::term_outside(server.term), tone(server))
+        Node::Server(server) => {
+            // The term of a node outside matters only when it stands for election, or still leads.
+            let is_active = matches!(server.role, Role::Candidate(_) | Role::Leader(_));
+            match words::seat_badge(raft.seat(world, id)).filter(|_| !is_active) {
+                Some(outside) => (outside.to_string(), Tone::Warn),
+                None => (words::term(server.term), tone(server)),
+            }
         }
-        Node::Server(server) => (words::term(server.term), tone(server)),
         Node::Sensor(client) => (words::number(client.sequence), Tone::Plain),
         Node::Desk(desk) => (words::event(desk.subscriber.next - 1), Tone::Plain),
         Node::Database(subscriber) => (words::event(subscriber.next - 1), Tone::Plain),

@@ -137,9 +137,14 @@ pub fn term(term: u32) -> String {
     format!("T{term}")
 }
 
-/// Of a node that is not among the voters.
-pub fn term_outside(term: u32) -> String {
-    format!("out T{term}")
+/// [`seat`] in one word.
+pub fn seat_badge(seat: Seat) -> Option<&'static str> {
+    match seat {
+        Seat::Votes => None,
+        Seat::Copies => Some("joining"),
+        Seat::StandsBy => Some("standby"),
+        Seat::Removed => Some("removed"),
+    }
 }
 
 pub fn number(number: u32) -> String {

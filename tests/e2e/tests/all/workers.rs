@@ -16,10 +16,11 @@ fn open(link: &str, script: &str) -> Page {
 
 /// Asks for one of everything at the same time, and waits for all answers.
 fn ask(page: &Page) -> [String; 3] {
-    page.click("[data-test=variants-run]");
-    page.click("[data-test=sweep-run]");
-    page.click("[data-test=check]:nth-child(1) [data-test=check-run]");
+    // From the bottom up: an answer that comes moves every button below it.
     page.click("[data-test=check]:nth-child(2) [data-test=check-run]");
+    page.click("[data-test=check]:nth-child(1) [data-test=check-run]");
+    page.click("[data-test=sweep-run]");
+    page.click("[data-test=variants-run]");
     page.wait_for("[data-test=check]:nth-child(1) .verdict");
     page.wait_for("[data-test=check]:nth-child(2) .verdict");
     page.wait_for("[data-test=variants-table][aria-busy=false]");

@@ -74,8 +74,9 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     }
     installed?;
     say("Trunk builds the page and then prints the address to open.");
-    // Not into dist/, where its unoptimised, reloading page would pass for the one to publish.
-    let mut line = format!("serve --dist target/serve --port {}", options.port);
+    // Not into dist/, where its unoptimised, reloading page would pass for the one to publish, nor
+    // into target/serve, which is cargo's: trunk empties its folder at every build.
+    let mut line = format!("serve --dist target/site --port {}", options.port);
     let version = program::version_of(&toolbox.shell, "trunk").unwrap_or_default();
     for folder in ignored(&version) {
         line.push_str(" --ignore ");

@@ -54,9 +54,6 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("src/lesson/document.rs", "BTreeMap"),
 ];
 
-/// `HashMap` only here, where nothing is iterated: the checker's numbers of what it has met.
-const HASH_MAPS: &[&str] = &["src/sim/search/index.rs"];
-
 const COLUMNS: usize = 100;
 
 struct Source {
@@ -198,9 +195,9 @@ fn nobody_names_a_pattern() {
 }
 
 #[test]
-fn hash_maps_are_where_nothing_is_iterated() {
+fn nothing_is_kept_in_an_order_of_chance() {
     let mut wrong = Vec::new();
-    for source in product().iter().filter(|s| !HASH_MAPS.contains(&s.path.as_str())) {
+    for source in &product() {
         for (number, line) in source.code() {
             if says(line, "HashMap") || says(line, "HashSet") {
                 wrong.push(format!("{}:{number}: {line}", source.path));

@@ -5,6 +5,7 @@
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol, Routine};
+use super::search::letter::{Letter, add, take};
 pub use super::search::{Explored, Move, Search, Violation};
 use super::search::{Local, Place, Recalling, Space, Start, worked_out};
 use super::sorted::SortedMap;
@@ -54,7 +55,7 @@ pub enum Mail {
 }
 
 /// What is on its way from whom to whom, and how often.
-type Letters<P> = SortedMap<(NodeId, NodeId, <P as Protocol>::Message), u8>;
+type Letters<P> = SortedMap<Letter<<P as Protocol>::Message>, u8>;
 
 type State<P> = Place<P, Letters<P>, Spent>;
 
@@ -172,21 +173,21 @@ impl<P: Protocol> Space for Checker<P> {
 
     fn moves(&self, state: &State<P>) -> Vec<Move<P>> {
         let (world, spent) = (&state.world, &state.rest);
-        let mut moves = Vec::new();
+        let mut moves = Vec::with_capacity(2 * (state.mail.len() + world.slots().len()));
         if let Some((node, command)) = self.commands.get(usize::from(spent.commands))
             && world.is_up(*node)
         {
             let command = command.clone();
             moves.push(Move::Event(Event::Command { node: *node, command }));
         }
-        for (from, to, message) in state.mail.keys() {
-            let (from, to, message) = (*from, *to, message.clone());
+        for letter in state.mail.keys() {
+            let (from, to, ref message) = **letter;
             moves.push(Move::Event(Event::Deliver { from, to, message: message.clone() }));
             if spent.drops < self.drops {
                 moves.push(Move::Drop(from, to, message.clone()));
             }
             if spent.duplicates < self.duplicates {
-                moves.push(Move::Duplicate(from, to, message));
+                moves.push(Move::Duplicate(from, to, message.clone()));
             }
         }
         for (id, seat) in (0..).map(NodeId).zip(world.slots()) {
@@ -232,42 +233,27 @@ impl<P: Protocol> Local for Checker<P> {
     fn post(&self, state: &mut State<P>, way: &Move<P>, applied: &Applied<P>) {
         match way {
             Move::Drop(from, to, message) => {
-                take::<P>(state.mail_mut(), *from, *to, message);
+                take(state.mail_mut(), |letter| letter.is(*from, *to, message));
                 state.rest_mut().drops += 1;
             }
             Move::Duplicate(from, to, message) => {
-                add::<P>(state.mail_mut(), (*from, *to, message.clone()));
+                add(state.mail_mut(), Letter::new(*from, *to, message));
                 state.rest_mut().duplicates += 1;
             }
             Move::Event(event) => self.spend(&mut state.rest, event),
             Move::Tick(_) => unreachable!("here no time passes"),
         }
         if let (Move::Event(Event::Deliver { from, to, message }), Mail::Taken) = (way, self.mail) {
-            take::<P>(state.mail_mut(), *from, *to, message);
+            take(state.mail_mut(), |letter| letter.is(*from, *to, message));
         }
         for (from, effect) in &applied.effects {
             if let Effect::Send { to, message } = effect {
-                let key = (*from, *to, message.clone());
+                let key = Letter::new(*from, *to, message);
                 match self.mail {
                     Mail::Kept if state.mail.contains_key(&key) => {}
-                    Mail::Taken | Mail::Kept => add::<P>(state.mail_mut(), key),
+                    Mail::Taken | Mail::Kept => add(state.mail_mut(), key),
                 }
             }
         }
     }
-}
-
-fn take<P: Protocol>(mail: &mut Letters<P>, from: NodeId, to: NodeId, message: &P::Message) {
-    let key = (from, to, message.clone());
-    match mail.get_mut(&key) {
-        Some(count) if *count > 1 => *count -= 1,
-        _ => {
-            mail.remove(&key);
-        }
-    }
-}
-
-fn add<P: Protocol>(mail: &mut Letters<P>, key: (NodeId, NodeId, P::Message)) {
-    let count = mail.entry(key).or_insert(0);
-    *count = count.saturating_add(1);
 }

@@ -7,6 +7,7 @@
 //! ```
 
 mod index;
+pub(super) mod letter;
 mod parts;
 mod recalling;
 
@@ -20,7 +21,7 @@ use super::protocol::{Property, Protocol, Scope, When};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::Event;
-use index::Index;
+use index::{Index, hash_of_numbers, same};
 use parts::Parts;
 use std::cell::LazyCell;
 use std::fmt::{self, Display};
@@ -236,12 +237,12 @@ impl<S: Space> Search<S> {
 
     fn meet(&mut self, key: &[u32], from: Option<(u32, u32)>, depth: u32) {
         // Much of what may happen changes nothing.
-        let is_same = from.is_some_and(|(from, _)| self.key(from) == key);
+        let is_same = from.is_some_and(|(from, _)| same(self.key(from), key));
         if is_same || self.explored.violation.is_some() {
             return;
         }
-        let hash = hash(key);
-        if self.index.find(hash, |id| self.key(id) == key).is_some() {
+        let hash = hash_of_numbers(key);
+        if self.index.find(hash, |id| same(self.key(id), key)).is_some() {
             return;
         }
         let id = self.index.add(hash);
@@ -262,11 +263,10 @@ impl<S: Space> Search<S> {
         let key = &self.keys[id as usize * width..][..width];
         let world = LazyCell::new(|| self.parts.world(key));
         for property in &self.properties {
-            let reached = self.explored.reached.contains(&property.name);
             let due = match (property.when, when) {
                 (When::Finally, When::Finally) => true,
                 (When::Finally, _) | (_, When::Finally) => false,
-                (When::Sometimes, _) if reached => false,
+                (When::Sometimes, _) if self.explored.reached.contains(&property.name) => false,
                 _ => property.scope == Scope::World || scope == Scope::History,
             };
             if !due {

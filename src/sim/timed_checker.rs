@@ -15,6 +15,7 @@
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
+use super::search::letter::{Letter, add, take};
 use super::search::{Explored, Local, Move, Place, Recalling, Search, Space, Start, worked_out};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
@@ -50,11 +51,8 @@ pub struct TimedChecker<P: Protocol> {
     pub states_max: u32,
 }
 
-/// A message on its way: from, to, what, and the last tick at which it may arrive.
-type Letter<P> = (NodeId, NodeId, <P as Protocol>::Message, u32);
-
-/// What is on its way, and how often.
-type Letters<P> = SortedMap<Letter<P>, u8>;
+/// What is on its way, each with the last tick at which it may arrive, and how often.
+type Letters<P> = SortedMap<(Letter<<P as Protocol>::Message>, u32), u8>;
 
 type State<P> = Place<P, Letters<P>, Due<<P as Protocol>::Timer>>;
 
@@ -137,7 +135,7 @@ impl<P: Protocol> TimedChecker<P> {
     fn may_wait(&self, state: &State<P>) -> bool {
         let up = |node: &NodeId| state.world.is_up(*node);
         let awake = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
-        let mail = state.mail.keys().any(|(_, to, _, last)| *last <= state.rest.tick && awake(to));
+        let mail = state.mail.keys().any(|(sent, last)| *last <= state.rest.tick && awake(&sent.1));
         let timer = state
             .rest
             .timers
@@ -242,12 +240,11 @@ impl<P: Protocol> Space for TimedChecker<P> {
         for (node, token) in state.rest.forcing.keys().filter(|(node, _)| up(*node)) {
             moves.push(Move::Event(Event::Forced { node: *node, token: *token }));
         }
-        let mut before: Option<&Letter<P>> = None;
-        for letter in state.mail.keys() {
-            let (from, to, message, _) = letter;
+        let mut before: Option<&Letter<P::Message>> = None;
+        for (letter, _) in state.mail.keys() {
+            let (from, to, message) = &**letter;
             // Of equal messages the one that is due first stands for all.
-            let again = before.is_some_and(|(a, b, c, _)| (a, b, c) == (from, to, message));
-            before = Some(letter);
+            let again = before.replace(letter) == Some(letter);
             if again || state.world.slot(*to).status == Status::Paused {
                 continue;
             }
@@ -301,9 +298,7 @@ impl<P: Protocol> Local for TimedChecker<P> {
         for (from, effect) in &applied.effects {
             match effect {
                 Effect::Send { to, message } if state.world.reaches(*from, *to) => {
-                    let letter = (*from, *to, message.clone(), last);
-                    let count = state.mail_mut().entry(letter).or_insert(0);
-                    *count = count.saturating_add(1);
+                    add(state.mail_mut(), (Letter::new(*from, *to, message), last));
                 }
                 Effect::Arm { timer, least, most } => {
                     let clock = &state.world.slot(*from).clock;
@@ -330,15 +325,6 @@ impl<P: Protocol> Local for TimedChecker<P> {
 impl<P: Protocol> State<P> {
     /// Takes the message that is due first.
     fn take(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        let same = |letter: &&Letter<P>| (letter.0, letter.1, &letter.2) == (from, to, message);
-        let letter = self.mail.keys().find(same).cloned();
-        let Some(letter) = letter else { return };
-        let mail = self.mail_mut();
-        match mail.get_mut(&letter) {
-            Some(count) if *count > 1 => *count -= 1,
-            _ => {
-                mail.remove(&letter);
-            }
-        }
+        take(self.mail_mut(), |(letter, _)| letter.is(from, to, message));
     }
 }

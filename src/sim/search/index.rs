@@ -7,8 +7,7 @@
 //! Hundreds of thousands of states are made of a few thousand parts. Each part is kept once, and a
 //! state is the numbers of its parts: some bytes to keep, to hash and to compare.
 
-use std::collections::HashMap;
-use std::hash::{BuildHasherDefault, Hash, Hasher};
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// A fast hasher: one rotation, one product for every word. Nobody chooses what is hashed here in
@@ -24,10 +23,12 @@ impl Quick {
 
 impl Hasher for Quick {
     fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.mix(u64::from_le_bytes(word));
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.mix(u64::from_le_bytes(*word));
+        }
+        if !rest.is_empty() {
+            self.mix(rest.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte)));
         }
     }
 
@@ -58,11 +59,23 @@ impl Hasher for Quick {
     }
 }
 
-/// The hash of `of`.
+/// The hash of `of`. Digests are made of it, so it never changes.
 pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = Quick::default();
     of.hash(&mut hasher);
     hasher.finish()
+}
+
+/// The hash of a state in numbers.
+pub(super) fn hash_of_numbers(numbers: &[u32]) -> u64 {
+    let mut hasher = Quick::default();
+    numbers.iter().for_each(|number| hasher.write_u32(*number));
+    hasher.finish()
+}
+
+/// Whether two states of one space are the same. In WebAssembly `==` would go byte by byte.
+pub(super) fn same(one: &[u32], other: &[u32]) -> bool {
+    one.iter().zip(other).all(|(one, other)| one == other)
 }
 
 /// A hash of where `item` is.
@@ -70,57 +83,119 @@ fn place<T>(item: &Rc<T>) -> u64 {
     hash(&Rc::as_ptr(item).addr())
 }
 
-/// Numbers, from 0, by hash; equal hashes are chained. Knows nothing of what is numbered.
-#[derive(Default)]
-pub(super) struct Index {
-    last: HashMap<u64, u32, BuildHasherDefault<Quick>>,
-    before: Vec<u32>,
+/// No number: a place that is free.
+const NONE: u32 = u32::MAX;
+
+/// What a number is filed under.
+trait Key: Copy + Default + Eq {
+    /// Where to look first; any bits of it are as good as the others.
+    fn home(self) -> usize;
 }
 
-/// No number: the end of a chain.
-const NONE: u32 = u32::MAX;
+/// A part of a hash.
+impl Key for u32 {
+    fn home(self) -> usize {
+        self as usize
+    }
+}
+
+impl Key for (u32, u32) {
+    fn home(self) -> usize {
+        let mut hasher = Quick::default();
+        hasher.mix(u64::from(self.0) << 32 | u64::from(self.1));
+        hasher.finish() as usize
+    }
+}
+
+/// Numbers, each at the first free place from the home of its key. Nothing is ever taken out, so a
+/// look reads one line of the cache, and needs none of the SIMD that the page does without.
+struct Filed<K> {
+    /// A power of two of them, at least a third of which are free.
+    places: Vec<(K, u32)>,
+    len: u32,
+}
+
+impl<K: Key> Default for Filed<K> {
+    fn default() -> Self {
+        Filed { places: vec![(K::default(), NONE); 64], len: 0 }
+    }
+}
+
+impl<K: Key> Filed<K> {
+    /// The place of the number under `key` for which `is_it` is true, or else a free one; and the
+    /// number there.
+    #[inline(always)]
+    fn look(&self, key: K, is_it: impl Fn(u32) -> bool) -> (usize, Option<u32>) {
+        let mut at = key.home();
+        loop {
+            at &= self.places.len() - 1;
+            match self.places[at] {
+                (_, NONE) => return (at, None),
+                (other, number) if other == key && is_it(number) => return (at, Some(number)),
+                _ => at += 1,
+            }
+        }
+    }
+
+    /// Files one more number.
+    fn add(&mut self, key: K, number: u32) {
+        assert!(number < NONE, "there are no more numbers");
+        if self.len as usize > self.places.len() / 3 * 2 {
+            let larger = vec![(K::default(), NONE); 2 * self.places.len()];
+            let all = std::mem::replace(&mut self.places, larger).into_iter();
+            all.filter(|(_, number)| *number != NONE).for_each(|filed| self.put(filed));
+        }
+        self.put((key, number));
+        self.len += 1;
+    }
+
+    #[inline(always)]
+    fn put(&mut self, (key, number): (K, u32)) {
+        let (free, _) = self.look(key, |_| false);
+        self.places[free] = (key, number);
+    }
+}
+
+/// Numbers, from 0, by hash. Knows nothing of what is numbered.
+#[derive(Default)]
+pub(super) struct Index(Filed<u32>);
 
 impl Index {
     /// How many numbers there are.
     pub(super) fn len(&self) -> u32 {
-        self.before.len() as u32
+        self.0.len
     }
 
     /// The number with this hash for which `same` is true.
     pub(super) fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Option<u32> {
-        let mut number = self.last.get(&hash).copied().unwrap_or(NONE);
-        while number != NONE && !same(number) {
-            number = self.before[number as usize];
-        }
-        (number != NONE).then_some(number)
+        self.0.look(hash as u32, same).1
     }
 
     /// Gives what has this hash the next number.
     pub(super) fn add(&mut self, hash: u64) -> u32 {
         let number = self.len();
-        assert!(number < NONE, "there are no more numbers");
-        self.before.push(self.last.insert(hash, number).unwrap_or(NONE));
+        self.0.add(hash as u32, number);
         number
     }
 }
 
 /// Numbers by pairs of numbers.
 #[derive(Default)]
-pub(super) struct Pairs(HashMap<u64, u32, BuildHasherDefault<Quick>>);
+pub(super) struct Pairs(Filed<(u32, u32)>);
 
 impl Pairs {
-    fn key(a: u32, b: u32) -> u64 {
-        u64::from(a) << 32 | u64::from(b)
-    }
-
     /// The number of this pair.
+    #[inline(always)]
     pub(super) fn get(&self, a: u32, b: u32) -> Option<u32> {
-        self.0.get(&Pairs::key(a, b)).copied()
+        self.0.look((a, b), |_| true).1
     }
 
     /// Gives this pair a number.
     pub(super) fn insert(&mut self, a: u32, b: u32, number: u32) {
-        self.0.insert(Pairs::key(a, b), number);
+        match self.0.look((a, b), |_| true) {
+            (at, Some(_)) => self.0.places[at].1 = number,
+            (_, None) => self.0.add((a, b), number),
+        }
     }
 }
 
@@ -186,6 +261,23 @@ mod tests {
         assert_eq!([&one, &same, &other].map(|item| table.number(item, None)), [0, 0, 1]);
         assert_eq!([&one, &same, &other].map(|item| table.number(item, Some(0))), [0, 0, 1]);
         assert_eq!((table.index.len(), *table.get(1)), (2, "other"));
+    }
+
+    #[test]
+    fn nothing_is_lost_when_tables_grow() {
+        let (mut index, mut pairs) = (Index::default(), Pairs::default());
+        // Many have the same hash, and their places run past the end of the table.
+        let crowded = |number: u32| u64::MAX - u64::from(number % 3);
+        for number in 0..1_000 {
+            assert_eq!(index.add(crowded(number)), number);
+            pairs.insert(NONE - number % 7, number / 7, 0);
+            pairs.insert(NONE - number % 7, number / 7, number);
+        }
+        for number in 0..1_100 {
+            let known = Some(number).filter(|number| *number < 1_000);
+            assert_eq!(index.find(crowded(number), |other| other == number), known);
+            assert_eq!(pairs.get(NONE - number % 7, number / 7), known);
+        }
     }
 
     #[test]

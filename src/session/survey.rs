@@ -255,9 +255,14 @@ impl SurveyRow {
 
     /// The run whose figure is nearest to the mean of all.
     pub fn typical(&self, plot: &Plot) -> Option<Link> {
-        let (mean, sample) = (self.summary(plot)?.mean, self.samples.get(plot.metric)?);
+        self.nearest(plot, self.summary(plot)?.mean)
+    }
+
+    /// The run whose figure is nearest to this one.
+    pub fn nearest(&self, plot: &Plot, figure: f64) -> Option<Link> {
+        let sample = self.samples.get(plot.metric)?;
         let all = sample.figures.iter().zip(&sample.seeds);
-        let off = |(value, _): &(&f64, &u32)| (**value - mean).abs();
+        let off = |(value, _): &(&f64, &u32)| (**value - figure).abs();
         let nearest = all.min_by(|a, b| off(a).total_cmp(&off(b)));
         nearest.map(|(_, seed)| self.link(*seed))
     }

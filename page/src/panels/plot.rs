@@ -6,6 +6,7 @@ use crate::widgets::svg::{number, overlaid, picture};
 use patternscope::lesson::{Figures, Plot, Spacing, Summary, reading};
 use patternscope::session::survey::{Survey, SurveyLine, SurveyRow};
 use patternscope::view::graph::{Graph, GraphLine, graph, legend};
+use std::rc::Rc;
 use yew::prelude::*;
 
 const WIDTH: f64 = 280.0;
@@ -18,15 +19,50 @@ pub enum Asked {
     AtHand,
 }
 
+/// The properties of an answer.
+#[derive(Properties)]
+pub struct Props {
+    pub survey: Rc<Survey>,
+    pub plots: Vec<Plot>,
+    pub asked: Asked,
+}
+
+/// Comparing all that was measured would take as long as drawing it.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        Rc::ptr_eq(&self.survey, &other.survey)
+            && (&self.plots, self.asked) == (&other.plots, other.asked)
+    }
+}
+
+/// What a row has measured for a chart, and the address of a run near the mean.
+type Seen = Option<(Summary, String)>;
+
+/// That of every row, line by line. It sorts every sample, so chart and table share it.
+fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
+    let one = |row: &SurveyRow| {
+        let summary = row.summary(plot)?;
+        Some((summary, href(&row.nearest(plot, summary.mean)?)))
+    };
+    survey.lines.iter().map(|line| line.rows.iter().map(one).collect()).collect()
+}
+
 /// The answer so far.
-pub fn figures(survey: &Survey, plots: &[Plot], asked: Asked) -> Html {
+#[component]
+pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
+    // Tables that nobody sees would take half of the time of every drawing.
+    let was_opened = use_state_eq(|| false);
+    let open = was_opened.setter();
+    let ontoggle = move |_: Event| open.set(true);
+    let all: Vec<(&Plot, Vec<Vec<Seen>>)> =
+        plots.iter().map(|plot| (plot, seen(survey, plot))).collect();
     let names: Vec<&str> = survey.lines.iter().map(|line| line.name).collect();
     let sources = |plot: &Plot| survey.sources(plot.metric);
     let theory = plots.iter().any(|plot| !sources(plot).is_empty());
     let varied = survey.lines.iter().any(|line| line.rows.len() > 1);
     let mut told: Vec<&str> = plots.iter().flat_map(sources).collect();
     told.dedup();
-    let tables = || plots.iter().map(|plot| table(survey, plot));
+    let tables = || all.iter().map(|(plot, seen)| table(survey, plot, seen));
     html! {
         <>
             if varied && (theory || names.len() > 1) {
@@ -35,12 +71,14 @@ pub fn figures(survey: &Survey, plots: &[Plot], asked: Asked) -> Html {
                 </div>
             }
             if varied {
-                { for plots.iter().map(|plot| chart(survey, plot)) }
+                { for all.iter().map(|(plot, seen)| chart(survey, plot, seen)) }
             }
-            if asked == Asked::Declared {
-                <details data-test="sweep-figures">
+            if *asked == Asked::Declared {
+                <details data-test="sweep-figures" {ontoggle}>
                     <summary>{ "The figures" }</summary>
-                    { for tables() }
+                    if *was_opened {
+                        { for tables() }
+                    }
                 </details>
             } else {
                 { for tables() }
@@ -52,10 +90,14 @@ pub fn figures(survey: &Survey, plots: &[Plot], asked: Asked) -> Html {
     }
 }
 
-fn chart(survey: &Survey, plot: &Plot) -> Html {
-    let line = |line: &SurveyLine| GraphLine {
+fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
+    let dot = |(row, seen): (&SurveyRow, &Seen)| {
+        let expected = row.expected(plot.metric).map(|theory| theory.mean);
+        (seen.as_ref().map(|(summary, _)| *summary), expected)
+    };
+    let line = |(line, seen): (&SurveyLine, &Vec<Seen>)| GraphLine {
         name: line.name.to_string(),
-        dots: line.rows.iter().map(|row| dot(row, plot)).collect(),
+        dots: line.rows.iter().zip(seen).map(dot).collect(),
     };
     let value = |row: &SurveyRow| (row.value.clone(), row.amount.map(|it| it as f64));
     let drawn = Graph {
@@ -64,14 +106,14 @@ fn chart(survey: &Survey, plot: &Plot) -> Html {
         values: survey.lines[0].rows.iter().map(value).collect(),
         across: survey.over.map_or(Spacing::Linear, |over| over.spacing),
         upward: plot.spacing,
-        lines: survey.lines.iter().map(line).collect(),
+        lines: survey.lines.iter().zip(seen).map(line).collect(),
     };
     let plotted = graph(&drawn, WIDTH, HEIGHT);
     // The table has the same links for those who come by keyboard.
     let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
-        let href = row.typical(plot).map(|link| href(&link));
-        let seen = row.summary(plot).map(|seen| measured(&seen, plot)).unwrap_or_default();
+        let (seen, href) = seen[*line][*value].clone().unzip();
+        let seen = seen.map(|seen| measured(&seen, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
         let told = format!("{name}{}: {seen}. Opens a run near this mean.", row.value);
         html! {
@@ -88,10 +130,6 @@ fn chart(survey: &Survey, plot: &Plot) -> Html {
     }
 }
 
-fn dot(row: &SurveyRow, plot: &Plot) -> (Option<Summary>, Option<f64>) {
-    (row.summary(plot), row.expected(plot.metric).map(|theory| theory.mean))
-}
-
 /// "12.5 ± 0.4", or, of a share, "0.03 (0.01–0.08)".
 fn measured(seen: &Summary, plot: &Plot) -> String {
     let [mean, low, high, margin] =
@@ -102,16 +140,18 @@ fn measured(seen: &Summary, plot: &Plot) -> String {
     }
 }
 
-fn table(survey: &Survey, plot: &Plot) -> Html {
-    let rows = || survey.rows().filter_map(|row| Some((row, row.summary(plot)?)));
+fn table(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
+    let rows = || {
+        let all = survey.rows().zip(seen.iter().flatten());
+        all.filter_map(|(row, seen)| Some((row, seen.as_ref()?.0)))
+    };
     let theory = rows().any(|(row, _)| row.expected(plot.metric).is_some());
     // Of fewer than a thousand, one in a thousand is only the largest.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
     let tail = if enough { "99.9 %" } else { "largest" };
     let named = survey.lines.iter().any(|line| !line.name.is_empty());
-    let row = |row: &SurveyRow| {
-        let Some(seen) = row.summary(plot) else { return html! {} };
-        let href = row.typical(plot).map(|link| href(&link));
+    let row = |(row, seen): (&SurveyRow, &Seen)| {
+        let Some((seen, href)) = seen.clone() else { return html! {} };
         let value = if row.value.is_empty() { "mean" } else { &row.value };
         let expected = row.expected(plot.metric);
         let expected = expected.map_or("–".to_string(), |theory| reading(theory.mean));
@@ -128,13 +168,13 @@ fn table(survey: &Survey, plot: &Plot) -> Html {
             </tr>
         }
     };
-    let group = |line: &SurveyLine| {
+    let group = |(line, seen): (&SurveyLine, &Vec<Seen>)| {
         html! {
             <tbody>
                 if named {
                     <tr><th scope="rowgroup" colspan="4">{ line.name }</th></tr>
                 }
-                { for line.rows.iter().map(row) }
+                { for line.rows.iter().zip(seen).map(row) }
             </tbody>
         }
     };
@@ -149,7 +189,7 @@ fn table(survey: &Survey, plot: &Plot) -> Html {
                 }
                 <td>{ tail }</td>
             </tr></thead>
-            { for survey.lines.iter().map(group) }
+            { for survey.lines.iter().zip(seen).map(group) }
         </table>
     }
 }

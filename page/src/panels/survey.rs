@@ -2,7 +2,7 @@
 //! beside what is measured, what theory expects.
 
 use crate::address::href;
-use crate::panels::plot::{Asked, figures};
+use crate::panels::plot::{Answer, Asked};
 use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
 use patternscope::lesson::{AnyLesson, Catalog, Link, Plot, SortedMap, Sweep};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// Runs for each value, where nobody declared how many.
 const RUNS: u32 = 400;
 /// How long what is drawn may be behind what is measured.
-const PAINT_MS: f64 = 120.0;
+const PAINT_MS: f64 = 200.0;
 
 /// The properties of the panel.
 #[derive(Properties, Clone, PartialEq)]
@@ -50,8 +50,9 @@ pub struct Many {
     catalog: Catalog,
     link: Link,
     surveys: SortedMap<Question, Survey>,
+    /// Each of them as it was drawn last, and when. News of one draws no other.
+    drawn: SortedMap<Question, (Rc<Survey>, f64)>,
     running: SortedMap<Question, Vec<Job>>,
-    painted_ms: f64,
     metric: Option<String>,
     vary: Option<String>,
     without_story: bool,
@@ -67,7 +68,7 @@ impl Component for Many {
             link: ctx.props().session.link.experiment(),
             surveys: SortedMap::new(),
             running: SortedMap::new(),
-            painted_ms: 0.0,
+            drawn: SortedMap::new(),
             metric: None,
             vary: None,
             without_story: false,
@@ -83,6 +84,7 @@ impl Component for Many {
         }
         if link.pattern != self.link.pattern {
             self.surveys.clear();
+            self.drawn.clear();
             self.running.clear();
             (self.metric, self.vary) = (None, None);
         } else if self.surveys.get(&Question::Own).is_some_and(|survey| !survey.has(&link)) {
@@ -98,6 +100,7 @@ impl Component for Many {
                 if self.running.remove(&asked).is_none() {
                     self.begin(ctx, asked);
                 }
+                self.draw(asked);
             }
             Msg::Measured(asked, row, news) => return self.take(asked, row, news),
             Msg::Metric(name) => self.metric = Some(name),
@@ -132,7 +135,7 @@ impl Component for Many {
                     { self.button(ctx, Question::Own, &format!("Run {RUNS}"), "") }
                 </div>
                 { self.progress(Question::Own) }
-                if let Some(survey) = self.surveys.get(&Question::Own) {
+                if let Some((survey, _)) = self.drawn.get(&Question::Own) {
                     { self.result(survey, session) }
                 }
             </section>
@@ -152,6 +155,7 @@ impl Many {
     /// Forgets what was measured of the experiment at hand.
     fn forget(&mut self) {
         self.surveys.remove(&Question::Own);
+        self.drawn.remove(&Question::Own);
         self.running.remove(&Question::Own);
     }
 
@@ -190,11 +194,18 @@ impl Many {
         if is_over {
             self.running.remove(&asked);
         }
-        let paints = is_over || now > self.painted_ms + PAINT_MS;
+        let paints = is_over || self.drawn.get(&asked).is_none_or(|(_, ms)| now > ms + PAINT_MS);
         if paints {
-            self.painted_ms = now;
+            self.draw(asked);
         }
         paints
+    }
+
+    /// Has all drawn that is known of this question.
+    fn draw(&mut self, asked: Question) {
+        if let Some(survey) = self.surveys.get(&asked) {
+            self.drawn.insert(asked, (Rc::new(survey.clone()), js_sys::Date::now()));
+        }
     }
 
     fn button(&self, ctx: &Context<Self>, asked: Question, word: &str, title: &str) -> Html {
@@ -226,7 +237,6 @@ impl Many {
     /// A declared question, and its answer as far as it is known.
     fn item(&self, ctx: &Context<Self>, at: usize, sweep: &Sweep) -> Html {
         let asked = Question::Declared(at);
-        let survey = self.surveys.get(&asked);
         html! {
             <li data-test="sweep">
                 <div class="row">
@@ -235,8 +245,9 @@ impl Many {
                 </div>
                 <p class="hint">{ sweep.watch }</p>
                 { self.progress(asked) }
-                if let Some(survey) = survey {
-                    { figures(survey, sweep.plots, Asked::Declared) }
+                if let Some((survey, _)) = self.drawn.get(&asked) {
+                    <Answer survey={survey.clone()} plots={sweep.plots.to_vec()}
+                        asked={Asked::Declared} />
                     { for survey.rows().map(broken) }
                 }
             </li>
@@ -310,12 +321,12 @@ impl Many {
         }
     }
 
-    fn result(&self, survey: &Survey, session: &Session) -> Html {
+    fn result(&self, survey: &Rc<Survey>, session: &Session) -> Html {
         let plot = Plot::of(self.metric(session));
         html! {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
-                { figures(survey, &[plot], Asked::AtHand) }
+                <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AtHand} />
                 { for survey.rows().map(broken) }
             </div>
         }

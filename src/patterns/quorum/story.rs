@@ -12,6 +12,7 @@ use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
+use crate::sim::simulation::Journey;
 use crate::sim::{Fault, Intervention, MessageFault, NodeId, Outcome, Protocol, Span, Time};
 
 pub(super) type Now<'m> = Moment<'m, Quorum>;
@@ -219,10 +220,21 @@ fn confirmed(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Saved { version, needs, .. } => {
             let lack = now.protocol.replicas().filter(|id| !has(now, *id, *version)).count();
-            Some(text::confirmed(who, *version, *needs, lack))
+            let is_late = |id: &NodeId| !has(now, *id, *version) && awaits_write(now, who, *id);
+            let late = now.protocol.replicas().find(is_late);
+            Some(text::confirmed(who, *version, *needs, lack, late))
         }
         _ => None,
     })
+}
+
+/// Whether a write is on its way to a clinic that is up.
+fn awaits_write(now: &Now, from: NodeId, to: NodeId) -> bool {
+    let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
+    now.world.is_up(to)
+        && sent.any(|it| {
+            matches!((&it.message, &it.journey), (Message::Write { .. }, Journey::Due(_)))
+        })
 }
 
 /// Whether a clinic has this version, or one that has replaced it.

@@ -348,7 +348,15 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
 }
 
 /// `who` has counted enough acknowledgements, and `lack` clinics do not have the version.
-pub(super) fn confirmed(who: NodeId, version: Version, acks: u16, lack: usize) -> String {
+pub(super) fn confirmed(
+    who: NodeId,
+    version: Version,
+    acks: u16,
+    lack: usize,
+    late: Option<NodeId>,
+) -> String {
+    let late = late
+        .map_or(String::new(), |to| format!(", and a write to {} is still on its way", clinic(to)));
     let told = match acks {
         0 => format!("The doctor is told that {version} is saved before any clinic has it."),
         _ => format!(
@@ -359,8 +367,8 @@ pub(super) fn confirmed(who: NodeId, version: Version, acks: u16, lack: usize) -
     };
     match lack {
         0 => told,
-        1 => format!("{told} 1 clinic does not have it yet."),
-        _ => format!("{told} {lack} clinics do not have it yet."),
+        1 => format!("{told} 1 clinic does not have it yet{late}."),
+        _ => format!("{told} {lack} clinics do not have it yet{late}."),
     }
 }
 

@@ -9,6 +9,7 @@ use crate::patterns::quorum::record::{Copy, OPENING, Version};
 use crate::patterns::quorum::text::{self, Loses};
 use crate::patterns::quorum::{Handoff, Line, Quorum};
 use crate::patterns::testing::support::{Rules, chance, disturbed, drawn, link, pick, stories};
+use crate::sim::simulation::Journey;
 use crate::sim::{Event, NodeId, OpId, Protocol, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -162,7 +163,17 @@ impl Facts {
         let copy = |id| &now.world.node(id).copy;
         let lacks = |id: &NodeId| !copy(*id).covers(version, now.protocol.conflict);
         let lack = now.protocol.replicas().filter(lacks).count();
-        self.say("confirmed", text::confirmed(op.at, version, now.protocol.acks_needed(), lack));
+        let flying = now.flights.iter().filter(|it| matches!(it.journey, Journey::Due(_)));
+        let writes = flying
+            .filter(|it| it.name.from == op.at && matches!(it.message, Message::Write { .. }));
+        let late = writes
+            .map(|it| it.name.to)
+            .filter(|to| now.protocol.is_replica(*to) && now.world.is_up(*to) && lacks(to))
+            .min();
+        self.say(
+            "confirmed",
+            text::confirmed(op.at, version, now.protocol.acks_needed(), lack, late),
+        );
     }
 
     /// What copies and clocks say of two writes, and whether all copies are equal.
@@ -246,7 +257,7 @@ fn the_story_says_how_many_lack_a_write() {
     for (query, w, lack) in
         [("", 3, 2), ("n=3&w=3&skip=all&do=5ms.write.A.penicillin", 3, 0), ("n=1", 1, 0)]
     {
-        let text = text::confirmed(NodeId(0), version, w, lack);
+        let text = text::confirmed(NodeId(0), version, w, lack, (lack > 0).then_some(NodeId(3)));
         assert_eq!(told(&run(query), "confirmed"), Some(text), "{query}");
     }
 }

@@ -96,8 +96,16 @@ fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
 
 /// What a browser does in its own way: focus and keys, pointers, history, storage, workers. What is
 /// drawn is the same everywhere, and the digests of the runs are compared by the wasm tests.
-const FIREFOX_TESTS: [&str; 7] =
-    ["access::", "harness::", "network::", "offline::", "page::", "share::", "workers::"];
+const FIREFOX_TESTS: [&str; 8] = [
+    "access::",
+    "film::a_video",
+    "harness::",
+    "network::",
+    "offline::",
+    "page::",
+    "share::",
+    "workers::",
+];
 
 fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     let dist = toolbox.shell.root().join("dist");

@@ -52,6 +52,8 @@ pub struct Film {
     ms: u32,
     /// About how many bytes it will have.
     about: Option<usize>,
+    /// Whether that is being found out; making the film ends it.
+    is_weighed: bool,
     /// Which share of it is made.
     share: Option<f64>,
     news: String,
@@ -68,7 +70,17 @@ impl Component for Film {
         let (from, to) = plan::part(&session);
         let order = Order { session, from, to, size: Size::Chat, format: Format::Gif };
         let (is_open, opens, news) = (false, false, String::new());
-        Film { is_open, opens, order, ms: 0, about: None, share: None, news, making: None }
+        Film {
+            is_open,
+            opens,
+            order,
+            ms: 0,
+            about: None,
+            is_weighed: false,
+            share: None,
+            news,
+            making: None,
+        }
     }
 
     fn update(&mut self, ctx: &Context<Film>, msg: Msg) -> bool {
@@ -83,7 +95,7 @@ impl Component for Film {
                 self.look(ctx);
             }
             Msg::Make => {
-                (self.share, self.news) = (Some(0.0), String::new());
+                (self.share, self.news, self.is_weighed) = (Some(0.0), String::new(), false);
                 self.making = Some(make(self.order.clone(), ctx.link().callback(Msg::Heard)));
             }
             Msg::Stop => self.look(ctx),
@@ -136,7 +148,9 @@ impl Film {
         (self.making, self.share, self.about) = (None, None, None);
         self.news.clear();
         self.ms = self.order.plan().ms();
-        if self.is_open && self.refused().is_none() && self.order.format == Format::Gif {
+        self.is_weighed =
+            self.is_open && self.refused().is_none() && self.order.format == Format::Gif;
+        if self.is_weighed {
             self.making = Some(weigh(self.order.clone(), ctx.link().callback(Msg::Heard)));
         }
     }
@@ -222,6 +236,7 @@ impl Film {
         }
         let (order, seconds) = (&self.order, (self.ms + 500) / 1_000);
         let about = match (order.format, self.about) {
+            (Format::Gif, None) if !self.is_weighed => String::new(),
             (Format::Gif, None) => "Its size is being estimated…".to_string(),
             (Format::Gif, Some(size)) => format!("It will have about {}.", bytes(size as f64)),
             (Format::Video, _) => {

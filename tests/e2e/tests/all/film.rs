@@ -91,6 +91,31 @@ fn a_gif_is_the_same_from_a_worker_and_from_the_page() {
     assert!(beside == here, "the two files differ");
 }
 
+/// Every browser records in a format of its own.
+#[test]
+fn a_video_is_one_that_the_browser_plays() {
+    let page = open("#/quorum?at=5");
+    choose(&page, "film-from", 3);
+    choose(&page, "film-to", 4);
+    page.click("[data-test=film-video]");
+    page.click("[data-test=film-make]");
+    page.wait_until("a film", "window.saved.length == 1");
+    page.assert_no_console_errors();
+    let file = page.exec("const { name, type, bytes } = saved[0]; return [name, type, [...bytes]]");
+    let ending = file[0].as_str().and_then(|name| name.strip_prefix("quorum.")).expect("a name");
+    assert_eq!(file[1], format!("video/{ending}"));
+    // The policy of the lab's own page lets nothing play.
+    page.visit("icon.svg");
+    page.exec(&format!(
+        "const [, type, bytes] = {file};
+         window.video = document.createElementNS('http://www.w3.org/1999/xhtml', 'video');
+         video.muted = true;
+         video.src = URL.createObjectURL(new Blob([new Uint8Array(bytes)], {{ type }}));
+         video.play()"
+    ));
+    page.wait_until("it play", "video.videoWidth == 640 && video.currentTime > 0.5");
+}
+
 /// What a part tells of has happened when the story stops there.
 #[test]
 fn this_part_is_what_led_to_its_stop() {

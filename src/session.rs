@@ -296,6 +296,7 @@ impl Session {
             | Action::RemoveAct(_)
             | Action::Skip(_)
             | Action::Unskip(_)
+            | Action::SkipScript
             | Action::Reset => match self.leads_to(&action) {
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),

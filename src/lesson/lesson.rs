@@ -133,6 +133,11 @@ pub trait Lesson: Protocol {
     }
     /// Its what-ifs: every claim, every mistake.
     fn presets() -> &'static [Preset];
+    /// Headings for those of them that go beyond the story, each with a hint. A topic has the id of
+    /// its first experiment, and lasts until the next topic begins.
+    fn topics() -> &'static [Phrase] {
+        &[]
+    }
     /// What is worth comparing and measuring.
     fn study() -> Study {
         Study::default()
@@ -346,6 +351,14 @@ pub trait AnyLesson: Sync {
         let phrase = find(id, self.phrases().experiments)?;
         self.presets().iter().find(|preset| preset.title == phrase.title)
     }
+    /// [Headings](Lesson::topics) among its what-ifs.
+    fn topics(&self) -> &'static [Phrase] {
+        &[]
+    }
+    /// What people call the property of this name, under whatever settings it is judged.
+    fn title_of(&self, name: &'static str) -> &'static str {
+        find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
+    }
     /// What is worth comparing and measuring.
     fn study(&self) -> Study;
     /// The algorithm under these values.
@@ -438,6 +451,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn presets(&self) -> &'static [Preset] {
         L::presets()
+    }
+
+    fn topics(&self) -> &'static [Phrase] {
+        L::topics()
     }
 
     fn study(&self) -> Study {

@@ -69,6 +69,7 @@ pub use sample::Summary;
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;
 pub use sweep::{Figures, Plot, Setting, Spacing, Sweep};
+pub use text::many;
 pub use trace::{Look, Trace};
 pub use tree::{Alternative, Detail, Operator, Progress, Reading, Table, Tree};
 pub use wait::Wait;

@@ -69,6 +69,14 @@ pub(super) fn crashes_in_it(node: &str) -> String {
     format!("{node} crashes in the middle of it.")
 }
 
+/// `1 row`, `2 rows`.
+pub fn many(count: impl Into<u64>, what: &str) -> String {
+    match count.into() {
+        1 => format!("1 {what}"),
+        count => format!("{count} {what}s"),
+    }
+}
+
 /// With a capital at its beginning.
 pub fn capital(text: &str) -> String {
     let mut chars = text.chars();

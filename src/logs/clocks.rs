@@ -13,6 +13,7 @@
 use super::HOSTS_MAX;
 use super::entry::{Entry, short};
 use super::notes::Notes;
+use crate::lesson::many;
 use crate::sim::sorted::{SortedSet, sort_by, sort_by_key};
 
 /// So many entries of clocks are compared with others; then an arrow may repeat another.
@@ -166,11 +167,6 @@ fn count_of(clock: &[(u32, u64)], host: u32) -> u64 {
     clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
 }
 
-/// "1 event", "2 events"
-fn events(count: u64) -> String {
-    format!("{count} event{}", if count == 1 { "" } else { "s" })
-}
-
 struct Reader<'e> {
     entries: &'e [Entry],
     hosts: &'e Hosts,
@@ -268,7 +264,7 @@ impl Reader<'_> {
                             "{} cannot know {} of {} yet, and in line {} it knows {lower}. The \
                              diagram takes {lower} here, too.",
                             short(self.name(host)),
-                            events(count),
+                            many(count, "event"),
                             short(self.name(other as usize)),
                             self.line(next),
                         )
@@ -335,7 +331,7 @@ impl Reader<'_> {
                     format!(
                         "{} knows {} of {} here, but knew {was} in line {}.",
                         short(&self.entries[at as usize].host),
-                        events(count),
+                        many(count, "event"),
                         short(self.name(other as usize)),
                         self.line(before),
                     )
@@ -413,7 +409,7 @@ impl Reader<'_> {
                 format!(
                     "it follows from line {}, which knows {} of {}, but its own clock has only {}.",
                     self.line(from),
-                    events(count),
+                    many(count, "event"),
                     short(self.name(third as usize)),
                     known[third as usize],
                 )

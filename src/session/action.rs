@@ -104,6 +104,8 @@ pub enum Action {
     Skip(u32),
     /// Put a line of the script back.
     Unskip(u32),
+    /// Leave the whole script out.
+    SkipScript,
     /// Write these notes beside the run, in place of those there are.
     Notes(Vec<Note>),
     /// Every parameter and intervention back to the default, or to what the exercise says.

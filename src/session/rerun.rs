@@ -53,6 +53,7 @@ impl Session {
             Action::EditAct(place, text) => self.with_act(*place, Some(text.clone())),
             Action::RemoveAct(place) => self.with_act(*place, None),
             Action::Skip(line) => self.with_skip(*line, true),
+            Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.with_skip(*line, false),
             Action::Reset if self.exercise.is_some() => self.begun_again()?,
             Action::Reset => {

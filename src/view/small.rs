@@ -11,6 +11,7 @@ use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, shown, strip_of, wit
 use super::marks;
 use super::pictures;
 use super::scene::{Anchor, Group, Point, Shape};
+use super::strip::HIGH;
 use super::topology::Stage;
 use super::words::{self, Face, fit, text_width};
 use crate::lesson::{Card, Cell, Durability};
@@ -39,15 +40,19 @@ pub fn tag(
         let left = Point::new(-room / 2.0, -2.0);
         let taken = text_width(&code, NAME_SIZE, Face::Sans) + 3.0;
         let dial = if stage.trace.waits(id) { 2.0 * DIAL + 4.0 } else { 0.0 };
+        // A badge that is a word needs the whole line, so the dial goes beside the strip.
+        let is_low = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
+        let (dial, below) = if is_low { (0.0, dial) } else { (dial, 0.0) };
         let end = Point::new(room / 2.0 - dial, -7.5);
         let mut shapes =
             vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
         let sign = Point::new(end.x - 4.5, end.y - 4.5);
         shapes.push(standing(card, status, room - taken - dial, (sign, end, Anchor::End)));
-        let turned = Point::new(room / 2.0 - DIAL, end.y - 4.5);
+        let turned =
+            Point::new(room / 2.0 - DIAL, if is_low { left.y + HIGH / 2.0 } else { sign.y });
         shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
         // Marks of others would be on the badge.
-        shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room), left));
+        shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
     }
     let strip = match stage.options.compact {

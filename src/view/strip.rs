@@ -13,7 +13,7 @@ use super::scene::{Anchor, Group, Point, Shape};
 use super::stroke::Stroke;
 use super::words::{Face, SMALL, fit, text_width};
 use crate::lesson::inspect::{Beside, beside, mark_names};
-use crate::lesson::{Card, Cell, Durability, Mark};
+use crate::lesson::{Card, Cell, Durability, Mark, Tone};
 use crate::sim::sorted::sort_by_key;
 
 /// The height of the entries.
@@ -22,6 +22,7 @@ pub const HIGH: f64 = 15.0;
 pub const ABOVE: f64 = 12.0;
 const TEXT_SIZE: f64 = SMALL;
 const PAD: f64 = 3.0;
+const CORNER: f64 = 2.0;
 const GAP: f64 = 1.5;
 /// Groups are told by so many colours, over and over; their numbers are written all the same.
 const COLOURS: u64 = 6;
@@ -159,7 +160,7 @@ fn fold(at: Point, wide: f64, cells: &[Beside<'_>]) -> Group {
         at,
         class: class.into(),
         label: Some(words),
-        shapes: vec![cell_box(wide), written_at(wide, text)],
+        shapes: vec![cell_box(wide, CORNER), written_at(wide, text)],
         ..Group::default()
     }
 }
@@ -171,7 +172,9 @@ fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
         Durability::Volatile => "volatile",
     };
     let mut class = format!("cell {keep} {}", group_class(shown.group));
-    let mut shapes = vec![cell_box(wide)];
+    // Colours tell the groups, so what stands out is round.
+    let mut shapes =
+        vec![cell_box(wide, if shown.tone == Tone::Plain { CORNER } else { HIGH / 2.0 })];
     if one.is.is_none() {
         class.push_str(" gone");
     } else if one.changed() {
@@ -187,9 +190,9 @@ fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
     Group { at, class: class.into(), label: Some(cell_words(one)), shapes, ..Group::default() }
 }
 
-fn cell_box(width: f64) -> Shape {
+fn cell_box(width: f64, r: f64) -> Shape {
     let (at, class) = (Point::default(), "cell-box".into());
-    Shape::Rect { at, width, height: HIGH, r: 2.0, class }
+    Shape::Rect { at, width, height: HIGH, r, class }
 }
 
 fn written_at(wide: f64, text: String) -> Shape {

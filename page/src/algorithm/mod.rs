@@ -12,7 +12,7 @@ use crate::workers::{self, Job};
 use gloo_timers::callback::Timeout;
 use patternscope::lesson::algorithm::{Line, Part, Row, Rule};
 use patternscope::lesson::trace::{Standing, Verdict};
-use patternscope::lesson::{Catalog, Checked, Counterexample, Found, Kind, Link};
+use patternscope::lesson::{Catalog, Checked, Counterexample, Found, Kind, Link, many};
 use patternscope::session::jobs::{News, Order};
 use patternscope::session::variants::{Cell, Line as Told, Outcome, Topic, Variants};
 use patternscope::session::{Action, Session};
@@ -286,7 +286,7 @@ impl Listing {
                     }
                 </p>
                 if let Some((_, checked)) = self.found.as_ref().filter(|(of, _)| *of == rule) {
-                    { shortest(session.trace.title_of(rule.breaks), checked) }
+                    { shortest(session.trace.pattern, rule, checked) }
                 }
             </div>
         }
@@ -439,14 +439,16 @@ fn remark(panel: &Panel, asked: Option<&'static str>) -> Html {
 }
 
 /// What the search for the shortest run has found.
-fn shortest(guarantee: &str, checked: &Checked) -> Html {
+fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
+    let lesson = patternscope::patterns::catalog().get(pattern);
+    let guarantee = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
         Some(Found::Broken(shown)) => {
             let Counterexample { why, moves, run } = &**shown;
-            let count = match moves.len() {
-                1 => "1 step".to_string(),
-                count => format!("{count} steps"),
+            let count = match rule.check.map_or(0, |check| check.bounds.opening.len()) {
+                0 => many(moves.len() as u64, "step"),
+                given => format!("{} steps, of which the first {given} are given", moves.len()),
             };
             html! {
                 <>

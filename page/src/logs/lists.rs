@@ -1,6 +1,7 @@
 //! Lists of events: what only one of two executions has, and what an event has to do with.
 
 use super::{Msg, YourLog};
+use patternscope::lesson::many;
 use patternscope::lesson::trace::Relation;
 use patternscope::logs::Execution;
 use yew::html::Scope;
@@ -60,10 +61,7 @@ pub fn influences(link: &Scope<YourLog>, side: usize, execution: &Execution, eve
 }
 
 fn events(count: usize) -> String {
-    match count {
-        1 => "1 event".to_string(),
-        many => format!("{many} events"),
-    }
+    many(count as u64, "event")
 }
 
 /// Each leads to its place in the diagram of this side.

@@ -16,6 +16,9 @@ pub fn guarantees(panel: &Panel) -> Html {
             <ul class="guarantees">
                 { for panel.session.trace.verdicts.iter().map(|verdict| item(panel, verdict)) }
             </ul>
+            <p class="hint">
+                { "This is one run. All orderings, under Measure, tries every order of events." }
+            </p>
         </section>
     }
 }

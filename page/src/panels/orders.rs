@@ -5,8 +5,7 @@ use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
-    Bounds, Catalog, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers,
-    figure,
+    Bounds, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers, figure,
 };
 use patternscope::session::Session;
 use patternscope::session::jobs::{News, Order};
@@ -36,7 +35,8 @@ pub enum Msg {
 
 /// The panel.
 pub struct Checks {
-    catalog: Catalog,
+    /// Every check, with its guarantee and its bounds in words.
+    all: Vec<(&'static Check, &'static str, AttrValue)>,
     running: SortedMap<usize, Job>,
     checked: SortedMap<usize, Checked>,
 }
@@ -45,14 +45,18 @@ impl Component for Checks {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Checks {
-        let catalog = patternscope::patterns::catalog();
-        Checks { catalog, running: SortedMap::new(), checked: SortedMap::new() }
+    fn create(ctx: &Context<Self>) -> Checks {
+        let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
+        let all = lesson.into_iter().flat_map(|lesson| {
+            lesson.checks().iter().map(|check| {
+                (check, lesson.title_of(check.property), bounds(check, &lesson.asked(check)).into())
+            })
+        });
+        Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
     }
 
-    fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
-        self.running.clear();
-        self.checked.clear();
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        *self = <Checks as Component>::create(ctx);
         true
     }
 
@@ -79,12 +83,9 @@ impl Component for Checks {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let pattern = ctx.props().session.trace.pattern;
-        let checks = self.catalog.get(pattern).map_or(&[][..], |lesson| lesson.checks());
-        if checks.is_empty() {
+        if self.all.is_empty() {
             return html! {};
         }
-        let item = |(at, check): (usize, &Check)| self.item(ctx, at, check);
         html! {
             <section class="block" aria-labelledby="checks-title" data-test="checks">
                 <h2 id="checks-title">{ "All orderings" }</h2>
@@ -92,22 +93,17 @@ impl Component for Checks {
                     { "Not one run but all of them: every order of messages, within bounds. \
                        What breaks comes back as the shortest run." }
                 </p>
-                <ul class="checks">{ for checks.iter().enumerate().map(item) }</ul>
+                <ul class="checks">{ for (0..self.all.len()).map(|at| self.item(ctx, at)) }</ul>
             </section>
         }
     }
 }
 
 impl Checks {
-    fn asked(&self, ctx: &Context<Self>, check: &Check) -> Vec<String> {
-        let lesson = self.catalog.get(ctx.props().session.trace.pattern);
-        lesson.map(|lesson| lesson.asked(check)).unwrap_or_default()
-    }
-
-    fn item(&self, ctx: &Context<Self>, at: usize, check: &Check) -> Html {
+    fn item(&self, ctx: &Context<Self>, at: usize) -> Html {
+        let (check, guarantee, bounds) = &self.all[at];
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(at));
         let running = self.running.get(&at).is_some();
-        let guarantee = ctx.props().session.trace.title_of(check.property);
         let states = self.checked.get(&at).map_or(0, |checked| checked.states);
         let word = if running { "Stop" } else { "Try all" };
         html! {
@@ -117,7 +113,7 @@ impl Checks {
                     <button class="button small" data-test="check-run" {onclick}
                         aria-label={format!("{word}: {}", check.title)}>{ word }</button>
                 </div>
-                <p class="hint">{ bounds(check, &self.asked(ctx, check)) }</p>
+                <p class="hint">{ bounds }</p>
                 // How many states come before something breaks is not known.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
                     <Underway label="States tried" share={f64::from(states) / f64::from(all)} />
@@ -212,6 +208,11 @@ fn broken(guarantee: &str, check: &Check, shown: &Counterexample) -> Html {
     let Counterexample { why, moves, run } = shown;
     let given = check.bounds.opening.len();
     let (count, then) = (moves.len() - given, if given > 0 { " more" } else { "" });
+    let list = |moves: &[String]| {
+        html! {
+            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ way }</li> }) }</ol>
+        }
+    };
     let noun = if count == 1 { "move" } else { "moves" };
     html! {
         <>
@@ -219,7 +220,13 @@ fn broken(guarantee: &str, check: &Check, shown: &Counterexample) -> Html {
                 { format!("“{guarantee}” breaks after {count}{then} {noun} at the least: ") }
                 { why }{ "." }
             </p>
-            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ way }</li> }) }</ol>
+            if given > 0 {
+                <details>
+                    <summary>{ "The moves that are given" }</summary>
+                    { list(&moves[..given]) }
+                </details>
+            }
+            { list(&moves[given..]) }
             if let Some((link, event)) = run {
                 <p class="row">
                     <a class="button small" data-test="counterexample" href={href(link)}>

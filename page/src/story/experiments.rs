@@ -4,6 +4,7 @@ use super::about::about;
 use crate::address::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Link, Preset, Shows};
+use patternscope::patterns::catalog;
 use yew::prelude::*;
 
 /// So many are offered at the end of a story.
@@ -28,13 +29,9 @@ pub fn what_if(panel: &Panel) -> Html {
     let story = Link::of(panel.session.declared.about.name);
     let told = current(panel).filter(|_| panel.session.link.experiment() != story);
     let Some(preset) = told else { return html! {} };
-    let kind = match preset.shows {
-        Shows::Claim(_) => "Experiment",
-        Shows::Mistake => "Broken rule",
-    };
     html! {
-        <section class="what-if" aria-label={kind} data-test="what-if">
-            <p class="kind">{ kind }</p>
+        <section class="what-if" aria-label="Experiment" data-test="what-if">
+            <p class="kind">{ "Experiment" }</p>
             <h2>{ preset.title }</h2>
             <p data-test="watch">{ preset.watch }</p>
             <p><a href={format!("#{story}")} data-test="default-story">{ "Back to the story" }</a>
@@ -64,12 +61,34 @@ pub fn best(panel: &Panel) -> Html {
     html! { <ul class="links">{ for all.map(|preset| item(panel, preset)) }</ul> }
 }
 
+/// The experiments before the first topic, and the others under their headings.
+fn topics(panel: &Panel) -> (&'static [Preset], Vec<Html>) {
+    let declared = &panel.session.declared;
+    let (mut before, mut all) = (declared.presets, Vec::new());
+    let Some(lesson) = catalog().get(declared.about.name) else { return (before, all) };
+    for topic in lesson.topics().iter().rev() {
+        let first = lesson.experiment(topic.id).map(|preset| preset.title);
+        let Some(at) = before.iter().position(|it| Some(it.title) == first) else { continue };
+        all.push(html! {
+            <>
+                <h3 data-test="topic">{ topic.title }</h3>
+                <p class="hint">{ topic.text }</p>
+                <ul class="links">{ for before[at..].iter().map(|it| item(panel, it)) }</ul>
+            </>
+        });
+        before = &before[..at];
+    }
+    all.reverse();
+    (before, all)
+}
+
 /// All of them, what the pattern claims first; and what the pattern is.
 pub fn experiments(panel: &Panel) -> Html {
     let declared = &panel.session.declared;
+    let (plain, topics) = topics(panel);
     let group = |title: &'static str, mistakes: bool| {
         let of_group = |preset: &&Preset| (preset.shows == Shows::Mistake) == mistakes;
-        let all: Vec<&'static Preset> = declared.presets.iter().filter(of_group).collect();
+        let all: Vec<&'static Preset> = plain.iter().filter(of_group).collect();
         html! {
             if !all.is_empty() {
                 <h3>{ title }</h3>
@@ -90,6 +109,7 @@ pub fn experiments(panel: &Panel) -> Html {
             }
             { group("What the pattern claims", false) }
             { group("Broken rules", true) }
+            { for topics }
             { about(panel) }
         </div>
     }

@@ -13,6 +13,7 @@ use crate::practice::way_back;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;
 use patternscope::lesson::trace::NarratedPart;
+use patternscope::lesson::trace::Source;
 use patternscope::session::tour::{Page, Stop};
 use patternscope::session::{Action, Guess};
 use patternscope::view::Target;
@@ -68,6 +69,8 @@ pub fn Column(panel: &Panel) -> Html {
 
 /// Free play: the story waits, with the experiment it was told of.
 fn free(panel: &Panel, page: &Page) -> Html {
+    let mut acts = panel.session.trace.acts.iter();
+    let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
     html! {
         <div class="telling free" data-test="free">
             <h2>{ "Free play" }</h2>
@@ -79,6 +82,13 @@ fn free(panel: &Panel, page: &Page) -> Html {
                 <li>{ "Drag the head of an arrow to delay a message." }</li>
                 <li>{ "Switch a rule off in the algorithm, and see what it was for." }</li>
             </ul>
+            if is_scripted && panel.session.exercise.is_none() {
+                <p class="hint">
+                    { "The story's own requests and faults still happen. " }
+                    <button class="button small" data-test="skip-script"
+                        onclick={panel.on(Action::SkipScript)}>{ "Remove them" }</button>
+                </p>
+            }
             { for page.judged.iter().map(|one| question::judged(panel, one)) }
             { question::earlier(panel, &page.earlier) }
             if panel.session.is_own_run() {

@@ -1,14 +1,6 @@
 //! How counts, sums and lists are written.
 
-pub use crate::lesson::text::capital;
-
-/// `1 row`, `2 rows`.
-pub fn many(count: impl Into<u64>, what: &str) -> String {
-    match count.into() {
-        1 => format!("1 {what}"),
-        count => format!("{count} {what}s"),
-    }
-}
+pub use crate::lesson::text::{capital, many};
 
 /// `A`, `A and B`, `A, B and C`.
 pub fn listed<S: AsRef<str>>(names: &[S]) -> String {

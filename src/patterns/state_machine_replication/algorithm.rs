@@ -1,7 +1,8 @@
 //! The listing beside the run: the lines that the engine asks for, and which of them are rules.
 
 use super::checks::{
-    FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers, twice,
+    DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,
+    twice,
 };
 use super::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,
@@ -228,6 +229,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
     WHY.rule("random-timeout", ELECTED, "skip=all"),
     Rule {
         off: Some(("prevote", "off")),
+        check: Some(DISTURBS),
         ..WHY.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
     },
     Rule {
@@ -320,13 +322,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
         ..WHY.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
     },
     Rule {
-        check: shortest(
-            small!("nodes=2&standby=1&force=off&off=copy-first"),
-            &["add.A.B"],
-            timers(1),
-            COPIED,
-            2,
-        ),
+        check: Some(EMPTY_VOTER),
         ..WHY.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
     },
     Rule {

@@ -1,6 +1,6 @@
 //! What the stage and the inspector show of nodes, clients, event stream and subscribers.
 
-use super::log::{Log, Position};
+use super::log::{Log, Position, What};
 use super::machine::{Machine, SENSED, Sensed, Session, Status};
 use super::message::{Item, Timer};
 use super::rules::Answer;
@@ -16,9 +16,8 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
     match world.node(id) {
         Node::Server(_) if raft.replication == Replication::None => (String::new(), Tone::Plain),
         Node::Server(server) => {
-            // The term of a node outside matters only when it stands for election, or still leads.
-            let is_active = matches!(server.role, Role::Candidate(_) | Role::Leader(_));
-            match words::seat_badge(raft.seat(world, id)).filter(|_| !is_active) {
+            // The term of a node outside matters only while it still leads.
+            match words::seat_badge(raft.seat(world, id)).filter(|_| server.lead().is_none()) {
                 Some(outside) => (outside.to_string(), Tone::Warn),
                 None => (words::term(server.term), tone(server)),
             }
@@ -331,7 +330,7 @@ fn subscriber_rows(subscriber: &Subscriber) -> [Row; 3] {
 /// Whether entries are told in words, which the stage does not need.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Words {
-    /// They are left out.
+    /// Only those that change the voters are.
     Left,
     /// They are told.
     Told,
@@ -360,13 +359,14 @@ fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, told: Words) -> Vec<Cell> {
     }
     for (index, entry) in (base + 1..).zip(log.entries()) {
         let keep = keep(index);
-        let value = match told {
-            Words::Left => String::new(),
-            Words::Told => words::entry(entry),
+        let (value, tone) = match (&entry.what, told) {
+            (What::Voters(_), _) => (words::entry(entry), Tone::Active),
+            (_, Words::Left) => (String::new(), Tone::Plain),
+            (_, Words::Told) => (words::entry(entry), Tone::Plain),
         };
         // Without replication there are no terms.
         let group = Some(u64::from(entry.term)).filter(|term| *term > 0);
-        cells.push(Cell { keep, group, ..Cell::new(index, value) });
+        cells.push(Cell { keep, group, tone, ..Cell::new(index, value) });
     }
     cells
 }

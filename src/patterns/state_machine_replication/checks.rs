@@ -2,10 +2,13 @@
 //!
 //! In a check timers go off at any moment, and so many in all: with every election everything
 //! begins anew, and there is no end of them. Whether a node hears a leader is a matter of time,
-//! which does not pass there, so PreVote and CheckQuorum are off; they only ever keep votes and
-//! messages back. `tests/runs/checker` goes further than a page has time for.
+//! which does not pass there: a leader that was heard once is still heard. So PreVote and
+//! CheckQuorum, which only ever keep votes and messages back, are off unless a check is about them.
+//! `tests/runs/checker` goes further than a page has time for.
 
-use super::guarantees::{ALONE, COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE, SAME};
+use super::guarantees::{
+    ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
+};
 use super::text::check;
 use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::tables::{breaks, holds};
@@ -85,6 +88,41 @@ pub(super) const LEASE_AND_RESTART: Bounds = Bounds {
     ..crash(1)
 };
 
+/// Node A is elected, after these moves of PreVote if it needs any, and commits the removal of
+/// Node C, which is not told. No message is on its way.
+macro_rules! removed {
+    ($($asked:literal),*) => {
+        Bounds {
+            opening: &[
+                "timer.A",
+                $($asked,)*
+                "deliver.A-B.VOTE?",
+                "deliver.B-A.VOTE",
+                "deliver.A-C.VOTE?",
+                "deliver.C-A.VOTE",
+                "deliver.A-B.APPEND",
+                "deliver.A-C.APPEND",
+                "deliver.B-A.HAVE",
+                "deliver.C-A.HAVE",
+                "command.A",
+                "deliver.A-B.APPEND",
+                "deliver.B-A.HAVE",
+            ],
+            ..timers(3)
+        }
+    };
+}
+
+/// With neither PreVote nor nodes that stick to their leader, a removed node deposes it.
+pub(super) const DISTURBS: Check = breaks(
+    check("disturbs"),
+    "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
+    &["remove.A.C"],
+    removed!(),
+    NOT_DEPOSED,
+    14,
+);
+
 const ALERT: &[&str] = &["alert.S1"];
 
 /// The settings of a check.
@@ -109,6 +147,16 @@ macro_rules! leased {
 }
 
 pub(super) use leased;
+
+/// A node gets a vote with nothing in its log.
+pub(super) const EMPTY_VOTER: Check = breaks(
+    check("copy-first"),
+    small!("nodes=2&standby=1&force=off&off=copy-first"),
+    &["add.A.B"],
+    timers(1),
+    COPIED,
+    2,
+);
 
 /// What is tried in every order, and the shortest runs that break what a rule is for.
 pub(super) const CHECKS: &[Check] = &[
@@ -220,4 +268,27 @@ pub(super) const CHECKS: &[Check] = &[
         ALONE,
         16,
     ),
+    DISTURBS,
+    holds(
+        check("sticks"),
+        "sensors=1&workload=idle&prevote=off&nodes=3&force=off",
+        &["remove.A.C"],
+        removed!(),
+        NOT_DEPOSED,
+        899,
+    ),
+    holds(
+        check("undisturbed"),
+        "sensors=1&workload=idle&nodes=3&force=off",
+        &["remove.A.C"],
+        removed!(
+            "deliver.A-B.PREVOTE?",
+            "deliver.A-C.PREVOTE?",
+            "deliver.B-A.PREVOTE",
+            "deliver.C-A.PREVOTE"
+        ),
+        NOT_DEPOSED,
+        1_455,
+    ),
+    EMPTY_VOTER,
 ];

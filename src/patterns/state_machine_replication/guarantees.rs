@@ -80,7 +80,7 @@ pub(super) fn all() -> Vec<Property<Raft>> {
         guarantee(APPEND_ONLY, Always, append_only).of_history().given(replicated),
         guarantee(COMPLETE, Always, complete).given(replicated),
         guarantee(FORWARD, Always, forward).given(replicated),
-        guarantee(NOT_DEPOSED, Always, not_deposed).of_history().given(asks_first),
+        guarantee(NOT_DEPOSED, Always, not_deposed).given(asks_first),
         guarantee(CAN_COMMIT, Always, can_commit).given(replicated),
         guarantee(HEARD, Finally, heard).given(checks_quorum),
         guarantee(ELECTED, Finally, elected).given(never),
@@ -260,8 +260,13 @@ fn forward(raft: &Raft, world: &World<Raft>) -> Held {
 fn not_deposed(raft: &Raft, world: &World<Raft>) -> Held {
     let Some((leader, term)) = world.history().deposed() else { return Ok(()) };
     let Some(deposed) = world.node(leader).server() else { return Ok(()) };
-    let follows = |(_, server, _): &(NodeId, &Server, NodeStatus)| {
-        server.role == Role::Follower(Some(leader)) && server.term == term
+    let follows = |(id, server, _): &(NodeId, &Server, NodeStatus)| {
+        // The candidate may have reached a follower first, which has not voted for it.
+        let is_dragged = server.role == Role::Follower(None)
+            && server.term == deposed.term
+            && server.vote.is_none();
+        *id != leader && is_dragged
+            || server.role == Role::Follower(Some(leader)) && server.term == term
     };
     let voters = raft.voters(deposed);
     let followers = servers(raft, world).filter(follows).filter(|(id, ..)| voters.has(*id)).count();
@@ -271,7 +276,7 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Held {
     let enough = if world.history().has_changed_voters() { needed.min(2) } else { needed };
     match !is_followed || support >= enough {
         true => Ok(()),
-        false => Err(broken::not_deposed(leader, term, followers, support)),
+        false => Err(broken::not_deposed(leader, term, support)),
     }
 }
 

@@ -53,6 +53,9 @@ pub struct History {
     supporters: Shown<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The leader that has just given way to a later term, and the term that it led.
     deposed: Shown<Option<(NodeId, u32)>>,
+    /// The same once a node that has voted is removed. Only from then on is it checked in every
+    /// order, for which it has to tell histories apart.
+    deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed who votes.
     changed_voters: Shown<Option<NodeId>>,
     /// Whether a node was told to crash in the middle of a step, which may be at any time.
@@ -97,6 +100,7 @@ impl History {
     /// Who was deposed is of interest only in the step in which that happens.
     pub(super) fn announces(&mut self) {
         self.deposed = Shown(None);
+        self.deposed_after_removal = None;
         self.changed_voters = Shown(None);
     }
 
@@ -108,6 +112,8 @@ impl History {
             Note::StepsDown { term, why } => {
                 let led = self.leading.contains_key(&who) && *why == Why::HigherTerm;
                 self.deposed = Shown(led.then_some((who, *term)));
+                let lacks_one = |voters: &Voters| self.votes.keys().any(|id| !voters.has(*id));
+                self.deposed_after_removal = self.voters.filter(lacks_one).and(self.deposed.0);
                 self.loses(now, who);
             }
             Note::WouldVote { term, candidate } => {

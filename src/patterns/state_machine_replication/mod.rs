@@ -60,8 +60,8 @@ use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run,
-    Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
+    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
+    Preset, Run, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -394,7 +394,9 @@ const PRESETS: &[Preset] = &[
         "prevote=off&check_quorum=off&latency=constant&skip=all&do=400ms.remove.C.E~1s.alert.S1",
     ),
     WORDS.claim(16, "undisturbed", "latency=constant&skip=all&do=400ms.remove.C.E~1s.alert.S1"),
+    WORDS.broken("removed-stands", paper::REMOVED_STANDS),
     WORDS.broken("gap", paper::EMPTY_LOG),
+    WORDS.broken("added-at-once", paper::ADDED_AT_ONCE),
     WORDS.broken("disjoint", paper::FIGURE_4_3_MISTAKE),
     WORDS.broken("two-removed", paper::TWO_REMOVED),
     WORDS.broken("two-changes", paper::TWO_CHANGES_MISTAKE),
@@ -460,6 +462,10 @@ impl Lesson for Raft {
 
     fn presets() -> &'static [Preset] {
         PRESETS
+    }
+
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
     }
 
     fn study() -> Study {

@@ -105,6 +105,22 @@ pub const FIGURE_4_3: &str = figure_4_3!("");
 /// The figure as it is: both are added at once.
 pub const FIGURE_4_3_MISTAKE: &str = figure_4_3!("&off=one-change");
 
+/// The shortest run in which a node votes before it has copied anything.
+pub(super) const ADDED_AT_ONCE: &str = concat!(
+    "sensors=1&workload=idle&prevote=off&check_quorum=off&nodes=2&standby=1&force=off&",
+    "off=copy-first&do=0.hold.A-B.1~299.334ms.add.A.B&skip=all",
+);
+
+/// The shortest run in which a node deposes the leader after its removal is committed.
+pub(super) const REMOVED_STANDS: &str = concat!(
+    "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first&do=0.hold.A-C.3~",
+    "0.hold.C-B.1~0.delay.A-B.1.2ms~0.delay.A-B.2.6ms~0.delay.A-B.3.2ms~0.delay.A-C.1.6ms~",
+    "0.delay.A-C.2.8ms~0.delay.B-A.1.2ms~0.delay.B-A.2.4ms~0.delay.B-A.3.2ms~0.delay.C-A.1.2ms~",
+    "0.delay.C-A.2.4ms~0.delay.C-A.3.2ms~0.clock.C.0,10%~0.clock.B.0,10%~307.334ms.remove.A.C~",
+    "311.334ms.clock.A.0,10%~313.334ms.clock.C.0,100%~476.536ms.clock.A.0,100%~",
+    "476.536ms.clock.B.0,100%&skip=all",
+);
+
 /// The shortest run in which two changes at once lose an entry.
 pub const TWO_REMOVED: &str = concat!(
     "sensors=1&workload=idle&prevote=off&check_quorum=off&nodes=3&force=off&off=one-change&do=",

@@ -122,8 +122,11 @@ fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
     };
     let led = |(who, from, _): &(NodeId, u32, Option<u32>)| {
         let works = |id: &NodeId| !had("waits for repair", *id, *from);
-        let left = up(trace, *from).into_iter().filter(works).count();
-        had("leads term", *who, *from) && left > nodes(trace).len() / 2
+        let cards = trace.stage().cards(*from);
+        let votes =
+            |id: &NodeId| !["standby", "joining", "removed"].contains(&&*cards[id.index()].badge);
+        let left = up(trace, *from).into_iter().filter(works).filter(votes).count();
+        had("leads term", *who, *from) && left > nodes(trace).into_iter().filter(votes).count() / 2
     };
     let crashes = down(trace, &nodes(trace)).into_iter();
     crashes.filter(|crash| led(crash) == leader).map(|(_, from, _)| from).min()

@@ -4,7 +4,7 @@
 use super::alone::Alone;
 use super::{Played, announces, link, raft, run, told};
 use crate::lesson::lesson::limits;
-use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Link};
+use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Link, Tone};
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::RULES;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};
@@ -183,6 +183,13 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     };
     let (leaders, trace) = later("disturbs");
     assert!(leaders > 1 && told(&trace, "deposed"), "{leaders}");
+    // The first time, two followers hear of the later term before their leader does.
+    let first = trace
+        .records
+        .iter()
+        .find(|it| it.notes.iter().any(|it| it.fact == "steps-down" && it.node == C));
+    let broken = first.expect("a leader that steps down").breaks.iter();
+    assert!(broken.map(|at| trace.verdicts[*at as usize].name).eq([NOT_DEPOSED]));
     let (leaders, trace) = later("undisturbed");
     assert_eq!(leaders, 1);
     keeps_its_promises(&trace);
@@ -225,7 +232,12 @@ fn two_changes_at_once_have_disjoint_majorities() {
 #[test]
 fn the_shortest_runs_are_experiments() {
     let mut other = Vec::new();
-    for (line, id) in [("one-change", "two-removed"), ("commit-first", "two-changes")] {
+    for (line, id) in [
+        ("one-change", "two-removed"),
+        ("commit-first", "two-changes"),
+        ("copy-first", "added-at-once"),
+        ("ask-first", "removed-stands"),
+    ] {
         let rule = RULES.iter().find(|rule| rule.line == line).expect("a rule of this name");
         let checked = Listed::<Raft>::new().check(&rule.check.expect("a check")).go(u32::MAX);
         let Some(Found::Broken(shown)) = checked.found else { panic!("{line} breaks nothing") };
@@ -236,6 +248,26 @@ fn the_shortest_runs_are_experiments() {
         }
     }
     assert!(other.is_empty(), "{}", other.join("\n"));
+}
+
+#[test]
+fn in_its_shortest_run_it_is_the_removed_node_that_deposes_the_leader() {
+    let played = Played::new(link("removed-stands"));
+    breaks(&played.trace, NOT_DEPOSED);
+    let removed = played.time("A", |note| matches!(note, Note::Committed { index: 2, .. }));
+    let stands = played.time("C", |note| matches!(note, Note::Stands { .. }));
+    let down = played.time("A", |note| *note == Note::StepsDown { term: 1, why: Why::HigherTerm });
+    assert!(removed < stands && stands < down, "{removed} {stands} {down}");
+    assert_eq!(down / 1_000, 476);
+    holds(&run(&link("removed-stands").replace("&check_quorum=off", "")), NOT_DEPOSED);
+}
+
+#[test]
+fn an_entry_that_changes_the_voters_stands_out_in_the_log() {
+    let trace = run(link("leaves"));
+    let cells = trace.stage().card(trace.last(), C).cells;
+    let marked = cells.iter().filter(|cell| cell.tone != Tone::Plain);
+    assert_eq!(marked.map(|cell| cell.label.as_str()).collect::<Vec<&str>>(), ["2"]);
 }
 
 /// Chance of this run and of no other.

@@ -235,7 +235,9 @@ fn changed(change: Change, course: Course) -> String {
             format!("It does not know who leads, so it cannot {change}. Ask the leader.")
         }
         (Course::NotNeeded, Change::Add(_)) => format!("{who} votes already, or soon will."),
-        (Course::NotNeeded, Change::Remove(_)) => format!("{who} has no vote."),
+        (Course::NotNeeded, Change::Remove(_)) => {
+            format!("{who} is not a voter, or soon will not be, so nothing changes.")
+        }
         (Course::LastVoter, _) => format!("{who} is the last node that votes, so it stays."),
         (Course::CopiesFirst, _) => {
             format!("It sends {who} its log. Until {who} has copied it, it does not vote.")

@@ -208,11 +208,10 @@ pub mod broken {
         format!("{} knows entries up to {is} to be committed, and knew {was}", node(who))
     }
 
-    pub fn not_deposed(who: NodeId, term: u32, followers: usize, support: usize) -> String {
-        let follow = if followers == 1 { "1 node follows" } else { "other nodes follow" };
-        let would = if support == 1 { "no other node" } else { "too few nodes" };
+    pub fn not_deposed(who: NodeId, term: u32, support: usize) -> String {
+        let backers = if support == 1 { "no other node" } else { "too few nodes" };
         format!(
-            "{follow} {} in term {term}, which a candidate ends that {would} would have voted for",
+            "{} loses term {term} to a candidate that {backers} had backed before it stood",
             node(who)
         )
     }
@@ -389,7 +388,8 @@ pub const RULES: &[(&str, &str)] = &[
     (
         "quorum-check",
         "A leader that is cut off can commit nothing, but its clients would wait for it and not \
-         ask another node (Ongaro 2014, section 6.2).",
+         ask another node (Ongaro 2014, section 6.2). In return, nodes that hear a leader ignore \
+         candidates.",
     ),
     (
         "copy-first",
@@ -443,6 +443,10 @@ pub const CHECKS: &[Phrase] = &[
     phrase("commit-first", "Broken rule: two leaders change the same set of voters", ""),
     phrase("one-change", "Broken rule: two nodes are removed at once", ""),
     phrase("wait-after-restart", "Broken rule: a restarted node votes during a lease", ""),
+    phrase("disturbs", "Broken rule: a removed node stands and deposes the leader", ""),
+    phrase("sticks", "Nodes that hear their leader ignore a removed node", ""),
+    phrase("undisturbed", "With PreVote too, a removed node deposes no leader", ""),
+    phrase("copy-first", "Broken rule: a new node votes with an empty log", ""),
 ];
 
 /// The title of the check of this id.

@@ -142,7 +142,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "check_quorum",
         "CheckQuorum",
-        "Whether a leader steps down when a majority no longer answers",
+        "Whether a cut-off leader steps down, and nodes that hear a leader ignore candidates",
     ),
     phrase(
         "standby",
@@ -404,7 +404,14 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "undisturbed",
         "With PreVote and CheckQuorum, a removed node is harmless",
         "Node E asks whether it could win. Watch the answers: the others hear a leader, so they \
-         would not vote for it, and their terms stay as they are.",
+         would not vote for it, and their terms stay as they are. All orderings, under Measure, \
+         tries this in every order.",
+    ),
+    phrase(
+        "removed-stands",
+        "Broken rule: a removed node stands without asking",
+        "Node C is removed at 307 ms and gets no more heartbeats, so it stands for election. Watch \
+         Node A at 477 ms: without PreVote and CheckQuorum, one request for a vote ends its term.",
     ),
     phrase(
         "gap",
@@ -412,6 +419,12 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "Node B is down, so nothing is committed without Node D, which has just been added and has \
          to copy the whole log. Watch the sensor after 1.55 s: it waits 279 ms for an answer, not \
          37 ms.",
+    ),
+    phrase(
+        "added-at-once",
+        "Broken rule: a single node adds a second one at once",
+        "Node A is the only voter, so it commits by itself. Watch it add Node B at 299 ms: from \
+         then on it needs both votes, and commits nothing until Node B has copied the log.",
     ),
     phrase(
         "disjoint",
@@ -476,6 +489,16 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "The clock of Node C runs at 40%, and the settings allow for that. Watch the read at 625 \
          ms: without the margin the lease is not over yet, so the answer is stale.",
     ),
+];
+
+/// Headings among the experiments, each by the id of its first one.
+pub const TOPICS: &[Phrase] = &[
+    phrase(
+        "replace",
+        "Membership changes",
+        "To try your own, set “Nodes that stand by”, then select the leader and open More.",
+    ),
+    phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];
 
 // What people may ask for.

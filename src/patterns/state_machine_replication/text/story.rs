@@ -98,7 +98,11 @@ pub const PARTS: &[Phrase] = &[
     phrase("voters", "The set of voters changes", ""),
     phrase("removed", "A node is removed", ""),
     phrase("lease", "The leader has a lease", ""),
-    phrase("leader-crash", "The leader crashes", "Crash the leader to see who takes over."),
+    phrase(
+        "leader-crash",
+        "The leader crashes",
+        "To see who takes over, crash the leader while the others are a majority.",
+    ),
     phrase("takes-over", "A new leader takes over", ""),
     phrase("goes-on", "The new leader commits a request", ""),
     phrase("figure-8-a", "Figure 8 (a): an entry reaches two disks", ""),
@@ -717,8 +721,8 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
         (needed, count) => format!("{needed} of its {count} nodes"),
     };
     format!(
-        "{} appends the new set of voters as entry {index}: {}. A node goes by the last set in its \
-         log, committed or not. So this entry needs {needs} already.",
+        "{} appends the new set of voters as entry {index}, drawn round: {}. A node goes by the \
+         last set in its log, committed or not. So this entry needs {needs} already.",
         node(leader),
         nodes(voters)
     )

@@ -16,6 +16,7 @@ mod harness;
 mod instrument;
 mod logs;
 mod looks;
+mod membership;
 mod network;
 mod offline;
 mod opening;

@@ -1,0 +1,41 @@
+//! Raft's membership changes: found among the experiments, and read on a small stage.
+
+use e2e::Page;
+
+#[test]
+fn they_have_a_heading_among_the_experiments() {
+    let page = Page::open("#/state-machine-replication");
+    page.set_viewport(1440, 900);
+    page.click_text("Experiments");
+    page.wait_count("[data-test=topic]", 2);
+    assert_eq!(page.text("[data-test=topic]"), "Membership changes");
+    let below = page.text("[data-test=topic] ~ ul");
+    assert!(below.starts_with("A new member is added") && !below.contains("lease"), "{below}");
+    page.click_text("Broken rule: a removed node stands without asking");
+    page.wait_text("[data-test=watch]", "Node C is removed");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_small_stage_says_in_full_that_a_node_is_removed() {
+    let page = Page::open("#/raft?latency=constant&skip=all&do=400ms.remove.C.E&at=120");
+    page.set_viewport(1280, 720);
+    page.wait_until(
+        "the word on a card without its full name",
+        "['E', 'removed'].every((word) => [...document.querySelectorAll('[data-test=stage] text')]
+            .some((text) => text.textContent === word))",
+    );
+}
+
+/// With a node that stands by, the story would add it and remove another one.
+#[test]
+fn free_play_can_do_without_the_script() {
+    let page = Page::open("#/raft?standby=1&do=900ms.add.C.E");
+    page.set_viewport(1440, 900);
+    page.click("[data-test=free-play]");
+    page.click("[data-test=skip-script]");
+    page.wait_gone("[data-test=skip-script]");
+    page.wait_until("its link", "/add.C.E.*skip=all/.test(location.hash)");
+    page.wait_for("[data-test=free]");
+    page.assert_no_console_errors();
+}

@@ -48,7 +48,8 @@ patternscope --pages FOLDER
   --check NAME    tries every order of events for one of the checks that this pattern declares, by
                   its number, or for the rule of this name, as --algorithm prints it: whether the
                   guarantee holds in all of them, or the shortest run that breaks it; all stands
-                  for every check that it declares, side by side on all cores
+                  for every check that it declares, side by side on all cores, and without a
+                  pattern for those of all patterns
   --algorithm     the algorithm under the settings of the link: its lines with their names; ● is a
                   rule, which off=NAME switches off, and ○ one that is off
   --grade         marks hand-ins of the exercise that the first link names, such as
@@ -63,6 +64,9 @@ complaints are part of the text and of the document; with --seeds they go to sta
 
 /// How drawings look: what the page uses, too.
 const DRAWING_CSS: &str = include_str!("../static/drawing.css");
+
+/// So many seeds go to a core at once: handing over a short run takes about as long as making it.
+const SEEDS: usize = 16;
 
 enum Form {
     Text,
@@ -121,8 +125,12 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
             _ => link = Some(Link::parse(&arg)),
         }
     }
-    let link = link.ok_or_else(|| format!("there is no link\n\n{USAGE}"))?;
     let catalog = catalog();
+    if link.is_none() && matches!(&form, Form::Check(name) if name == prove::ALL) {
+        let lessons: Vec<&dyn AnyLesson> = catalog.iter().collect();
+        return prove::prove_all(&lessons, out).map_err(|e| e.to_string());
+    }
+    let link = link.ok_or_else(|| format!("there is no link\n\n{USAGE}"))?;
     let link = catalog.meant(link);
     let lesson = catalog.get(&link.pattern).ok_or_else(|| {
         let known: Vec<&str> = catalog.iter().map(|lesson| lesson.about().name).collect();
@@ -214,7 +222,11 @@ fn print(lesson: &dyn AnyLesson, link: &Link, form: Form, out: &mut impl Write) 
                 let trace = lesson.run(&link.clone().with_param("seed", Some(&seed.to_string())));
                 serde_json::to_string(&SeedLine::new(seed, &trace))
             };
-            threads::in_order(seeds, line, |line| writeln!(out, "{}", line?))
+            let end = seeds.end;
+            let lines = |first: u64| (first..end).take(SEEDS).map(line).collect::<Vec<_>>();
+            threads::in_order(seeds.step_by(SEEDS), lines, |lines| {
+                lines.into_iter().try_for_each(|line| writeln!(out, "{}", line?))
+            })
         }
     }
 }

@@ -97,11 +97,17 @@ fn speed(line: Line<'_>) {
     line("seek_worst_ms", &passes.map(|pass| pass.1));
 
     for lesson in checked() {
-        line(&format!("checks/{}", lesson.about().name), &[explore(lesson)]);
+        let name = lesson.about().name;
+        line(&format!("first_checks/{name}"), &[explore(lesson)]);
+        line(&format!("checks/{name}"), &samples(|| explore(lesson)));
     }
 
-    let (ms, runs) = timed(|| scale::survey(SURVEYED));
-    line("survey_runs_per_s", &[f64::from(runs) * 1e3 / ms]);
+    let survey = || {
+        let (ms, runs) = timed(|| scale::survey(SURVEYED));
+        f64::from(runs) * 1e3 / ms
+    };
+    line("first_survey_runs_per_s", &[survey()]);
+    line("survey_runs_per_s", &samples(survey));
 }
 
 /// A write and a read in turns, at one clinic after the other.

@@ -1,7 +1,7 @@
 //! `--check`: what is proved of a pattern, within bounds larger than a page tries.
 
 use super::threads::by_number;
-use crate::lesson::{AnyLesson, Check, Counterexample, Expected, Found, Link, figure, sort_by_key};
+use crate::lesson::{AnyLesson, Check, Counterexample, Expected, Found, figure, sort_by_key};
 use crate::patterns::kit::words::many;
 use std::cmp::Reverse;
 use std::io::{self, Write};
@@ -12,23 +12,31 @@ const STATES_MAX: u32 = 5_000_000;
 const STATES: u32 = 100_000;
 
 /// What stands for every check that the pattern declares.
-const ALL: &str = "all";
+pub const ALL: &str = "all";
 
 /// Tries every order of the check that `name` means, or of every check that the pattern declares,
 /// and prints what comes of it.
 pub fn prove(lesson: &dyn AnyLesson, name: &str, out: &mut impl Write) -> io::Result<()> {
     if name == ALL {
-        let mut between = "";
-        let mut checks: Vec<(usize, &Check)> = lesson.checks().iter().enumerate().collect();
-        sort_by_key(&mut checks, |(_, check)| length(check));
-        return by_number(
-            checks.into_iter(),
-            |check| proved(lesson, check),
-            |text| write!(out, "{}{text}", std::mem::replace(&mut between, "\n")),
-        );
+        return prove_all(&[lesson], out);
     }
     let check = find(lesson, name).ok_or_else(|| io::Error::other(unknown(lesson, name)))?;
     write!(out, "{}", proved(lesson, &check))
+}
+
+/// The same for every check of these patterns; where they are several, each says whose it is.
+pub fn prove_all(lessons: &[&dyn AnyLesson], out: &mut impl Write) -> io::Result<()> {
+    let all = lessons.iter().flat_map(|it| it.checks().iter().map(|check| (*it, check)));
+    let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();
+    sort_by_key(&mut checks, |(_, (_, check))| length(check));
+    let work = |(lesson, check): (&dyn AnyLesson, &Check)| match lessons {
+        [_] => proved(lesson, check),
+        _ => format!("{}: {}", lesson.about().name, proved(lesson, check)),
+    };
+    let mut between = "";
+    by_number(checks.into_iter(), work, |text| {
+        write!(out, "{}{text}", std::mem::replace(&mut between, "\n"))
+    })
 }
 
 /// What takes long comes first, so that no core waits for it in the end: how many states there are
@@ -53,6 +61,9 @@ fn proved(lesson: &dyn AnyLesson, check: &Check) -> String {
     let states = figure(Some(f64::from(checked.states)));
     let mut lines = vec![check.title.to_string()];
     lines.extend(lesson.asked(check).into_iter().map(|asked| format!("  {asked}")));
+    if let given @ 1.. = check.bounds.opening.len() {
+        lines.push(format!("  It begins with {} given.", many(given as u64, "move")));
+    }
     match found {
         Found::Holds => {
             let depth = many(checked.depth, "move");
@@ -61,9 +72,8 @@ fn proved(lesson: &dyn AnyLesson, check: &Check) -> String {
         Found::TooMany => lines.push(format!("Held in {states} states; there are more.")),
         Found::Broken(shown) => {
             let Counterexample { why, moves, run } = *shown;
-            let base = lesson.run(&Link::of(lesson.about().name));
             let (guarantee, count) =
-                (base.title_of(check.property), many(moves.len() as u64, "move"));
+                (lesson.title_of(check.property), many(moves.len() as u64, "move"));
             lines.push(format!("“{guarantee}” breaks after {count} at the least: {why}."));
             let moves = (1..).zip(moves);
             lines.extend(moves.map(|(number, way): (u32, String)| format!("{number:>4}  {way}")));

@@ -1,6 +1,8 @@
 //! The native command, as built: what it prints, and how it refuses.
 
+use patternscope::lesson::Link;
 use patternscope::patterns::catalog;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
@@ -174,6 +176,36 @@ fn the_command_tries_every_order() {
     let checks = catalog.get("quorum").expect("a pattern").checks();
     let told: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     assert_eq!(told, checks.iter().map(|check| check.title).collect::<Vec<&str>>(), "in order");
+}
+
+#[test]
+fn without_a_pattern_every_check_of_every_pattern_is_tried() {
+    let all = out(&command(&["--check", "all"]));
+    let told: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
+    let catalog = catalog();
+    let declared = catalog.iter().flat_map(|lesson| {
+        lesson.checks().iter().map(|check| format!("{}: {}", lesson.about().name, check.title))
+    });
+    assert_eq!(told, declared.collect::<Vec<String>>());
+}
+
+/// Raft's story has no node that stands by, and so not this guarantee.
+#[test]
+fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
+    let told = out(&command(&["--check", "copy-first", "raft"]));
+    let link = Link::parse("state-machine-replication?standby=1");
+    let title = catalog().run(&link).expect("a pattern").title_of("copied");
+    assert!(title != "copied" && told.contains(&format!("“{title}” breaks")), "{told}");
+    assert!(!told.contains("given"), "{told}");
+    let told = out(&command(&["--check", "ask-first", "raft"]));
+    assert!(told.contains("It begins with 12 moves given."), "{told}");
+}
+
+#[test]
+fn many_seeds_come_in_order_and_once_each() {
+    let text = out(&command(&["--seeds", "5..75", "quorum"]));
+    let seed = |line: &str| serde_json::from_str::<Value>(line).ok()?["seed"].as_u64();
+    assert!(text.lines().map(seed).eq((5..75).map(Some)), "{text}");
 }
 
 /// The system itself takes no argument of more than 128 KB.

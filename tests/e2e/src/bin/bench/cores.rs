@@ -13,9 +13,13 @@ const ROUNDS: usize = 5;
 /// For the checks of every pattern that `engine` has measured, and for many runs.
 pub fn measure(command: &Path, engine: &Side) -> Result<Vec<Row>, String> {
     eprintln!("the command, on one core and on two");
-    let checks = engine.after(CHECKS).map(|pattern| ["--check", "all", pattern]);
-    let runs = [["--sweep", "latency", "quorum"], ["--seeds", "1..2000", "quorum"]];
-    let row = |words: [&str; 3]| {
+    let checks = engine.after(CHECKS).map(|pattern| vec!["--check", "all", pattern]);
+    let runs = [
+        vec!["--check", "all"],
+        vec!["--sweep", "latency", "quorum"],
+        vec!["--seeds", "1..10000", "quorum"],
+    ];
+    let row = |words: Vec<&str>| {
         let gain = |_| Ok(seconds("0", command, &words)? / seconds("0,1", command, &words)?);
         let gains = (0..ROUNDS).map(gain).collect::<Result<Vec<f64>, String>>()?;
         Ok(Row::new(&format!("two cores / one: {}", words.join(" ")), "ratio", gains).at_least(1.6))

@@ -11,6 +11,8 @@ use crate::table::{Row, Table, attempt};
 const ROUNDS: usize = 5;
 
 const RATIO: &str = "ratio";
+/// While the browser is still compiling.
+const FIRST: &str = "  the same, the first time after loading";
 
 /// How the names of figures begin that are about the checks of a pattern.
 pub const CHECKS: &str = "checks/";
@@ -53,6 +55,7 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
         natively.row("curve over R and W, native", "runs/s", SURVEY).at_least(50_000.0),
         in_wasm.row("curve over R and W, wasm", "runs/s", SURVEY),
         ratios.row("  wasm / native", RATIO, SURVEY).at_least(0.6),
+        ratios.row(FIRST, RATIO, "first_survey_runs_per_s"),
     ] {
         table.add(&row);
     }
@@ -83,6 +86,7 @@ fn checks(natively: &Side, in_wasm: &Side, ratios: &Side) -> Vec<Row> {
         if in_wasm.after(CHECKS).any(|other| other == pattern) {
             rows.push(in_wasm.row(&format!("checks of {pattern}, wasm"), STATES, &name));
             rows.push(ratios.row("  wasm / native", RATIO, &name).at_least(0.6));
+            rows.push(ratios.row(FIRST, RATIO, &format!("first_{name}")));
         }
     }
     rows

@@ -89,7 +89,7 @@ pub fn Closing(panel: &Panel) -> Html {
                     { raw(onward(&catalog, pattern, Place::Lab).into_string()) }
                 </div>
             </div>
-            <div class="more">{ raw(more(pattern, Place::Lab).into_string()) }</div>
+            <div class="further">{ raw(more(pattern, Place::Lab).into_string()) }</div>
             <Steady panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
         </main>
     }

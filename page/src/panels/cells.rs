@@ -178,7 +178,7 @@ pub fn columns(all: &[Column], first: &str, second: &str) -> Html {
         }
     };
     html! {
-        <div class="beside" tabindex={(all.len() > 5).then_some("0")} role="group"
+        <div class="aligned" tabindex={(all.len() > 5).then_some("0")} role="group"
             aria-label={format!("{first} and {second}, entry by entry")}>
             <table data-test="columns">
                 <thead><tr>

@@ -146,10 +146,10 @@ const HERE: &str = "
     return [tops.indexOf(one), look(one) !== plain.get(one), name]";
 
 #[track_caller]
-fn tour(link: &str) {
+fn tour(link: &str, last_to_come: &str) {
     let page = Page::open(link);
     page.set_viewport(DESK.0, DESK.1);
-    page.wait_for("header .brand");
+    page.wait_for(last_to_come);
     page.exec("for (const one of document.querySelectorAll('details')) one.open = true");
     let stops = page.exec(LOOKS).as_i64().expect("a number");
     let (mut next, mut unseen) = (0, Vec::new());
@@ -174,12 +174,12 @@ fn tour(link: &str) {
 
 #[test]
 fn the_tab_key_goes_through_home_in_order_and_is_seen() {
-    tour("#/");
+    tour("#/", "header .brand");
 }
 
 #[test]
 fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
-    tour("#/quorum?at=4&select=B");
+    tour("#/quorum?at=4&select=B", "[data-test=selected]");
 }
 
 /// Who uses the tab key is past the story at once, and sees what leads there.

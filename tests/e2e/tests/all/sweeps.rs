@@ -68,6 +68,29 @@ fn the_figures_are_a_table_that_a_keyboard_reaches() {
     page.assert_no_console_errors();
 }
 
+/// The end of a figure would be read as the next one.
+#[test]
+fn on_a_phone_every_figure_keeps_to_one_line() {
+    let page = open("#/quorum");
+    page.click("[data-test=sweep-run]");
+    page.wait_for("[data-test=plot]");
+    page.wait_text("[data-test=sweep-run]", "Measure");
+    page.click("[data-test=sweep-figures] summary");
+    page.wait_text("[data-test=many-table]", "±");
+    page.set_viewport(390, 844);
+    page.click("[data-test=tab-more]");
+    panels::open(&page, "measure");
+    page.wait_until(
+        "whole figures on the screen",
+        "[...document.querySelectorAll('[data-test=many-table] td')].every((cell) => {
+            const text = document.createRange();
+            text.selectNodeContents(cell);
+            const lines = text.getClientRects();
+            return lines.length === 1 && lines[0].right <= innerWidth;
+        })",
+    );
+}
+
 #[test]
 fn a_sweep_is_stopped_and_gone_on_with() {
     let page = open("#/version-vector");

@@ -196,6 +196,10 @@ pub trait Lesson: Protocol {
     fn beats(&self) -> Vec<Beat<Self>>;
     /// What a person may ask for.
     fn commands(&self) -> Vec<CommandSpec>;
+    /// The node that a form first names for this command, where it is not the one that is asked.
+    fn usual_node(&self, _verb: &str) -> Option<NodeId> {
+        None
+    }
     /// A command from its word and its arguments, which fit its spec.
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String>;
     /// What a message is for.
@@ -367,6 +371,10 @@ pub trait AnyLesson: Sync {
     }
     /// Its commands under these values.
     fn commands(&self, values: &Values) -> Vec<CommandSpec>;
+    /// The [node that a form first names](Lesson::usual_node) under these values.
+    fn usual_node(&self, _values: &Values, _verb: &str) -> Option<NodeId> {
+        None
+    }
     /// What theory expects of the metrics under these values.
     fn theory(&self, values: &Values) -> Vec<Theory>;
     /// What is measured about it over the values of a parameter.
@@ -467,6 +475,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn commands(&self, values: &Values) -> Vec<CommandSpec> {
         L::new(values).commands()
+    }
+
+    fn usual_node(&self, values: &Values, verb: &str) -> Option<NodeId> {
+        L::new(values).usual_node(verb)
     }
 
     fn theory(&self, values: &Values) -> Vec<Theory> {

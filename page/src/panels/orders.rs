@@ -225,6 +225,7 @@ fn broken(guarantee: &str, check: &Check, shown: &Counterexample) -> Html {
                     <summary>{ "The moves that are given" }</summary>
                     { list(&moves[..given]) }
                 </details>
+                <p class="hint">{ "After them:" }</p>
             }
             { list(&moves[given..]) }
             if let Some((link, event)) = run {

@@ -248,7 +248,12 @@ impl Many {
                 if let Some((survey, _)) = self.drawn.get(&asked) {
                     <Answer survey={survey.clone()} plots={sweep.plots.to_vec()}
                         asked={Asked::Declared} />
-                    { for survey.rows().map(broken) }
+                    <p class="hint">
+                        { "These runs have " }
+                        <a href={href(&survey.link)}>{ "settings of their own" }</a>
+                        { ". Bands and ± are 95% intervals of the mean." }
+                    </p>
+                    { broken(survey) }
                 }
             </li>
         }
@@ -327,7 +332,7 @@ impl Many {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
                 <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AtHand} />
-                { for survey.rows().map(broken) }
+                { broken(survey) }
             </div>
         }
     }
@@ -340,8 +345,17 @@ pub fn value(event: &Event) -> String {
 }
 
 /// In how many runs a guarantee was found broken.
-fn broken(row: &SurveyRow) -> Html {
-    let place = if row.value.is_empty() { String::new() } else { format!("{}: ", row.value) };
+fn broken(survey: &Survey) -> Html {
+    let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
+    let told = |(name, row): (&str, &SurveyRow)| {
+        let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
+        let place = survey.over.map(|over| format!("{} = {}{name}: ", over.label, row.value));
+        broken_in(row, &place.unwrap_or_default())
+    };
+    rows.map(told).collect()
+}
+
+fn broken_in(row: &SurveyRow, place: &str) -> Html {
     let line = |(name, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
         html! {

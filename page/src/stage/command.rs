@@ -24,7 +24,7 @@ pub fn Command(props: &Props) -> Html {
     let Props { session, send, spec, .. } = props;
     let trace = &session.trace;
     let chosen = use_state(|| None::<NodeId>);
-    let typed = use_state(|| defaults(trace, spec, props.to));
+    let typed = use_state(|| defaults(session, spec, props.to));
     let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|a| a.kind == spec.to);
     let first = nodes(trace).find(|node| fits(node));
     let Some(to) = props.to.or_else(|| chosen.filter(fits)).or(first) else {
@@ -90,7 +90,7 @@ pub fn Command(props: &Props) -> Html {
 /// names something of which there is nothing yet.
 pub fn usual(session: &Session, spec: &CommandSpec, to: NodeId) -> Option<String> {
     let mut text = format!("{}.{}", spec.verb, session.trace.cast[to.index()].code);
-    for (arg, said) in spec.args.iter().zip(defaults(&session.trace, spec, Some(to))) {
+    for (arg, said) in spec.args.iter().zip(defaults(session, spec, Some(to))) {
         let said = match arg.kind {
             ArgKind::Row(..) => offers(session, to, arg).first()?.name.clone(),
             _ => said.replace('.', " "),
@@ -137,14 +137,18 @@ fn choice(label: &'static str, offers: &[Offer], said: &str, set: Callback<Strin
     }
 }
 
-fn defaults(trace: &Trace, spec: &CommandSpec, to: Option<NodeId>) -> Vec<String> {
+fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<String> {
+    let trace = &session.trace;
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(_, _, default) => default.to_string(),
         ArgKind::Row(..) => String::new(),
-        // The node that was clicked; else the last, because the first is the one that is asked.
+        // The pattern's choice, or the node that was clicked; else the last, because the first is
+        // the one that is asked.
         ArgKind::Node(kind) if kind == spec.to => {
-            let clicked = to.map(|to| &trace.cast[to.index()]);
+            let lesson = patternscope::patterns::catalog().get(trace.pattern);
+            let usual = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
+            let clicked = usual.or(to).map(|to| &trace.cast[to.index()]);
             let meant = clicked.or_else(|| trace.cast.iter().rfind(|actor| actor.kind == kind));
             meant.map_or_else(String::new, |actor| actor.code.clone())
         }

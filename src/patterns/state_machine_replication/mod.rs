@@ -561,6 +561,10 @@ impl Lesson for Raft {
         ]
     }
 
+    fn usual_node(&self, verb: &str) -> Option<NodeId> {
+        self.servers().find(|id| verb == "add" && !self.founders().has(*id))
+    }
+
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         match (verb, args) {
             ("reading", [Arg::Word(what), Arg::Number(value)]) => {

@@ -444,7 +444,7 @@ pub const CHECKS: &[Phrase] = &[
     phrase("one-change", "Broken rule: two nodes are removed at once", ""),
     phrase("wait-after-restart", "Broken rule: a restarted node votes during a lease", ""),
     phrase("disturbs", "Broken rule: a removed node stands and deposes the leader", ""),
-    phrase("sticks", "Nodes that hear their leader ignore a removed node", ""),
+    phrase("sticks", "With CheckQuorum alone, a removed node deposes no leader", ""),
     phrase("undisturbed", "With PreVote too, a removed node deposes no leader", ""),
     phrase("copy-first", "Broken rule: a new node votes with an empty log", ""),
 ];

@@ -411,7 +411,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "removed-stands",
         "Broken rule: a removed node stands without asking",
         "Node C is removed at 307 ms and gets no more heartbeats, so it stands for election. Watch \
-         Node A at 477 ms: without PreVote and CheckQuorum, one request for a vote ends its term.",
+         Node A at 477 ms: with lines 5 and 24 off, one request for a vote ends its term.",
     ),
     phrase(
         "gap",
@@ -513,8 +513,8 @@ pub const SUBSCRIBE: &str = "Subscribe to the event stream";
 pub const UNSUBSCRIBE: &str = "Unsubscribe";
 pub const DAMAGE: &str = "Damage the log's disk";
 pub const REPAIR: &str = "Put in a new disk";
-pub const ADD: &str = "Ask the leader to add a node";
-pub const REMOVE: &str = "Ask the leader to remove a node";
+pub const ADD: &str = "Add a voter";
+pub const REMOVE: &str = "Remove a voter";
 pub const TO_ADD: &str = "node to add";
 pub const TO_REMOVE: &str = "node to remove";
 pub const NOT_SENSED: &str = "a sensor reads temperature, vibration or energy";

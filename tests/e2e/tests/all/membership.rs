@@ -39,3 +39,12 @@ fn free_play_can_do_without_the_script() {
     page.wait_for("[data-test=free]");
     page.assert_no_console_errors();
 }
+
+#[test]
+fn the_node_to_add_is_at_first_the_one_that_stands_by() {
+    let page = Page::open("#/raft?standby=2&skip=all&select=A");
+    page.set_viewport(1440, 900);
+    page.click("[data-test=more] summary");
+    page.click("[data-test=selected] [data-test=command-add] button");
+    page.wait_until("its link", "location.hash.includes('add.A.D')");
+}

@@ -116,10 +116,14 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         let seen = seen.map(|seen| measured(&seen, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
         let told = format!("{name}{}: {seen}. Opens a run near this mean.", row.value);
+        // A point must not catch what is meant for its neighbour.
+        let others = plotted.marks.iter().filter(|other| (other.0, other.1) != (*line, *value));
+        let halves = others.map(|(.., other)| (other.x - at.x).hypot(other.y - at.y) / 2.0);
+        let r = number(halves.fold(9.0, f64::min).max(2.0));
         html! {
             <a {href} tabindex="-1" data-test="sweep-dot">
                 <title>{ told }</title>
-                <circle class="catch" cx={number(at.x)} cy={number(at.y)} r="9" />
+                <circle class="catch" cx={number(at.x)} cy={number(at.y)} {r} />
             </a>
         }
     };

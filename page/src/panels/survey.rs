@@ -123,7 +123,7 @@ impl Component for Many {
         html! {
             <section class="block" aria-labelledby="many-title" data-test="many">
                 <h2 id="many-title">{ "Many runs" }</h2>
-                <p class="hint">{ "The same settings with other seeds, again and again." }</p>
+                <p class="hint">{ "One experiment with many seeds, and what comes of it." }</p>
                 if !declared.is_empty() {
                     <ul class="checks">{ for declared.iter().enumerate().map(item) }</ul>
                     <h3>{ "The experiment at hand" }</h3>
@@ -251,7 +251,7 @@ impl Many {
                     <p class="hint">
                         { "These runs have " }
                         <a href={href(&survey.link)}>{ "settings of their own" }</a>
-                        { ". Bands and ± are 95% intervals of the mean." }
+                        { ". Bands and ± are 95% intervals of the mean, and a point opens a run." }
                     </p>
                     { broken(survey) }
                 }

@@ -97,7 +97,7 @@ fn differs(panel: &Panel) -> Option<Html> {
         Some(event) if *event <= panel.session.trace.last() => html! { <>
             { "This run differs from the one before from " }{ go_to(panel, *event) }{ " on." }
         </> },
-        Some(_) => html! { "The run before went on; this one ends here." },
+        Some(_) => html! { "This run ends sooner than the one before." },
         None => html! { "The run is the same as before the change." },
     };
     Some(notice(panel, "info", "differs", body))

@@ -232,7 +232,9 @@ fn changed(change: Change, course: Course) -> String {
         (Course::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
         (Course::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
         (Course::NoLeader, _) => {
-            format!("It does not know who leads, so it cannot {change}. Select a node that does.")
+            format!(
+                "It does not know who leads, so it cannot {change}. Ask the leader or a follower."
+            )
         }
         (Course::NotNeeded, Change::Add(_)) => format!("{who} votes already, or soon will."),
         (Course::NotNeeded, Change::Remove(_)) => {

@@ -108,7 +108,7 @@ impl Key for (u32, u32) {
 }
 
 /// Numbers, each at the first free place from the home of its key. Nothing is ever taken out, so a
-/// look reads one line of the cache, and needs none of the SIMD that the page does without.
+/// look reads one line of the cache.
 struct Filed<K> {
     /// A power of two of them, at least a third of which are free.
     places: Vec<(K, u32)>,

@@ -12,7 +12,7 @@
 use patternscope::lesson::{Lesson, Link};
 use patternscope::patterns::catalog;
 use patternscope::patterns::quorum::Quorum;
-use patternscope::patterns::quorum::measures::wars;
+use patternscope::patterns::quorum::measures::wars_means;
 use std::array;
 
 /// N = 3, R = W = 1, and every delay is exponential with the same mean.
@@ -61,10 +61,10 @@ pub fn by_loop(all: u32) -> Reads {
     Reads { fresh: f64::from(fresh), all }
 }
 
-/// What the page shows as theory, which also keeps every latency.
+/// What the page shows as theory, which has the mean latencies, too.
 pub fn by_model(all: u32) -> Reads {
     let quorum = Quorum::new(&Quorum::params().resolve(&Link::parse(LINK).params).0);
-    Reads { fresh: wars(&quorum, quorum.after, all).fresh * f64::from(all), all }
+    Reads { fresh: wars_means(&quorum, quorum.after, all).fresh * f64::from(all), all }
 }
 
 /// As a survey does it: a run for every seed.

@@ -92,6 +92,42 @@ fn is_among_first(trips: &[Trip], at: usize, count: u16) -> bool {
 
 /// Draws `runs` writes and reads from the delays of the pattern, by the WARS model.
 pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
+    let (mut reads, mut writes) = (Vec::new(), Vec::new());
+    let fresh = draw(quorum, after, runs, |read, write| {
+        reads.push(read);
+        writes.push(write);
+    });
+    let sorted = |mut all: Vec<u64>| {
+        sort_numbers(&mut all);
+        all.into_iter().map(|us| Span(us).as_ms()).collect()
+    };
+    Wars { fresh, reads_ms: sorted(reads), writes_ms: sorted(writes) }
+}
+
+/// What the same draws come to on average.
+#[derive(Copy, Clone, Debug)]
+pub struct Means {
+    /// The share of fresh reads.
+    pub fresh: f64,
+    /// The latency of a read in ms.
+    pub read_ms: f64,
+    /// The latency of a write in ms.
+    pub write_ms: f64,
+}
+
+/// The means of [`wars`], for which nothing has to be kept or sorted.
+pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
+    let (mut reads, mut writes) = (0, 0);
+    let fresh = draw(quorum, after, runs, |read, write| {
+        reads += read;
+        writes += write;
+    });
+    let mean = |us: u64| Span(us).as_ms() / f64::from(runs);
+    Means { fresh, read_ms: mean(reads), write_ms: mean(writes) }
+}
+
+/// The share of fresh reads; `each` gets the microseconds of every read and of its write.
+fn draw(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
     let (network, near) = (quorum.network(), quorum.latency == Latency::Wan);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
@@ -109,7 +145,7 @@ pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
             *trip = Trip { there: there.0, back: there.0 + back.0 };
         }
     };
-    let (mut fresh, mut reads, mut writes) = (0_u32, Vec::new(), Vec::new());
+    let mut fresh = 0_u32;
     let mut write = vec![Trip::default(); quorum.n.into()];
     let mut read = write.clone();
     for _ in 0..runs {
@@ -122,15 +158,9 @@ pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
             is_fresh |= has_it & is_among_first(&read, at, quorum.r);
         }
         fresh += u32::from(is_fresh);
-        writes.push(saved);
-        reads.push(complete(&read, quorum.r));
+        each(complete(&read, quorum.r), saved);
     }
-    let sorted = |mut all: Vec<u64>| {
-        sort_numbers(&mut all);
-        all.into_iter().map(|us| Span(us).as_ms()).collect()
-    };
-    let fresh = f64::from(fresh) / f64::from(runs);
-    Wars { fresh, reads_ms: sorted(reads), writes_ms: sorted(writes) }
+    f64::from(fresh) / f64::from(runs)
 }
 
 const RUNS: u32 = 5_000;
@@ -155,13 +185,12 @@ pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
             vec![theory("fresh", fresh, text::RANDOM_QUORUMS)]
         }
         Contact::All => {
-            let Wars { fresh, reads_ms, writes_ms } = wars(quorum, after, RUNS);
-            let mean = |values: Vec<f64>| values.iter().sum::<f64>() / f64::from(RUNS);
+            let Means { fresh, read_ms, write_ms } = wars_means(quorum, after, RUNS);
             let source = text::WARS;
             vec![
                 theory("fresh", fresh, source),
-                theory("read_latency_ms", mean(reads_ms), source),
-                theory("write_latency_ms", mean(writes_ms), source),
+                theory("read_latency_ms", read_ms, source),
+                theory("write_latency_ms", write_ms, source),
             ]
         }
     }

@@ -30,7 +30,7 @@ pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
         let execution = Reader { all: &all }.execution().ok_or(
             "This JSON document looks like one of this lab, but a part is missing or damaged.",
         )?;
-        Ok(Log { executions: vec![execution] })
+        Ok(Log { executions: vec![execution], columns: None })
     })
 }
 

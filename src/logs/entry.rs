@@ -1,5 +1,6 @@
 //! An event as a log tells it, before anything is known of its place among the others.
 
+use super::columns::{Meaning, plain};
 use super::notes::Notes;
 use serde_json::Value;
 
@@ -18,83 +19,15 @@ pub struct Entry {
     pub clock: Option<Vec<(String, u64)>>,
     /// What pairs a sending with its receipt; empty where nothing is said.
     pub message: String,
+    /// The request that it is a part of; empty where nothing is said.
+    pub request: String,
     /// Whatever else the log says of it, by name.
     pub fields: Vec<(String, String)>,
 }
 
-/// What is known by which name in a table or in an expression, in lower case and without signs.
-const NAMES: &[(&[&str], Meaning)] = &[
-    (&["event", "text", "description", "log", "what", "action", "activity"], Meaning::Event),
-    (&["host", "node", "process", "service", "server", "hostname"], Meaning::Host),
-    (&["pod", "instance", "thread", "source", "container", "machine"], Meaning::Host),
-    (&["clock", "vectorclock", "vclock", "vc"], Meaning::Clock),
-    (&["time", "timestamp", "date", "datetime", "when", "ts", "t"], Meaning::Time),
-    (&["timems", "timeus", "times", "timens"], Meaning::Time),
-    (&["messageid", "msgid", "correlationid", "mid"], Meaning::MessageId),
-    (&["message", "msg"], Meaning::Message),
-];
-
 /// The unit that the name of a column tells.
 const UNITS: &[(&str, &str)] =
     &[("timens", "ns"), ("timeus", "us"), ("timems", "ms"), ("times", "s")];
-
-/// What a column or a group says.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Meaning {
-    Event,
-    Host,
-    Clock,
-    Time,
-    /// The message by which events are paired.
-    MessageId,
-    /// The same, unless nothing else says what happened.
-    Message,
-    /// Something that is shown, and nothing more.
-    Other,
-}
-
-/// How usual a name is: the lower, the more.
-type Rank = (usize, usize);
-
-/// What columns of these names say. Of several that say the same, the one with the most usual name
-/// is taken, and the others are shown as they are.
-pub(super) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
-    let plain: Vec<String> = names.iter().map(|name| plain(name.as_ref())).collect();
-    let ranked = |name: &String| {
-        let rows = (0..).zip(NAMES);
-        let mut ranks = rows.filter_map(|(row, (names, meaning))| {
-            Some((*meaning, (row, names.iter().position(|other| other == name)?)))
-        });
-        ranks.next()
-    };
-    let ranks: Vec<Option<(Meaning, Rank)>> = plain.iter().map(ranked).collect();
-    let chosen = |at: usize| {
-        let Some((meaning, rank)) = ranks[at] else { return Meaning::Other };
-        let is_better = |other: usize| {
-            ranks[other].is_some_and(|(same, it)| same == meaning && (it, other) < (rank, at))
-        };
-        // A day and a time of day are one moment.
-        let is_half = matches!(plain[at].as_str(), "date" | "time");
-        match (0..ranks.len()).any(is_better) && !is_half {
-            true => Meaning::Other,
-            false => meaning,
-        }
-    };
-    let mut all: Vec<Meaning> = (0..ranks.len()).map(chosen).collect();
-    let has = |meaning: Meaning| all.contains(&meaning);
-    let is = match (has(Meaning::Event), has(Meaning::MessageId)) {
-        (false, _) => Meaning::Event,
-        (true, false) => Meaning::MessageId,
-        (true, true) => Meaning::Other,
-    };
-    all.iter_mut().filter(|it| **it == Meaning::Message).for_each(|it| *it = is);
-    all
-}
-
-/// `@Time (ms)` as `timems`.
-fn plain(name: &str) -> String {
-    name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
-}
 
 impl Entry {
     /// What a column or a group of this meaning says.
@@ -109,7 +42,7 @@ impl Entry {
                 let before = if self.when.is_empty() { "" } else { " " };
                 self.when = format!("{}{before}{}{unit}", self.when, value.trim());
             }
-            Meaning::MessageId | Meaning::Message => self.message = value.trim().to_string(),
+            Meaning::Message => self.message = value.trim().to_string(),
             Meaning::Clock if value.trim().is_empty() => {}
             Meaning::Clock => {
                 self.clock = clock(value);
@@ -119,8 +52,13 @@ impl Entry {
                     });
                 }
             }
-            Meaning::Other if value.trim().is_empty() => {}
-            Meaning::Other => self.fields.push((name.to_string(), value.trim().to_string())),
+            _ if value.trim().is_empty() => {}
+            Meaning::Request | Meaning::Receiver | Meaning::Other => {
+                if meaning == Meaning::Request {
+                    self.request = value.trim().to_string();
+                }
+                self.fields.push((name.to_string(), value.trim().to_string()));
+            }
         }
     }
 

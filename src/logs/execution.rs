@@ -16,6 +16,9 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
+const HOPS: &str = "Arrows follow each request from host to host, in the order of its events. That \
+    is a guess: calls that ran side by side are drawn one after the other.";
+
 /// What a log says of an event, besides what is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Told {
@@ -78,6 +81,13 @@ impl Execution {
         let by_file: Vec<i64> = (0..entries.len() as i64).collect();
         let usual = us.as_ref().unwrap_or(&by_file);
         told.edges.extend(messages::pairs(&entries, &hosts, |at| usual[at as usize]));
+        if !has_clocks {
+            let hops = messages::hops(&entries, &hosts, |at| usual[at as usize]);
+            if !hops.is_empty() {
+                notes.remark(0, || HOPS.to_string());
+            }
+            told.edges.extend(hops);
+        }
         let numbers = of_lab.as_ref().map(|numbers| numbers.iter().copied().map(i64::from));
         let numbers: Option<Vec<i64>> = numbers.map(Iterator::collect);
         let forward = |edge: &Edge| edge.from < edge.to;

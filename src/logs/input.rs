@@ -1,7 +1,8 @@
 //! What a text is: a document of the lab, a structured log, a table, or a log that an expression
 //! takes apart.
 
-use super::entry::{Entry, Meaning, meanings, short};
+use super::columns::{Columns, Meaning, meanings};
+use super::entry::{Entry, short};
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log, document, objects, table};
 use serde::{Deserialize, Serialize};
@@ -97,12 +98,23 @@ impl Input {
             if let Some(read) = document::read(text) {
                 return read.map(Input::Log);
             }
-            if let Some(read) = objects::read(text).or_else(|| table::read(text)) {
+            if let Some(read) = by_columns(text, None) {
                 return read.map(Input::Log);
             }
         }
         search(text, expression, typed.between.trim()).map(Input::Search)
     }
+}
+
+impl Columns {
+    /// The log in the text that has these columns, read by them. The error is a sentence.
+    pub fn read(&self, text: &str) -> Result<Log, String> {
+        by_columns(text, Some(self)).unwrap_or_else(|| Err(UNKNOWN.to_string()))
+    }
+}
+
+fn by_columns(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
+    objects::read(text, chosen).or_else(|| table::read(text, chosen))
 }
 
 fn search(text: &str, event: &str, between: &str) -> Result<Search, String> {
@@ -140,8 +152,9 @@ fn search(text: &str, event: &str, between: &str) -> Result<Search, String> {
 }
 
 const UNKNOWN: &str = "This page does not know how to read this text. No line has a vector clock \
-    such as {\"alice\":1}, and the first line does not name the columns of a table, such as “time, \
-    host, event”. Type a ShiViz expression for it under “How to read it”.";
+    such as {\"alice\":1}, and it is no table with a column for the host (called host, node or \
+    service) and one for the event (event, message or text). Rename its columns, or type a ShiViz \
+    expression under “How to read it”.";
 
 /// The expressions in the first two lines of a file, and how many lines they take.
 fn head(text: &str) -> (Expressions, usize) {
@@ -227,7 +240,7 @@ impl Search {
                 "The expression finds no event in this text. It was: {}",
                 short(&self.event)
             )),
-            false => Ok(Log { executions }),
+            false => Ok(Log { executions, columns: None }),
         }
     }
 

@@ -1,5 +1,5 @@
 //! Messages that a log names: the events that have one name in common are its sending and its
-//! receipts.
+//! receipts; and those of one request follow each other.
 
 use super::clocks::{Edge, Hosts};
 use super::entry::Entry;
@@ -15,9 +15,16 @@ enum Does {
 
 fn does(entry: &Entry) -> Does {
     let fields = entry.fields.iter().map(|(_, value)| value.as_str());
-    let texts = fields.chain([entry.text.as_str()]);
-    let mut words = texts.flat_map(|text| text.split(|c: char| !c.is_alphabetic()));
-    let found = words.find_map(|word| {
+    fields.chain([entry.text.as_str()]).find_map(direction).unwrap_or(Does::Unsaid)
+}
+
+/// Whether a text tells of a sending or of a receipt.
+pub(super) fn says_direction(text: &str) -> bool {
+    direction(text).is_some()
+}
+
+fn direction(text: &str) -> Option<Does> {
+    text.split(|c: char| !c.is_alphabetic()).find_map(|word| {
         let word = word.to_lowercase();
         let begins = |all: &[&str]| all.iter().any(|start| word.starts_with(start));
         match () {
@@ -25,8 +32,7 @@ fn does(entry: &Entry) -> Does {
             () if begins(&["send", "sent", "publish", "produc", "emit"]) => Some(Does::Sends),
             () => None,
         }
-    });
-    found.unwrap_or(Does::Unsaid)
+    })
 }
 
 /// An arrow from the sending of every message to each of its receipts at other hosts. Who does not
@@ -47,4 +53,18 @@ pub(super) fn pairs(entries: &[Entry], hosts: &Hosts, order: impl Fn(u32) -> i64
         edges.extend(receipts.map(|to| Edge { from: *from, to: *to, is_arrow: true }));
     }
     edges
+}
+
+/// An arrow wherever the next event of a request, by `order`, is at another host.
+pub(super) fn hops(entries: &[Entry], hosts: &Hosts, order: impl Fn(u32) -> i64) -> Vec<Edge> {
+    let request = |at: u32| entries[at as usize].request.as_str();
+    let mut named: Vec<u32> =
+        (0..entries.len() as u32).filter(|at| !request(*at).is_empty()).collect();
+    sort_by(&mut named, |a, b| (request(*a), order(*a), a).cmp(&(request(*b), order(*b), b)));
+    let edges = named.windows(2).map(|two| Edge { from: two[0], to: two[1], is_arrow: true });
+    let is_hop = |edge: &Edge| {
+        request(edge.from) == request(edge.to)
+            && hosts.of[edge.from as usize] != hosts.of[edge.to as usize]
+    };
+    edges.filter(is_hop).collect()
 }

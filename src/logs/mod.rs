@@ -10,6 +10,7 @@
 //! the page, a library in tests. A [`Search`] says what for, and makes a log of what was found.
 
 mod clocks;
+mod columns;
 pub mod compare;
 mod document;
 mod entry;
@@ -26,6 +27,7 @@ mod tests;
 mod times;
 pub mod write;
 
+pub use columns::{Columns, Meaning};
 pub use entry::Entry;
 pub use execution::{Execution, Told};
 pub use input::{Answer, Expressions, Found, Input, Match, Part, Search};
@@ -37,6 +39,8 @@ pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
 pub const EVENTS_MAX: usize = 50_000;
 /// A log has so many hosts at most.
 pub const HOSTS_MAX: usize = 10_000;
+/// Fields with different names; more than these are left out.
+const FIELDS_MAX: usize = 200;
 /// In a log of more hosts, no clock is written beside an event.
 pub const CLOCKS_MAX: usize = 64;
 
@@ -45,6 +49,8 @@ pub const CLOCKS_MAX: usize = 64;
 pub struct Log {
     /// Every execution that has an event, in order.
     pub executions: Vec<Execution>,
+    /// What was taken from which column, where it has columns or fields.
+    pub columns: Option<Columns>,
 }
 
 /// The text of a file, however an editor or a spreadsheet has saved it, with `\n` between lines.

@@ -1,18 +1,16 @@
 //! A structured log: a JSON object for each event, one after the other or in a list.
 
-use super::Log;
-use super::entry::{Meaning, meanings};
+use super::columns::{Columns, Meaning, meanings};
 use super::notes::Notes;
 use super::table::{self, Row};
+use super::{FIELDS_MAX, Log};
 use serde_json::{Deserializer, Map, Value};
 
 /// So deep are objects in objects looked into; what is deeper is shown as it is written.
 const DEPTH: usize = 4;
-/// Fields with different names; more than these are left out.
-const NAMES_MAX: usize = 200;
 
 /// The log in such a text; `None` for what is none.
-pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
+pub(super) fn read(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
     let start = text.trim_start();
     let rest = start.strip_prefix('[').unwrap_or(start);
     let line = 1 + newlines(&text[..text.len() - rest.len()]);
@@ -28,7 +26,7 @@ pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
             match names.iter().position(|known| *known == name) {
                 Some(at) if row.cells[at].is_empty() => row.cells[at] = cell,
                 Some(_) => {}
-                None if names.len() < NAMES_MAX => {
+                None if names.len() < FIELDS_MAX => {
                     names.push(name);
                     row.cells.push(cell);
                 }
@@ -49,7 +47,7 @@ pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
              to be called host, node, service or process. These are there: {names}."
         )));
     }
-    Some(table::log(&names, rows.into_iter(), objects.notes))
+    Some(table::log(&names, rows.into_iter(), chosen, objects.notes))
 }
 
 fn newlines(text: &str) -> u32 {

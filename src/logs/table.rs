@@ -1,6 +1,7 @@
 //! A table of events: a line for each, with a first line that names the columns.
 
-use super::entry::{Entry, Meaning, meanings};
+use super::columns::{Columns, Meaning, meanings};
+use super::entry::Entry;
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log};
 
@@ -10,7 +11,7 @@ const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 const ABOVE: usize = 5;
 
 /// The log in a table; `None` for what is no table of events.
-pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
+pub(super) fn read(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
     // What Excel writes into the first line for itself.
     let (own, text_below) = match text.split_once('\n') {
         Some((first, rest)) if first.trim().starts_with("sep=") => (1, rest),
@@ -18,10 +19,12 @@ pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
     };
     let (above, separator) = head(text_below)?;
     let mut rows = Rows { rest: text_below, line: own + 1, separator };
-    let names = rows.by_ref().nth(above)?.1;
-    let cells = |cells: Vec<String>| cells.iter().map(|cell| unquoted(cell).to_string()).collect();
+    let cells = |cells: Vec<String>| -> Vec<String> {
+        cells.iter().map(|cell| unquoted(cell).to_string()).collect()
+    };
+    let names = cells(rows.by_ref().nth(above)?.1);
     let rows = rows.map(|(line, row)| Row { line, cells: cells(row) });
-    Some(log(&names, rows, Notes::default()))
+    Some(log(&names, rows, chosen, Notes::default()))
 }
 
 /// An event with what it says under each name.
@@ -32,26 +35,35 @@ pub(super) struct Row {
     pub(super) cells: Vec<String>,
 }
 
-/// The log of such events.
+impl Row {
+    /// What it says at this place, without blanks around it.
+    pub(super) fn cell(&self, at: usize) -> &str {
+        self.cells.get(at).map_or("", |cell| cell.trim())
+    }
+}
+
+/// The log of such events, by the columns that are chosen or else by those that are likely.
 pub(super) fn log(
     names: &[String],
     rows: impl Iterator<Item = Row>,
+    chosen: Option<&Columns>,
     mut notes: Notes,
 ) -> Result<Log, String> {
-    let meanings = meanings(names);
+    let mut rows = rows.filter(|row| row.cells.iter().any(|cell| !cell.trim().is_empty()));
+    let first: Vec<Row> = rows.by_ref().take(EVENTS_MAX).collect();
+    let columns = chosen.cloned().unwrap_or_else(|| Columns::guess(names, &first));
+    let receiver = columns.place(Meaning::Receiver);
     let (mut entries, mut is_cut) = (Vec::new(), false);
-    for Row { line, cells } in rows {
-        if cells.iter().all(|cell| cell.trim().is_empty()) {
-            continue;
-        }
-        if entries.len() == EVENTS_MAX {
+    for row in first.into_iter().chain(rows) {
+        let to = receiver.map(|at| row.cell(at)).filter(|to| !to.is_empty());
+        if entries.len() + usize::from(to.is_some()) >= EVENTS_MAX {
             is_cut = true;
             break;
         }
-        let is_short = cells.len() < names.len();
+        let (line, is_short) = (row.line, row.cells.len() < names.len());
         let mut entry = Entry { line, ..Entry::default() };
-        for ((name, meaning), cell) in names.iter().zip(&meanings).zip(&cells) {
-            entry.take(*meaning, name.trim(), cell, &mut notes);
+        for ((name, meaning), cell) in columns.all().zip(&row.cells) {
+            entry.take(meaning, name, cell, &mut notes);
         }
         if entry.host.is_empty() {
             notes.remark(line, || "this line names no host, so it is left out.".to_string());
@@ -61,7 +73,10 @@ pub(super) fn log(
             notes.remark(line, || "this line names no event, so it is left out.".to_string());
             continue;
         }
-        entries.push(entry);
+        match to {
+            Some(to) => entries.extend(sent_and_received(entry, to)),
+            None => entries.push(entry),
+        }
     }
     if is_cut {
         notes.remark(0, || format!("The log has more events: the first {EVENTS_MAX} are shown."));
@@ -70,7 +85,15 @@ pub(super) fn log(
         return Err("The log names what it tells of an event, but has no event.".to_string());
     }
     let execution = Execution::of(String::new(), entries, notes)?;
-    Ok(Log { executions: vec![execution] })
+    Ok(Log { executions: vec![execution], columns: Some(columns) })
+}
+
+/// The two events of a row that is a message.
+fn sent_and_received(row: Entry, to: &str) -> [Entry; 2] {
+    let row = Entry { message: format!("of line {}", row.line), ..row };
+    let (host, text) = (to.to_string(), format!("receives {}", row.text));
+    let received = Entry { host, text, clock: None, ..row.clone() };
+    [Entry { text: format!("sends {}", row.text), ..row }, received]
 }
 
 /// How many rows are above the one that names a host and an event, and what separates its columns.

@@ -2,12 +2,13 @@
 //!
 //! ```text
 //! 2026-12-20T23:44:15.123Z   5/27/2013 10:53:39 AM   20/Dec/2026:23:44:15 +0000   Dec 20 23:44:15
-//! 1766274255.123   1766274255123   12ms   1.5 s   23:44:15,123
+//! 1766274255.123   1766274255123   12ms   1.5 s   23:44:15,123   44:15.1
 //! ```
 
 use crate::sim::time::parse_us;
 
 const SECOND: i64 = 1_000_000;
+const HOUR: i64 = 3_600 * SECOND;
 const DAY: i64 = 86_400 * SECOND;
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
@@ -42,13 +43,30 @@ pub(super) fn times(texts: &[&str]) -> Times {
         let plain = number(text).and_then(|it| scaled(it, unit));
         plain.or_else(|| with_unit(text)).or_else(|| calendar(words, day_first))
     };
-    let all = texts.iter().zip(&words).map(read).collect();
+    let mut all: Vec<Option<i64>> = texts.iter().zip(&words).map(read).collect();
+    let is_bare =
+        |words: &Vec<Word<'_>>| time_of_day(words).is_some() && date(words, day_first).is_none();
+    let are_minutes = words.iter().all(|words| minutes(words).is_some());
+    let turns = words.iter().all(is_bare) && unwind(&mut all, if are_minutes { HOUR } else { DAY });
     let guess = match (small, open && several) {
+        _ if turns && are_minutes => {
+            Some("Its times have no hour, and are read as passing into the next one.")
+        }
+        _ if turns => Some("Its times have no date, and are read as passing midnight."),
         (true, _) => Some("Its times have no unit, so they are read as milliseconds."),
         (_, true) => Some("Dates such as 3/4/2024 are read with the month first."),
         _ => None,
     };
     Times { all, guess }
+}
+
+/// Where times lie at the end and at the beginning of what a dial shows, and none in its middle,
+/// those at the beginning belong to its next turn. Whether that was so.
+fn unwind(all: &mut [Option<i64>], turn: i64) -> bool {
+    let any = |from: i64, to: i64| all.iter().flatten().any(|us| (from..to).contains(us));
+    let turns = any(0, turn / 12) && any(turn - turn / 12, turn) && !any(turn / 4, turn / 4 * 3);
+    all.iter_mut().flatten().filter(|us| turns && **us < turn / 2).for_each(|us| *us += turn);
+    turns
 }
 
 /// A plain number: what is before the point, and the digits after it.
@@ -143,8 +161,22 @@ fn calendar(words: &[Word<'_>], day_first: bool) -> Option<i64> {
     Some(date.unwrap_or(0) * DAY + us - zone)
 }
 
+/// `53:39.1`, which is what a spreadsheet leaves of a time with a fraction: since the full hour.
+fn minutes(words: &[Word<'_>]) -> Option<i64> {
+    use Word::{Number, Sign};
+    let [Number(minute, _), Sign(':'), Number(second, _), Sign('.' | ','), Number(_, digits)] =
+        words
+    else {
+        return None;
+    };
+    (*minute < 60 && *second < 60).then(|| (minute * 60 + second) * SECOND + fraction(digits))
+}
+
 /// `10:53:39.123 PM`: since midnight, and the word after it.
 fn time_of_day(words: &[Word<'_>]) -> Option<(i64, usize)> {
+    if let Some(us) = minutes(words) {
+        return Some((us, words.len()));
+    }
     let is_colon = |at: usize| words.get(at) == Some(&Word::Sign(':'));
     let value = |at: usize| match words.get(at) {
         Some(Word::Number(number, text)) if text.len() <= 2 => Some(*number),
@@ -271,6 +303,7 @@ mod tests {
             ("1970-01-01", 0),
             ("2000-02-29", 951_782_400 * SECOND),
             ("12:00:01 AM", SECOND),
+            ("15:02.9", 902_900_000),
             ("12ms", 12_000),
             ("1.5 s", 1_500_000),
             ("1500ns", 1),
@@ -280,6 +313,22 @@ mod tests {
         for text in ["", "soon", "alice", "10.0.0.1", "2026-13-40"] {
             assert_eq!(one(text), None, "{text:?}");
         }
+    }
+
+    #[test]
+    fn times_without_a_date_may_pass_midnight() {
+        for (first, second, apart, is_guessed) in [
+            ("23:59:59", "00:00:01", 2 * SECOND, true),
+            ("00:00:01", "23:59:59", -2 * SECOND, true),
+            ("59:59.5", "00:00.5", SECOND, true),
+            ("00:30:00", "14:30:00", 14 * HOUR, false),
+            ("1970-01-01 00:30", "1970-01-01 23:30", 23 * HOUR, false),
+        ] {
+            let Times { all, guess } = times(&[first, second]);
+            assert_eq!(all[1].zip(all[0]).map(|(b, a)| b - a), Some(apart), "{first}");
+            assert_eq!(guess.is_some(), is_guessed, "{first}");
+        }
+        assert_eq!(times(&["00:10", "12:00", "23:50"]).guess, None, "a whole day");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! An execution as a JSON document, as a log for ShiViz, and as a table for spreadsheets. For the
 //! last two clocks are counted anew, from 1 at every host, so that others accept them.
 
-use super::{Execution, Told};
+use super::{Execution, FIELDS_MAX, Told};
 use crate::lesson::document::Document;
 use crate::lesson::exercise::hand_in::cell;
 use crate::lesson::trace::{Ending, Record, RecordKind};
@@ -51,13 +51,25 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
     Ok(out)
 }
 
-/// The table. What a spreadsheet would take for a formula gets an apostrophe.
+/// The table, with a column for every other field of the log. What a spreadsheet would take for a
+/// formula gets an apostrophe.
 pub fn table(execution: &Execution) -> Result<String, String> {
-    let mut out = "time,host,event,clock\n".to_string();
+    let row = |cells: [&str; 4], more: &[&str]| {
+        let cells: Vec<String> = cells.iter().chain(more).copied().map(cell).collect();
+        cells.join(",") + "\n"
+    };
+    let mut names: Vec<&str> = Vec::new();
+    for (name, _) in execution.told.iter().flat_map(|told| &told.fields) {
+        if names.len() < FIELDS_MAX && !names.contains(&name.as_str()) {
+            names.push(name);
+        }
+    }
+    let mut out = row(["time", "host", "event", "clock"], &names);
     each(execution, |at, host, clock| {
-        let when = &execution.told[at as usize].when;
-        let cells = [when.as_str(), host, &text(execution, at), clock].map(cell);
-        let _ = writeln!(out, "{}", cells.join(","));
+        let Told { when, fields, .. } = &execution.told[at as usize];
+        let field = |name: &&str| fields.iter().find(|it| it.0 == *name).map_or("", |it| &it.1);
+        let more: Vec<&str> = names.iter().map(field).collect();
+        out.push_str(&row([when, host, &text(execution, at), clock], &more));
         out.len()
     })?;
     Ok(out)

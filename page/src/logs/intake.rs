@@ -118,7 +118,8 @@ pub fn intake(link: &Scope<YourLog>, typed: &Expressions, has_text: bool) -> Htm
                 <ul class="said">
                     <li>{ "A table has a line for each event. Its first line names the columns: \
                         host and event, and if you have them time, message and clock. Events with \
-                        the same message are its sending and its receipts." }</li>
+                        the same message are its sending and its receipts. A request ID, or the \
+                        columns from and to, give arrows too." }</li>
                     <li>{ "In a structured log every event is a JSON object. Its fields have the \
                         same names." }</li>
                     <li>{ "A ShiViz log may say its expression in the first line. For other logs, \

@@ -6,6 +6,7 @@
 //!                                     └─ Search ─▶ Finder ─ Found ─▶┘
 //! ```
 
+mod columns;
 mod finder;
 mod intake;
 mod lists;
@@ -25,7 +26,7 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
 use patternscope::logs::{
-    Execution, Expressions, Found, Input, Log, Search, lines_of, refusal, text_of,
+    Columns, Execution, Expressions, Found, Input, Log, Meaning, Search, lines_of, refusal, text_of,
 };
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
@@ -50,6 +51,8 @@ const LOGS_MAX: usize = 8;
 struct Opened {
     name: String,
     executions: Vec<Rc<Execution>>,
+    /// What is taken from which column, and the text, to read it again by others.
+    table: Option<(Columns, Rc<str>)>,
 }
 
 /// What happens on the page. Numbers say which side.
@@ -64,6 +67,8 @@ pub enum Msg {
     Typed(Typed, String),
     /// The last text once more, by other expressions.
     Again,
+    /// This is to be taken from another column of the log that is shown, or from none.
+    Column(Meaning, Option<usize>),
     /// What the expression finds.
     Found(Result<Found, String>),
     /// Another execution on this side, or none.
@@ -138,6 +143,7 @@ impl Component for YourLog {
                     self.open(ctx, name, text);
                 }
             }
+            Msg::Column(meaning, place) => self.read_by(meaning, place),
             Msg::Found(found) => {
                 let Some((_, name, search)) = self.search.take() else { return false };
                 self.show(name, found.and_then(|found| search.log(found)));
@@ -184,6 +190,9 @@ impl Component for YourLog {
                     { news }
                     if is_open {
                         { self.choices(ctx) }
+                        if let Some((read, _)) = &self.logs[self.sides[0].place.0].table {
+                            { columns::columns(link, read) }
+                        }
                         <div class={if self.sides.len() > 1 { "beside" } else { "" }}>
                             { for self.sides.iter().enumerate().map(|(at, side)| {
                                 side.view(link, at, &self.name(side.place))
@@ -245,18 +254,37 @@ impl YourLog {
     /// Shows a log that was read, in place of what was there; a comparison is asked for.
     fn show(&mut self, name: String, log: Result<Log, String>) {
         match log {
-            Ok(Log { executions }) => {
+            Ok(Log { executions, columns }) => {
                 let executions = executions.into_iter().map(Rc::new).collect();
                 self.sides.clear();
                 if self.logs.len() == LOGS_MAX {
                     self.logs.remove(0);
                 }
                 let name = self.unused(name);
-                self.logs.push(Opened { name, executions });
+                let table = columns.zip(self.last.clone().map(|(_, text)| text));
+                self.logs.push(Opened { name, executions, table });
                 self.news = String::new();
                 self.place(0, Some((self.logs.len() - 1, 0)));
             }
             Err(why) => self.refuse(&name, &why),
+        }
+    }
+
+    /// Reads the log that is shown again, with this meaning for another column.
+    fn read_by(&mut self, meaning: Meaning, column: Option<usize>) {
+        let Some(place) = self.sides.first().map(|side| side.place) else { return };
+        let Opened { name, executions, table: Some((columns, text)) } = &mut self.logs[place.0]
+        else {
+            return;
+        };
+        columns.choose(meaning, column);
+        match columns.read(text) {
+            Ok(log) => {
+                *executions = log.executions.into_iter().map(Rc::new).collect();
+                self.news = String::new();
+                self.place(0, Some(place));
+            }
+            Err(why) => self.news = format!("“{name}” cannot be read by these columns. {why}"),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::save::{save_drawing, save_text, whole};
 use patternscope::logs::{Execution, write};
-use patternscope::session::NodeId;
+use patternscope::session::{NodeId, Session};
 use patternscope::view::{Axis, Sheet, SpacetimeOptions, spacetime};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -11,6 +11,8 @@ use yew::prelude::*;
 #[derive(Clone, Properties)]
 pub struct Logged {
     pub execution: Rc<Execution>,
+    /// What is looked at in it.
+    pub session: Rc<Session>,
     /// The hosts that are shown; `None`: all.
     pub lanes: Option<Rc<[NodeId]>>,
     pub name: AttrValue,
@@ -18,7 +20,8 @@ pub struct Logged {
 
 impl PartialEq for Logged {
     fn eq(&self, other: &Logged) -> bool {
-        let is_same = Rc::ptr_eq(&self.execution, &other.execution);
+        let is_same =
+            Rc::ptr_eq(&self.execution, &other.execution) && self.session == other.session;
         is_same && self.name == other.name && self.lanes == other.lanes
     }
 }
@@ -75,23 +78,32 @@ fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
         true => " It has what the diagram shows, without the contradictions of your log.",
         false => "",
     };
+    let has_fields = execution.told.iter().any(|told| !told.fields.is_empty());
+    let fields = match format {
+        Format::Shiviz if has_fields => " Only JSON and Table keep the other fields of your log.",
+        _ => "",
+    };
     news.set(match text {
-        Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text) + caveat,
+        Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text) + caveat + fields,
         Err(why) => why,
     });
 }
 
-/// Saves the diagram of the hosts that are shown.
+/// Saves the diagram of the hosts that are shown, with what is selected in it.
 fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
-    let trace = &log.execution.trace;
+    let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
         lane_height: LANE,
         lanes: log.lanes.clone(),
         axis: Axis::Steps,
+        selected: session.selected,
+        compared: session.compared,
+        cut: session.cut.clone(),
+        clocks: session.clocks(),
         ..whole(trace)
     };
     let news = news.clone();
-    save_drawing(name, &spacetime(trace, 0, &options), Sheet::Diagram, told(news));
+    save_drawing(name, &spacetime(trace, session.cursor, &options), Sheet::Diagram, told(news));
 }
 
 fn told(news: UseStateSetter<String>) -> Callback<String> {

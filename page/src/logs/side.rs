@@ -9,6 +9,7 @@ use crate::later::{Later, Part};
 use crate::motion::Player;
 use crate::stage::Props;
 use crate::widgets::icon::icon;
+use patternscope::lesson::many;
 use patternscope::logs::search::{found, next};
 use patternscope::logs::{Execution, Note};
 use patternscope::session::{NodeId, Session};
@@ -22,6 +23,10 @@ use yew::prelude::*;
 const BUTTONS_MAX: usize = 24;
 /// So many notes are shown at once.
 const NOTES: usize = 4;
+
+const NO_ARROWS: &str = "No arrows are drawn, because the log does not say what went from one host \
+    to another. So an event seems to depend only on its own host. Arrows need a message ID, a \
+    request ID or a vector clock.";
 
 /// An execution that is shown.
 pub struct Side {
@@ -106,17 +111,22 @@ impl Side {
         let lanes = self.lanes.as_ref().map_or(trace.cast.len(), |lanes| lanes.len());
         let height = lanes.min(BUTTONS_MAX) * 44 + 180;
         let (execution, lanes_shown) = (self.execution.clone(), self.lanes.clone());
-        let logged = Logged { execution, lanes: lanes_shown, name: stem(name).into() };
-        let (hosts, events) = (trace.cast.len(), trace.last());
+        let (session, file) = (self.session.clone(), stem(name).into());
+        let logged = Logged { execution, session, lanes: lanes_shown, name: file };
+        let (hosts, events) = (many(trace.cast.len() as u64, "host"), many(trace.last(), "event"));
+        let is_silent = trace.letters.is_empty() && trace.cast.len() > 1;
         html! {
             <section class="logged" key={format!("{:p}", Rc::as_ptr(&self.execution))}
                 aria-label={name.to_string()} data-test={format!("side-{at}")}>
                 <p class="row">
                     <b>{ name }</b>
-                    <span data-test="log-size">{ format!("{hosts} hosts, {events} events") }</span>
+                    <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
                     <Later part={Part::SaveLog(logged)} />
                 </p>
                 { self.notes(link, at) }
+                if is_silent {
+                    <p class="notice info" data-test="log-silent">{ NO_ARROWS }</p>
+                }
                 <div class="row">{ self.search(link, at) }{ self.hosts(link, at) }</div>
                 { self.event(link, at) }
                 <div class="frame" style={format!("height:clamp(230px,{height}px,66vh)")}>

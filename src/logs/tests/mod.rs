@@ -1,5 +1,6 @@
 //! Logs as people have them, and what is made of them.
 
+mod columns;
 mod find;
 mod lab;
 mod objects;

@@ -4,6 +4,7 @@ use super::find::{log, one};
 use super::{arrows, notes, sound};
 use crate::lesson::trace::Relation;
 use crate::logs::{Execution, Expressions};
+use crate::sim::random::{Random, Tag, below};
 use serde_json::Value;
 use std::{env, fs};
 
@@ -86,6 +87,54 @@ fn an_expression_that_does_not_fit_is_told() {
     let unknown = log("only\nsome text\n", &Expressions::default()).expect_err("no log");
     assert!(unknown.contains("vector clock") && unknown.contains("“How to read it”"), "{unknown}");
     assert!(log(" \n", &Expressions::default()).is_err());
+}
+
+/// An event of a made-up execution: its host, and its clock.
+type Stamped = (usize, [u64; 5]);
+
+/// An execution in which every event hears from up to two earlier ones.
+fn made_up(seed: u64) -> Vec<Stamped> {
+    let mut rng = Random::stream(seed, Tag::Test, [0; 3]);
+    let (mut events, mut clocks) = (Vec::<Stamped>::new(), [[0; 5]; 5]);
+    for count in 0..30 {
+        let host = below(&mut rng, 5) as usize;
+        for _ in 0..below(&mut rng, 3).min(count) {
+            let (_, heard) = events[below(&mut rng, count) as usize];
+            clocks[host].iter_mut().zip(heard).for_each(|(mine, it)| *mine = it.max(*mine));
+        }
+        clocks[host][host] += 1;
+        events.push((host, clocks[host]));
+    }
+    events
+}
+
+/// Where clocks are sound, ShiViz draws an arrow from an event to one at another host exactly when
+/// nothing happened between the two.
+#[test]
+fn arrows_join_events_with_nothing_between_them() {
+    let before = |a: &Stamped, b: &Stamped| a != b && a.1[a.0] <= b.1[a.0];
+    let name = |(host, clock): &Stamped| format!("h{host} {}", clock[*host]);
+    let written = |(host, clock): &Stamped| {
+        let known = clock.iter().enumerate().filter(|(_, count)| **count > 0);
+        let known: Vec<String> = known.map(|(at, count)| format!("\"h{at}\":{count}")).collect();
+        format!("works\nh{host} {{{}}}\n", known.join(", "))
+    };
+    for seed in 0..100 {
+        let mut events = made_up(seed);
+        let is_next = |(a, b): &(&Stamped, &Stamped)| {
+            a.0 != b.0 && before(a, b) && !events.iter().any(|it| before(a, it) && before(it, b))
+        };
+        let pairs = events.iter().flat_map(|a| events.iter().map(move |b| (a, b)));
+        let mut expected: Vec<String> =
+            pairs.filter(is_next).map(|(a, b)| format!("{} → {}", name(a), name(b))).collect();
+        expected.sort();
+        // Logs are mostly the files of their hosts, one after the other.
+        events.sort_by_key(|(host, _)| *host);
+        let execution = one(&events.iter().map(written).collect::<String>());
+        sound(&execution);
+        assert_eq!(arrows(&execution), expected, "seed {seed}");
+        assert_eq!(notes(&execution), [""; 0], "seed {seed}");
+    }
 }
 
 /// Public logs, with the hosts, events and edges that ShiViz's own model makes of them. They are

@@ -45,6 +45,23 @@ fn a_pasted_log_is_drawn_and_its_contradiction_is_told() {
 }
 
 #[test]
+fn a_table_says_how_it_is_read_and_can_be_read_otherwise() {
+    let page = open();
+    page.type_keys("[data-test=log-text]", "service,msg,job\nshop,asks,7\nbank,pays,7\n");
+    page.click("[data-test=log-open]");
+    page.wait_text("[data-test=log-columns]", "“service” as the host, “msg” as the event");
+    page.wait_text("[data-test=log-silent]", "No arrows are drawn");
+    page.click("[data-test=log-columns] summary");
+    page.type_keys("[data-test=column-request]", "job");
+    page.wait_count("[data-test=diagram] .letter", 1);
+    page.wait_gone("[data-test=log-silent]");
+    page.type_keys("[data-test=column-host]", "job");
+    page.wait_text("[data-test=log-size]", "1 host, 2 events");
+    assert_eq!(page.exec("return document.querySelector('[data-test=column-request]').value"), "");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn a_log_of_ten_thousand_events_is_searched_without_waiting() {
     let mut text = "time,host,event,message\n".to_string();
     for at in 0..5_000 {

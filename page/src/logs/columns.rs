@@ -1,0 +1,60 @@
+//! What is taken from which column of the log that is shown, and the choice of another.
+
+use super::{Msg, YourLog};
+use patternscope::logs::{Columns, Meaning};
+use web_sys::HtmlSelectElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// What a column can be chosen for, and the word for it in tests.
+const MEANINGS: [(Meaning, &str, &str); 7] = [
+    (Meaning::Host, "Host", "host"),
+    (Meaning::Event, "Event", "event"),
+    (Meaning::Time, "Time", "time"),
+    (Meaning::Clock, "Vector clock", "clock"),
+    (Meaning::Message, "Message ID", "message"),
+    (Meaning::Request, "Request ID", "request"),
+    (Meaning::Receiver, "Sent to", "receiver"),
+];
+
+/// No log does without these.
+const NEEDED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
+
+/// A sentence that says how the log is read, and behind it the choices.
+pub fn columns(link: &Scope<YourLog>, columns: &Columns) -> Html {
+    let taken = columns.all().filter_map(|(name, meaning)| {
+        let (_, _, word) = MEANINGS.iter().find(|(it, ..)| *it == meaning)?;
+        Some(format!("“{name}” as the {word}"))
+    });
+    let select = |(meaning, label, word): (Meaning, &'static str, &'static str)| {
+        let chosen = columns.place(meaning);
+        let free = columns.all().enumerate();
+        let free = free.filter(|(_, (_, it))| *it == meaning || !NEEDED.contains(it));
+        let onchange = link.callback(move |event: Event| {
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            Msg::Column(meaning, select.value().parse().ok())
+        });
+        html! {
+            <label class="soft">{ label }{ " " }
+                <select data-test={format!("column-{word}")} {onchange}>
+                    if !NEEDED.contains(&meaning) {
+                        <option value="" selected={chosen.is_none()}>{ "none" }</option>
+                    }
+                    { for free.map(|(at, (name, _))| html! {
+                        <option key={format!("{at} {}", chosen == Some(at))} value={at.to_string()}
+                            selected={chosen == Some(at)}>{ name }</option>
+                    }) }
+                </select>
+            </label>
+        }
+    };
+    html! {
+        <details class="columns-read" data-test="log-columns">
+            <summary>{ format!("Columns: {}", taken.collect::<Vec<String>>().join(", ")) }</summary>
+            <p class="row">{ for MEANINGS.into_iter().map(select) }</p>
+            <p class="hint">{ "Events with the same message ID are its sending and its receipts. \
+                Events with the same request ID follow each other. With “Sent to”, each row is a \
+                message." }</p>
+        </details>
+    }
+}

@@ -1,0 +1,93 @@
+//! What is taken from which column: by its name, by what stands in it, and by choice.
+
+use super::find::{log, one};
+use super::{arrows, notes, sound};
+use crate::logs::{Columns, Execution, Expressions, Meaning, write};
+
+const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
+10:00:00.000,gateway,POST /orders,r1,info
+10:00:00.005,gateway,GET /health,r2,info
+10:00:00.010,orders,order created,r1,info
+10:00:00.020,payments,charging,r1,info
+10:00:00.035,payments,card timeout,r1,error
+10:00:00.050,orders,order failed,r1,error
+";
+
+fn columns(text: &str) -> Columns {
+    log(text, &Expressions::default()).expect("a log").columns.expect("columns")
+}
+
+fn hosts(execution: &Execution) -> Vec<&str> {
+    execution.trace.cast.iter().map(|actor| actor.name.as_str()).collect()
+}
+
+#[test]
+fn a_request_is_followed_from_host_to_host_and_that_is_said() {
+    let execution = one(REQUESTS);
+    sound(&execution);
+    let hops = ["gateway 1 → orders 1", "orders 1 → payments 1", "payments 2 → orders 2"];
+    assert_eq!(arrows(&execution), hops);
+    let told = notes(&execution);
+    assert!(told.len() == 1 && told[0].contains("That is a guess"), "{told:?}");
+}
+
+#[test]
+fn a_request_is_not_followed_where_messages_have_names() {
+    let execution = one("host,event,message,trace_id\na,sends,m,t\nb,waits,,t\nb,receives,m,t\n");
+    assert_eq!(arrows(&execution), ["a 1 → b 2"]);
+}
+
+#[test]
+fn hosts_that_log_the_same_sentence_have_not_talked() {
+    let execution =
+        one("host,event,message\na,error,connection refused\nb,error,connection refused");
+    assert_eq!(arrows(&execution), [""; 0]);
+    assert_eq!(execution.told[1].fields, [("message".into(), "connection refused".into())]);
+    for rows in ["a,sends,order 7\nb,receives,order 7", "a,asks,m1\nb,is asked,m1"] {
+        assert_eq!(arrows(&one(&format!("host,event,message\n{rows}"))), ["a 1 → b 1"], "{rows}");
+    }
+}
+
+#[test]
+fn services_on_one_machine_have_a_lane_each() {
+    for (machine, service) in [("host", "service"), ("hostname", "name")] {
+        let line = |name| format!(r#"{{"{machine}":"n1","{service}":"{name}","msg":"up"}}"#);
+        assert_eq!(hosts(&one(&(line("shop") + &line("bank")))), ["shop", "bank"]);
+        assert_eq!(hosts(&one(&(line("shop") + &line("shop")))), ["n1"]);
+    }
+}
+
+#[test]
+fn a_row_may_be_a_message() {
+    let execution =
+        one("Time,From,To,Message\n1s,shop,bank,PAY\n2s,bank,,books\n3s,bank,shop,PAID");
+    sound(&execution);
+    assert_eq!(arrows(&execution), ["bank 3 → shop 2", "shop 1 → bank 1"]);
+    let texts: Vec<&str> = execution.trace.records[1..].iter().map(|it| it.text.as_str()).collect();
+    assert_eq!(texts, ["sends PAY", "receives PAY", "books", "sends PAID", "receives PAID"]);
+    assert_eq!(one("host,event,target\na,opens,file").trace.last(), 1, "a target is no receiver");
+}
+
+#[test]
+fn the_reader_has_the_last_word() {
+    let mut columns = columns(REQUESTS);
+    assert_eq!(columns.place(Meaning::Request), Some(3));
+    columns.choose(Meaning::Request, None);
+    columns.choose(Meaning::Host, Some(4));
+    let log = columns.read(REQUESTS).expect("a log");
+    assert_eq!(hosts(&log.executions[0]), ["info", "error"]);
+    assert_eq!(arrows(&log.executions[0]), [""; 0]);
+    assert_eq!(log.columns, Some(columns));
+}
+
+#[test]
+fn a_saved_table_keeps_every_field() {
+    let execution = one(&REQUESTS.replace("Level", "=Level"));
+    let table = write::table(&execution).expect("a table");
+    assert!(table.starts_with("time,host,event,clock,Request ID,'=Level\n"), "{table}");
+    let again = one(&table);
+    assert_eq!(arrows(&again), arrows(&execution));
+    for (again, before) in again.told.iter().zip(&execution.told) {
+        assert_eq!(again.fields, before.fields);
+    }
+}

@@ -3,7 +3,7 @@
 /// `text` in lines of at most this width, and at most so many of them: a longer text ends with "…".
 pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64) -> Vec<String> {
     let (mut all, mut line) = (Vec::new(), String::new());
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
+    for word in terms(text) {
         let longer = if line.is_empty() { word.to_string() } else { format!("{line} {word}") };
         if measured(&longer) <= width {
             line = longer;
@@ -33,6 +33,25 @@ pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64
     all
 }
 
+/// The words of a text; `Clinic A` and `W = 3` are one each.
+fn terms(text: &str) -> Vec<String> {
+    let mut all: Vec<String> = Vec::new();
+    for word in text.split(' ').filter(|word| !word.is_empty()) {
+        let is_code = word.trim_end_matches(['.', ',', ':']).len() == 1;
+        let is_name = |last: &str| {
+            last.starts_with(char::is_uppercase) && last.chars().all(char::is_alphabetic)
+        };
+        match all.last_mut() {
+            Some(last) if word == "=" || last.ends_with('=') || is_code && is_name(last) => {
+                last.push(' ');
+                last.push_str(word);
+            }
+            _ => all.push(word.to_string()),
+        }
+    }
+    all
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -49,5 +68,10 @@ mod tests {
         assert_eq!(cut("A clinic has the record", 2), ["A clinic", "has the…"]);
         assert_eq!(cut("aaaaaaaaaaaa", 1), ["aaaaaaaaa…"]);
         assert_eq!(cut("a", 0), [""; 0]);
+    }
+
+    #[test]
+    fn names_and_equations_are_not_broken() {
+        assert_eq!(cut("to Clinic A. waits W = 3", 9), ["to", "Clinic A.", "waits", "W = 3"]);
     }
 }

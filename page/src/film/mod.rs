@@ -131,10 +131,11 @@ impl Component for Film {
                     { self.form(ctx) }
                 }
                 <div class="row">
-                    <span class="name">{ "Slide" }</span>
+                    <span class="name">{ "Still" }</span>
                     <button class="button small" data-test="save-slide"
                         aria-label="Save what you see as a PNG for a slide"
-                        onclick={link.callback(|_: MouseEvent| Msg::Still)}>{ "PNG" }</button>
+                        onclick={link.callback(|_: MouseEvent| Msg::Still)}>
+                        { "PNG for a slide" }</button>
                 </div>
                 <p role="status" data-test="film-status">{ &self.news }</p>
             </>

@@ -48,7 +48,7 @@ pub fn caption(panel: &Panel) -> Html {
                     <span class="note">{ " " }{ sentence(&note.text) }</span>
                 }) }
                 { for broken.into_iter().map(|(word, name, aside)| html! {
-                    <strong class="breaks">{ format!(" {word}: {name}{aside}.") }</strong>
+                    <strong class="breaks">{ format!(" {word}: “{name}”{aside}.") }</strong>
                 }) }
                 <span class="hidden">{ beside(&panel.session) }</span>
             </p>

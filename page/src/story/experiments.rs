@@ -16,7 +16,7 @@ pub fn link(pattern: &str, preset: &Preset) -> Link {
 }
 
 /// The experiment that is shown, if it is one of them.
-fn current(panel: &Panel) -> Option<&'static Preset> {
+pub(super) fn current(panel: &Panel) -> Option<&'static Preset> {
     let declared = &panel.session.declared;
     let here = panel.session.link.experiment();
     let own = |preset: &&Preset| link(declared.about.name, preset).experiment() == here;

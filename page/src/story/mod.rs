@@ -22,15 +22,25 @@ use web_sys::{Element, HtmlElement};
 use worded::Worded;
 use yew::prelude::*;
 
+/// Pixels above a part that its bars take.
+const PROGRESS: f64 = 44.0;
+
 /// The column of the story; in free play the way back to it.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    use_effect_with((page.number, page.judged.len()), move |(_, verdicts)| {
-        // On a low screen the verdict is below the text.
+    let shown = (page.number, page.judged.len(), page.question.is_some());
+    use_effect_with(shown, move |&(part, verdicts, asks)| {
+        // On a low screen the part is below its experiment, and question and verdict below it.
+        if part > 1 {
+            show(".column > .telling", (PROGRESS, 0.0));
+        }
         show(".progress", (0.0, 0.0));
-        if *verdicts > 0 {
+        if asks {
+            show(".predict", (0.0, 12.0));
+        }
+        if verdicts > 0 {
             show(".verdict", (0.0, 12.0));
         }
     });

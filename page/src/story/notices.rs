@@ -1,6 +1,7 @@
 //! What has to be said about the link: what could not be used, whether the shared run came out
 //! again, and where a changed run departs from the one before. Calm, and never in the way.
 
+use super::experiments;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
 use crate::words::capital;
@@ -91,6 +92,10 @@ fn differs(panel: &Panel) -> Option<Html> {
     let link = &panel.session.link;
     if link.experiment() == Link::of(&link.pattern) {
         // Whoever has taken everything back has changed nothing.
+        return None;
+    }
+    if experiments::current(panel).is_some() {
+        // An experiment says itself what is different in it.
         return None;
     }
     let body = match differs {

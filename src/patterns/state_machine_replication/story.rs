@@ -189,6 +189,9 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if raft.leases() && several && raft.keeps(Line::QuorumCheck) {
         all.push(part("lease", lease));
     }
+    if raft.leases() && several {
+        all.push(part("late-lease", late_lease));
+    }
     let asks = part("alert", alert);
     all.push(asks.asking(text::HOW_MANY_WILL_APPLY, |now| now.protocol.nodes > 1, have_applied));
     if agree && raft.sensors > 1 && raft.keeps(Line::CommittedOnly) {
@@ -411,6 +414,16 @@ fn lease(now: &Now<'_>) -> Option<String> {
     let clock = &now.world.slot(who).clock;
     let is_new = now.step.applied.lines.meets(Line::HoldLease.into());
     is_new.then(|| text::lease(who, shown(clock, until)))
+}
+
+/// A leader answers a read by its lease, although another one leads a later term.
+fn late_lease(now: &Now<'_>) -> Option<String> {
+    let (who, _) = now.notes().find(|(_, note)| matches!(note, Note::ReadsAlone { .. }))?;
+    let term = now.world.node(who).server()?.term;
+    now.protocol.servers().filter(|id| now.world.is_up(*id)).find_map(|other| {
+        let server = now.world.node(other).server().filter(|it| it.lead().is_some())?;
+        (server.term > term).then(|| text::late_lease(who, other, server.term))
+    })
 }
 
 fn two_answers(now: &Now<'_>) -> Option<String> {

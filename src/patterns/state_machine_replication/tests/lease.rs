@@ -3,8 +3,8 @@
 
 use super::alone::Alone;
 use super::{Played, announces, link, run, told};
-use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
+use crate::lesson::{Lesson, Trace};
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
 use crate::patterns::state_machine_replication::guarantees::{ALONE, LINEARIZABLE};
@@ -175,6 +175,12 @@ fn a_lease_is_shown_until_it_is_over() {
 #[test]
 fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
     let [slow, allowed] = ["slow-leader", "slow-leader-allowed"].map(|id| run(link(id)));
+    let late = |trace: &Trace| {
+        let mut parts = trace.beats.iter();
+        parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
+    };
+    assert!(late(&slow).is_some_and(|text| text.contains("Node D already leads term 2")));
+    assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
         breaks(&slow, guarantee);
         let why = promised(&slow, guarantee).expect_err("no lease can promise that");

@@ -236,7 +236,9 @@ fn changed(change: Change, course: Course) -> String {
                 "It does not know who leads, so it cannot {change}. Ask the leader or a follower."
             )
         }
-        (Course::NotNeeded, Change::Add(_)) => format!("{who} votes already, or soon will."),
+        (Course::NotNeeded, Change::Add(_)) => format!(
+            "{who} votes already, or soon will. To add a node, let one stand by in Settings."
+        ),
         (Course::NotNeeded, Change::Remove(_)) => {
             format!("{who} is not a voter, or soon will not be, so nothing changes.")
         }

@@ -342,8 +342,8 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "ask-first",
-        "Raft stays correct without it, but a returning node can stop the cluster. It might have \
-         prevented Cloudflare's outage of 2020 (Jensen, Howard and Mortier 2021).",
+        "Raft stays correct without it, but a returning or removed node can depose the leader. It \
+         might have prevented Cloudflare's outage of 2020 (Jensen, Howard and Mortier 2021).",
     ),
     (
         "compare-logs",

@@ -496,7 +496,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase(
         "replace",
         "Membership changes",
-        "To try your own, set “Nodes that stand by”, then select the leader and open More.",
+        "To try your own, raise “Nodes that stand by” in Settings, then click the leader.",
     ),
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];

@@ -98,6 +98,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("voters", "The set of voters changes", ""),
     phrase("removed", "A node is removed", ""),
     phrase("lease", "The leader has a lease", ""),
+    phrase("late-lease", "A former leader answers a read", ""),
     phrase(
         "leader-crash",
         "The leader crashes",
@@ -643,6 +644,15 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
         "A majority has just answered {who}. Nodes that hear a leader vote for no other one for a \
          while, so {who} has a lease: until {until} on its own clock it answers reads without \
          asking them."
+    )
+}
+
+pub fn late_lease(who: NodeId, leader: NodeId, term: u32) -> String {
+    let (who, leader) = (node(who), node(leader));
+    format!(
+        "By its own clock {who} still has a lease, so it answers a read without asking the others. \
+         But {leader} already leads term {term}. If {leader} has changed the machine since, this \
+         answer is stale."
     )
 }
 

@@ -337,6 +337,20 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
+/// Headings among the experiments, each with the id of its first one.
+pub const TOPICS: &[Phrase] = &[
+    phrase(
+        "saga-turns-back",
+        "Sagas",
+        "Each step is committed at once, and compensations undo it.",
+    ),
+    phrase(
+        "three-coordinators",
+        "A replicated coordinator",
+        "A majority of the coordinators keeps the decision, so another one can take over.",
+    ),
+];
+
 // What a customer may order.
 
 pub(super) const FROM: &str = "from";

@@ -203,7 +203,7 @@ pub fn href(link: &Link) -> String {
 /// Takes note of the entry that somebody went to, or of a new one.
 fn arrive(state: &mut State, text: &str) {
     let catalog = catalog();
-    let pattern = |text: &str| catalog.meant(Link::parse(text)).pattern;
+    let pattern = |text: &str| catalog.called_by_name(Link::parse(text)).pattern;
     match Entry::read() {
         Some(entry) => state.entry = entry,
         None => {

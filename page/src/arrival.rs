@@ -48,8 +48,9 @@ pub struct Awaited {
 /// pattern does not come, the page that is not yet ours says so.
 pub fn when_here(there: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
-    let link = catalog.meant(Link::parse(&crate::address::hash()));
+    let link = catalog.called_by_name(Link::parse(&crate::address::hash()));
     if has(&link.pattern) {
+        let link = catalog.meant(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
             // What stands there is to be replaced by the page, not by words that it is coming.
             return when_there(later::NAME, move |_| there(catalog));
@@ -73,9 +74,10 @@ impl App {
     /// Shows what `link` names, now or when its pattern has come.
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.ahead, self.awaited) = (None, None);
-        let link = self.catalog.meant(link);
+        let link = self.catalog.called_by_name(link);
         let page = ctx.link().clone();
         if has(&link.pattern) {
+            let link = self.catalog.meant(link);
             let Some(lesson) = self.catalog.get(&link.pattern) else {
                 self.place = Place::open(&self.catalog, link);
                 return;

@@ -80,7 +80,7 @@ pub fn Closing(panel: &Panel) -> Html {
                 <div>{ raw(asked(pattern, Place::Lab).into_string()) }</div>
                 <div>{ raw(when(&catalog, pattern, Place::Lab).into_string()) }</div>
                 <div>
-                    { next(&catalog, pattern) }
+                    { next(pattern) }
                     <section class="card try">
                         <h2>{ "Experiments" }</h2>
                         <Steady panel={panel.clone()}

@@ -1,6 +1,7 @@
 //! The map of the keyboard, on `?`.
 
 use crate::keys::{MAP, use_keys};
+use crate::later::{Later, Part};
 use crate::widgets::icon::icon;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -30,10 +31,6 @@ pub fn Help() -> Html {
     };
     use_keys(heard);
     let onclick = Callback::from(move |_: MouseEvent| open());
-    let keys = |names: &[&'static str]| {
-        let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };
-        html! { <>{ for names.iter().map(key) }</> }
-    };
     let close = {
         let dialog = dialog.clone();
         Callback::from(move |_: MouseEvent| {
@@ -52,22 +49,35 @@ pub fn Help() -> Html {
                     <button class="button square small bare" aria-label="Close" onclick={close}>
                         { icon("cross") }</button>
                 </div>
-                <div class="columns">
-                    { for MAP.iter().map(|(title, lines)| html! {
-                        <section>
-                            <h3>{ *title }</h3>
-                            <dl>{ for lines.iter().map(|(names, words)| html! {
-                                <div><dt>{ keys(names) }</dt><dd>{ *words }</dd></div>
-                            }) }</dl>
-                        </section>
-                    }) }
-                </div>
-                <p class="hint">{ "Everything else is reached with tab and enter. In the diagram: \
-                    drag to move it, turn the wheel to zoom, drag an arrow's head to deliver it \
-                    earlier or later, shift and click a second event to compare. On the stage: \
-                    draw a line to split the network, shift and click a second node to \
-                    compare." }</p>
+                <Later part={Part::Keys} />
             </dialog>
+        </>
+    }
+}
+
+/// What the keys do.
+pub fn map() -> Html {
+    let keys = |names: &[&'static str]| {
+        let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };
+        html! { <>{ for names.iter().map(key) }</> }
+    };
+    html! {
+        <>
+            <div class="columns">
+                { for MAP.iter().map(|(title, lines)| html! {
+                    <section>
+                        <h3>{ *title }</h3>
+                        <dl>{ for lines.iter().map(|(names, words)| html! {
+                            <div><dt>{ keys(names) }</dt><dd>{ *words }</dd></div>
+                        }) }</dl>
+                    </section>
+                }) }
+            </div>
+            <p class="hint">{ "Everything else is reached with tab and enter. In the diagram: \
+                drag to move it, turn the wheel to zoom, drag an arrow's head to deliver it \
+                earlier or later, shift and click a second event to compare. On the stage: \
+                draw a line to split the network, shift and click a second node to \
+                compare." }</p>
         </>
     }
 }

@@ -152,7 +152,7 @@ pub fn Read(Reading { begin, link }: &Reading) -> Html {
             let topic = link.param("topic").unwrap_or_default().to_string();
             html! { <Practice begin={begin.clone()} {topic} /> }
         }
-        Page::Exercises => html! { <All ..begin.clone() /> },
+        Page::Exercises => html! { <All /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();
             html! { <Mark begin={begin.clone()} {exercise} /> }

@@ -8,11 +8,13 @@
 //! ```
 
 use crate::Begin;
+use crate::algorithm::without::Without;
 use crate::arrival::{is_here, when_there};
 use crate::closing::Closing;
 use crate::diagram::findings::findings;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
+use crate::help;
 use crate::home::Read;
 use crate::logs;
 use crate::logs::save::{Logged, SaveLog};
@@ -21,12 +23,15 @@ use crate::panels::guarantees::guarantees;
 use crate::panels::opened::{Measured, set, state};
 use crate::panels::paper::Paper;
 use crate::part::part;
+use crate::progress::Came;
 use crate::share::Share;
 use crate::stage::toolbar::toolbar;
 use crate::story::end;
 use crate::story::experiments::experiments;
 use patternscope::lesson::Link;
+use patternscope::session::Session;
 use patternscope::view::aside::Side;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// How static/boot.js calls it.
@@ -59,6 +64,12 @@ pub enum Part {
     End(Panel),
     /// The list of experiments.
     Experiments(Panel),
+    /// What comes of the rules that are switched off.
+    Without(Panel),
+    /// What the keys do.
+    Keys,
+    /// Nothing to see: how far the reader has come is kept.
+    Progress(Rc<Session>),
     /// What only paper shows.
     Paper(Panel),
     /// Links, pictures, and what is prepared for others.
@@ -93,6 +104,9 @@ fn inside(part: &Part) -> Html {
         Part::Experiments(panel) => html! {
             <Steady panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
         },
+        Part::Without(panel) => html! { <Without ..panel.clone() /> },
+        Part::Keys => help::map(),
+        Part::Progress(session) => html! { <Came session={session.clone()} /> },
         Part::Paper(panel) => html! { <Paper ..panel.clone() /> },
         Part::Share(panel) => html! { <Share ..panel.clone() /> },
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
@@ -136,8 +150,8 @@ pub fn Later(Props { part }: &Props) -> Html {
     match (*standing, part) {
         (Standing::Here, Part::Log(begin)) => logs::draw(begin),
         (Standing::Here, part) => draw(part),
-        // Nobody has asked for these two.
-        (_, Part::Paper(_)) => html! {},
+        // Nobody has asked for these.
+        (_, Part::Paper(_) | Part::Progress(_)) => html! {},
         (_, Part::Share(_)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },

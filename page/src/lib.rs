@@ -45,6 +45,7 @@ mod workers;
 
 use address::Address;
 use history::Ways;
+use later::{Later, Part};
 use motion::Player;
 use patternscope::lesson::{Catalog, Link, Trace};
 use patternscope::session::{Action, Place};
@@ -176,6 +177,9 @@ impl Component for App {
                     { self.coming() }
                     <page::Page session={session.clone()} send={ctx.link().callback(Msg::Do)}
                         player={self.player.clone()} />
+                    if !session.embedded() {
+                        <Later part={Part::Progress(session.clone())} />
+                    }
                 </ContextProvider<Ways>>
                 </ContextProvider<Begin>>
             },
@@ -235,11 +239,11 @@ impl App {
         let Some(text) = self.address.changed() else {
             return false;
         };
-        let link = self.catalog.meant(Link::parse(&text));
+        let link = self.catalog.called_by_name(Link::parse(&text));
         self.awaited = None;
         match &self.place {
             Place::Lesson(session) if session.link.pattern == link.pattern => {
-                let open = Action::Open(Box::new(link));
+                let open = Action::Open(Box::new(self.catalog.meant(link)));
                 if self.is_ready(ctx, &open) {
                     self.done(open);
                 }

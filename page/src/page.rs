@@ -18,14 +18,12 @@ use super::later::{Part, later};
 use super::panel::{Panel, Steady};
 use super::panels::{Base, Panels, Which};
 use super::present::Present;
-use super::progress::change;
 use super::stage::caption::caption;
 use super::stage::{Props, Stage};
 use super::story::{self, Column};
 use super::transport::transport;
 use super::widgets::forms::node_lists;
 use super::widgets::icon::icon;
-use patternscope::lesson::Link;
 use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
 
@@ -52,7 +50,6 @@ pub fn Page(props: &Props) -> Html {
         })
     };
     use_answers(session, &panel);
-    use_progress(session);
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
         return embedded(&props, part);
@@ -172,21 +169,6 @@ fn use_answers(session: &Session, panel: &Panel) {
         number.is_some()
     });
     super::keys::use_keys(heard);
-}
-
-/// Remembers how far the reader has come with the story as it is.
-#[hook]
-fn use_progress(session: &Session) {
-    let story = Link::of(session.declared.about.name);
-    let counts = session.follows() && !session.embedded() && story.same_experiment(&session.link);
-    let page = session.page();
-    let is_over = session.is_closed();
-    let come = (counts && page.number > 0, page.number as u32, page.of as u32, is_over);
-    use_effect_with((story.pattern, come), |(pattern, (counts, part, of, is_over))| {
-        if *counts {
-            change(|progress| progress.came(pattern, (*part, *of), *is_over));
-        }
-    });
 }
 
 /// The part of the page that a frame in another page shows.

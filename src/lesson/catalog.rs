@@ -25,7 +25,8 @@ pub struct Listed {
 impl Listed {
     /// `L`, found by `lesson`.
     pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> Listed {
-        Listed { about: L::about(), presets: L::presets(), also: &[], exercises: "", lesson }
+        let (about, presets, exercises) = (L::about(), L::presets(), L::exercises());
+        Listed { about, presets, also: &[], exercises, lesson }
     }
 
     /// The same without what only an open lesson shows. In a page that comes with the lesson.
@@ -39,9 +40,9 @@ impl Listed {
         Listed { also, ..self }
     }
 
-    /// The same with these exercises.
-    pub fn with_exercises(self, exercises: &'static str) -> Listed {
-        Listed { exercises, ..self }
+    /// The same without its exercises. In a page they come with the lesson.
+    pub fn without_exercises(self) -> Listed {
+        Listed { exercises: "", ..self }
     }
 
     /// `L`.
@@ -101,8 +102,8 @@ impl Catalog {
         }
     }
 
-    /// The same without what its exercise says.
-    pub(super) fn called_by_name(&self, link: Link) -> Link {
+    /// The same without what its exercise says, so the pattern need not be there yet.
+    pub fn called_by_name(&self, link: Link) -> Link {
         let Some((listed, settings)) = self.called(&link.pattern) else { return link };
         if link.pattern == listed.about.name {
             return link;
@@ -119,7 +120,7 @@ impl Catalog {
         match &link.exercise {
             Some(id) => {
                 let listed = self.listed.iter().find(|it| it.about.name == link.pattern)?;
-                exercise::named(listed.about.name, listed.exercises, id)
+                exercise::named(listed.about.name, (listed.lesson)().exercises(), id)
             }
             None => link.goal.is_some().then(|| Exercise::said(link)),
         }

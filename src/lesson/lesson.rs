@@ -131,6 +131,10 @@ pub trait Lesson: Protocol {
     fn phrases() -> Phrases {
         Phrases::default()
     }
+    /// Its exercises, as [`exercise`](super::exercise) reads them.
+    fn exercises() -> &'static str {
+        ""
+    }
     /// Its what-ifs: every claim, every mistake.
     fn presets() -> &'static [Preset];
     /// Headings for those of them that go beyond the story, each with a hint. A topic has the id of
@@ -348,6 +352,10 @@ pub trait AnyLesson: Sync {
     fn phrases(&self) -> Phrases {
         Phrases::default()
     }
+    /// Its [exercises](Lesson::exercises).
+    fn exercises(&self) -> &'static str {
+        ""
+    }
     /// Its what-ifs.
     fn presets(&self) -> &'static [Preset];
     /// The what-if of this id.
@@ -455,6 +463,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn phrases(&self) -> Phrases {
         L::phrases()
+    }
+
+    fn exercises(&self) -> &'static str {
+        L::exercises()
     }
 
     fn presets(&self) -> &'static [Preset] {

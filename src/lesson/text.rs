@@ -77,10 +77,15 @@ pub fn many(count: impl Into<u64>, what: &str) -> String {
     }
 }
 
-/// With a capital at its beginning.
+/// With a capital at its beginning, if that is a letter of Latin-1. Symbols such as φ stay what
+/// they are, and the page needs no table of all scripts.
 pub fn capital(text: &str) -> String {
+    let large = |letter: char| match u8::try_from(letter) {
+        Ok(small @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(small - 0x20),
+        _ => letter,
+    };
     let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
+    chars.next().map(large).into_iter().chain(chars).collect()
 }
 
 // Histories.

@@ -14,17 +14,10 @@ pub mod version_vector;
 
 use crate::lesson::{Catalog, Listed};
 
-/// The exercises of a pattern: they are listed before its engine is there.
-macro_rules! exercises {
-    ($folder:ident) => {
-        include_str!(concat!(stringify!($folder), "/exercises.txt"))
-    };
-}
-
 #[cfg(not(feature = "chunks"))]
 macro_rules! listed {
     ($folder:ident :: $lesson:ident) => {
-        Listed::new::<$folder::$lesson>().with_exercises(exercises!($folder))
+        Listed::new::<$folder::$lesson>()
     };
 }
 
@@ -69,14 +62,24 @@ macro_rules! listed {
             Box::new($folder::$lesson::begin_check(check))
         }
 
-        Listed::found_by::<$folder::$lesson>(|| *enter())
-            .in_short()
-            .with_exercises(exercises!($folder))
+        let listed = Listed::found_by::<$folder::$lesson>(|| *enter()).in_short();
+        if EXERCISES { listed } else { listed.without_exercises() }
     }};
 }
 
-/// Every pattern there is, and what people call it besides.
+/// Every pattern there is.
 pub fn catalog() -> Catalog {
+    all::<false>()
+}
+
+/// The same for lists of exercises: in a released page only this one has those of patterns that
+/// are not there yet, so that no visit waits for all of them.
+pub fn catalog_with_exercises() -> Catalog {
+    all::<true>()
+}
+
+/// The patterns, and what people call them besides.
+fn all<const EXERCISES: bool>() -> Catalog {
     Catalog::new(vec![
         listed!(vector_clock::VectorClocks).also(&[
             ("vc", ""),

@@ -1,6 +1,5 @@
 //! Exercises to choose from, those of a pattern and all there are; and how far the reader has come.
 
-use crate::Begin;
 use crate::address::href;
 use crate::panel::Panel;
 use crate::progress::{kept, progress, replace};
@@ -10,13 +9,14 @@ use patternscope::guide::Page;
 use patternscope::guide::home::entries;
 use patternscope::lesson::exercise::{Exercise, declared};
 use patternscope::lesson::{Catalog, Link, Listed};
+use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The exercises of the pattern, in the column of the story.
 pub fn of_pattern(panel: &Panel) -> Html {
-    let catalog = patternscope::patterns::catalog();
+    let catalog = catalog_with_exercises();
     let pattern = panel.session.trace.pattern;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let now = panel.session.exercise.as_ref().map(|it| it.id.clone());
@@ -48,8 +48,8 @@ fn marking(panel: &Panel) -> Link {
 }
 
 /// The exercise of the pattern that comes next: the first that is not solved.
-pub fn next(catalog: &Catalog, pattern: &str) -> Html {
-    let known = progress();
+pub fn next(pattern: &str) -> Html {
+    let (catalog, known) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
     let is_new = |one: &&Exercise| known.exercise(&format!("{pattern}.{}", one.id)).is_none();
@@ -90,14 +90,15 @@ fn items(listed: &Listed, now: Option<&str>) -> Html {
 
 /// Every exercise there is.
 #[component]
-pub fn All(Begin { catalog }: &Begin) -> Html {
+pub fn All() -> Html {
+    let catalog = catalog_with_exercises();
     // What is read from a file changes everything that is shown.
     let seen = use_state(|| 0);
     let read = {
         let seen = seen.clone();
         Callback::from(move |()| seen.set(*seen + 1))
     };
-    let (done, count) = counted(catalog);
+    let (done, count) = counted(&catalog);
     html! {
         <main>
             <article class="guide" data-test="all-exercises">

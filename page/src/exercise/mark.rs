@@ -72,7 +72,7 @@ impl Component for Mark {
                 self.news = "First say which exercise it is: paste its link above.".to_string();
             }
             Msg::Mark => {
-                let link = self.catalog.meant(Link::parse(&self.exercise));
+                let link = self.catalog.called_by_name(Link::parse(&self.exercise));
                 self.rows.clear();
                 (self.news, self.timer) = ("Marking…".to_string(), None);
                 let there = ctx.link().callback(Msg::There);

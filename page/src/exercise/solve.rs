@@ -268,9 +268,7 @@ fn broken(panel: &Panel) -> Html {
 
 /// What the pattern declares.
 fn declared_by(pattern: &str) -> &'static str {
-    let catalog = patternscope::patterns::catalog();
-    let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    listed.map_or("", |listed| listed.exercises)
+    patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.exercises())
 }
 
 /// All exercises of the pattern.

@@ -2,6 +2,7 @@
 //! sideways, or with shift, it pans.
 
 use super::gesture::within;
+use std::f64::consts::LN_2;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, Element, WheelEvent};
@@ -63,5 +64,5 @@ fn meaning(over: &Element, event: &WheelEvent) -> Option<Turn> {
     if scrolls && !event.ctrl_key() && !event.meta_key() {
         return None;
     }
-    Some(Turn::Zoom((dy / DOUBLE).exp2(), within(over, event).x))
+    Some(Turn::Zoom(libm::exp(dy / DOUBLE * LN_2), within(over, event).x))
 }

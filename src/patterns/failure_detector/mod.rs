@@ -447,6 +447,10 @@ impl Lesson for FailureDetector {
         Phrases { elsewhere: ELSEWHERE, ..PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
     }

@@ -510,6 +510,10 @@ impl Lesson for Federation {
         Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
     }

@@ -39,6 +39,7 @@ mod tests {
         assert_eq!(listed(&["A"]), "A");
         assert_eq!(listed(&["A", "B", "C"]), "A, B and C");
         assert_eq!(capital("élan vital"), "Élan vital");
+        assert_eq!(["φ is 3", "÷ 2", "ß"].map(capital), ["φ is 3", "÷ 2", "ß"]);
         let sums = [0, 999, -40, 1_250, 1_234_567].map(dollars);
         assert_eq!(sums, ["$0", "$999", "−$40", "$1,250", "$1,234,567"]);
     }

@@ -307,6 +307,10 @@ impl Lesson for Quorum {
         Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
     }

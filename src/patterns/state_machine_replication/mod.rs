@@ -460,6 +460,10 @@ impl Lesson for Raft {
         Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
     }
@@ -547,7 +551,7 @@ impl Lesson for Raft {
         const NEW: &[ArgSpec] = &[ArgSpec { label: text::TO_ADD, kind: ArgKind::Node("node") }];
         const OLD: &[ArgSpec] = &[ArgSpec { label: text::TO_REMOVE, kind: ArgKind::Node("node") }];
         let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
-        vec![
+        let mut all = vec![
             spec("reading", text::SEND_READING, "sensor", READING),
             spec("alert", text::SEND_ALERT, "sensor", &[]),
             spec("read", text::READ, "operators", &[]),
@@ -556,9 +560,12 @@ impl Lesson for Raft {
             spec("unsubscribe", text::UNSUBSCRIBE, "operators", &[]),
             spec("damage", text::DAMAGE, "node", &[]),
             spec("repair", text::REPAIR, "node", &[]),
-            spec("add", text::ADD, "node", NEW),
-            spec("remove", text::REMOVE, "node", OLD),
-        ]
+        ];
+        // The first commands of a node are buttons beside it: who has a spare wants to add it.
+        let at = all.len() - if self.standby > 0 { 2 } else { 0 };
+        all.insert(at, spec("add", text::ADD, "node", NEW));
+        all.push(spec("remove", text::REMOVE, "node", OLD));
+        all
     }
 
     fn usual_node(&self, verb: &str) -> Option<NodeId> {

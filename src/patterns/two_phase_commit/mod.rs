@@ -46,8 +46,8 @@ use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run,
-    Study, Sweep, Theory, Tone, Value, Values, choice,
+    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
+    Preset, Run, Study, Sweep, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -197,6 +197,21 @@ const PRESETS: &[Preset] = &[
     WORDS.claim(11, "presumed-abort", "protocol=presumed-abort&latency=constant&amount=3000"),
     WORDS.claim(11, "three-phase-cost", "protocol=three-phase&latency=constant"),
     WORDS.claim(12, "waits-in-doubt", "latency=constant&concurrent=2&do=30ms.crash.C~2s.restart.C"),
+    WORDS.broken(
+        "log-then-vote",
+        "mistake=vote-early&latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
+    ),
+    WORDS.broken("never-guess", "mistake=decide-alone&latency=constant&do=0.drop.C-N2.2"),
+    WORDS.broken(
+        "commit-point",
+        "mistake=send-early&latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~\
+         200ms.restart.C",
+    ),
+    WORDS.broken(
+        "lock-again",
+        "mistake=forget-prepared&latency=constant&do=30ms.crash.N2~40ms.restart.N2",
+    ),
+    WORDS.broken("lock", "mistake=no-locks&latency=constant&concurrent=2&amount=1500"),
     WORDS.claim(13, "saga-turns-back", algorithm::TURNS_BACK),
     WORDS.claim(13, "saga-same-crash", "protocol=saga&latency=constant&do=30ms.crash.C"),
     WORDS.claim(
@@ -218,38 +233,23 @@ const PRESETS: &[Preset] = &[
          1s.restart.N2",
     ),
     WORDS.claim(14, "saga-pending", algorithm::SPENT),
-    WORDS.claim(15, "three-coordinators", "coordinators=3&latency=constant&do=30ms.crash.C"),
-    WORDS.claim(15, "commit-is-found", "coordinators=3&latency=constant&do=50ms.crash.C"),
-    WORDS.claim(15, "replication-cost", "coordinators=3&latency=constant"),
-    WORDS.broken(
-        "log-then-vote",
-        "mistake=vote-early&latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
-    ),
-    WORDS.broken("never-guess", "mistake=decide-alone&latency=constant&do=0.drop.C-N2.2"),
-    WORDS.broken(
-        "commit-point",
-        "mistake=send-early&latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~\
-         200ms.restart.C",
-    ),
-    WORDS.broken(
-        "lock-again",
-        "mistake=forget-prepared&latency=constant&do=30ms.crash.N2~40ms.restart.N2",
-    ),
-    WORDS.broken("lock", "mistake=no-locks&latency=constant&concurrent=2&amount=1500"),
     WORDS.broken(
         "pending",
         "protocol=saga&off=pending&participants=3&latency=constant&\
          do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3",
     ),
     WORDS.broken(
-        "ask-majority",
-        "coordinators=3&off=ask-majority&latency=constant&\
-         do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
-    ),
-    WORDS.broken(
         "undo-once",
         "protocol=saga&off=undo-once&latency=constant&\
          do=50ms.crash.N2~1s.restart.N2~0.dup.C-N1.2",
+    ),
+    WORDS.claim(15, "three-coordinators", "coordinators=3&latency=constant&do=30ms.crash.C"),
+    WORDS.claim(15, "commit-is-found", "coordinators=3&latency=constant&do=50ms.crash.C"),
+    WORDS.claim(15, "replication-cost", "coordinators=3&latency=constant"),
+    WORDS.broken(
+        "ask-majority",
+        "coordinators=3&off=ask-majority&latency=constant&\
+         do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
     ),
 ];
 
@@ -299,8 +299,16 @@ impl Lesson for TwoPhaseCommit {
         Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
+    }
+
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
     }
 
     fn study() -> Study {

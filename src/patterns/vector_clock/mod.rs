@@ -265,6 +265,10 @@ impl Lesson for VectorClocks {
         Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
     }
 
+    fn exercises() -> &'static str {
+        include_str!("exercises.txt")
+    }
+
     fn presets() -> &'static [Preset] {
         PRESETS
     }

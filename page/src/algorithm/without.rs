@@ -1,0 +1,253 @@
+//! What comes of the rules that are switched off: the guarantee that breaks, the figures beside
+//! those of the whole algorithm, and the shortest run that needs a rule.
+
+use super::off;
+use crate::address::href;
+use crate::panel::{Panel, go_to};
+use crate::widgets::scroll::show;
+use crate::workers::{self, Job};
+use patternscope::lesson::algorithm::{Line, Rule};
+use patternscope::lesson::trace::{Standing, Verdict};
+use patternscope::lesson::{Checked, Counterexample, Found, Link, many};
+use patternscope::patterns::catalog;
+use patternscope::session::jobs::{News, Order};
+use patternscope::session::variants::{Cell, Line as Told, Outcome, Topic, Variants};
+use yew::prelude::*;
+
+/// Figures that a missing line changes are told up to so many.
+const FIGURES: usize = 4;
+
+/// What happens to the remark.
+pub enum Msg {
+    /// Look for the shortest run that breaks the guarantee of this rule.
+    Find(&'static Rule),
+    /// How far the search for this rule is, and whether that is all.
+    Told(&'static Rule, News, bool),
+    /// The run at this place of the comparison says this.
+    Made(usize, Outcome),
+}
+
+/// The remark below the listing.
+#[derive(Default)]
+pub struct Without {
+    link: Link,
+    /// The experiment with and without the lines that are off.
+    compared: Option<Variants>,
+    /// The runs for that.
+    jobs: Vec<Job>,
+    /// The search for the shortest run, while there is one.
+    search: Option<Job>,
+    /// Of which rule it is, and how far it has come.
+    found: Option<(&'static Rule, Checked)>,
+    /// Whether what it found has yet to be brought into sight.
+    is_news: bool,
+}
+
+impl Component for Without {
+    type Message = Msg;
+    type Properties = Panel;
+
+    fn create(ctx: &Context<Self>) -> Without {
+        let mut without = Without::default();
+        without.follow(ctx);
+        without
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
+        self.follow(ctx);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Find(rule) => {
+                let told = ctx.link().callback(move |(news, over)| Msg::Told(rule, news, over));
+                let order = Order::Shortest(self.link.clone(), rule.line.to_string());
+                (self.search, self.found) = (Some(workers::begin(order, told)), None);
+            }
+            Msg::Told(rule, news, is_over) => {
+                if let News::Checked(checked) = news {
+                    self.found = Some((rule, checked));
+                }
+                self.is_news = self.search.take_if(|_| is_over).is_some();
+            }
+            Msg::Made(at, outcome) => {
+                if let Some(compared) = &mut self.compared {
+                    compared.take(at, outcome);
+                }
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _first: bool) {
+        if std::mem::take(&mut self.is_news) {
+            show(".remark .shortest", (8.0, 8.0));
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let panel = ctx.props();
+        html! {
+            <>
+                { for off(&panel.session).into_iter().map(|line| self.without(ctx, line)) }
+                { self.figures(panel) }
+            </>
+        }
+    }
+}
+
+impl Without {
+    /// Begins anew when the experiment is another one.
+    fn follow(&mut self, ctx: &Context<Self>) {
+        let link = ctx.props().session.link.experiment();
+        if link == self.link {
+            return;
+        }
+        (self.link, self.search, self.found) = (link, None, None);
+        let lesson = catalog().get(&self.link.pattern);
+        let lesson = lesson.filter(|_| self.link.param("off").is_some());
+        self.compared = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
+        let made = ctx.link().callback(|(at, outcome)| Msg::Made(at, outcome));
+        let jobs = self.compared.as_ref().map(|compared| workers::compare(compared, &made));
+        self.jobs = jobs.unwrap_or_default();
+    }
+
+    /// Whether this guarantee breaks with the whole algorithm as well; then no missing line is to
+    /// blame.
+    fn breaks_anyway(&self, verdict: &Verdict) -> bool {
+        let lines = self.compared.as_ref().map(Variants::lines).unwrap_or_default();
+        let of_it = |line: &&Told| line.topic == Topic::Guarantee && line.label == verdict.title;
+        let whole = lines.iter().find(of_it).and_then(|line| line.cells[0].as_ref());
+        whole.is_some_and(|cell| cell.event.is_some())
+    }
+
+    /// What comes of a line that is off.
+    fn without(&self, ctx: &Context<Self>, line: &Line) -> Html {
+        let Some(rule) = line.rule else { return html! {} };
+        let panel = ctx.props();
+        let session = &panel.session;
+        let alone = off(session).len() == 1;
+        // Of several missing lines nobody can say which one breaks what another one is for.
+        let concerns = |verdict: &&Verdict| alone || verdict.name == rule.breaks;
+        let broken = |verdict: &&Verdict| matches!(verdict.standing, Standing::Broken(..));
+        // The end of the run would give the answer away.
+        let verdicts = session.trace.verdicts.iter().filter(|_| !session.asked());
+        let mut broken = verdicts.filter(concerns).filter(broken);
+        let of_rule = broken.clone().find(|verdict| verdict.name == rule.breaks);
+        let shown = of_rule.or_else(|| broken.next());
+        let without = match alone {
+            _ if shown.is_some_and(|verdict| self.breaks_anyway(verdict)) => {
+                ", and it does so with every rule on, too.".to_string()
+            }
+            true => format!(" without line {}.", line.number),
+            false => " with these rules off.".to_string(),
+        };
+        let example =
+            Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
+        let is_example = example.same_experiment(&session.link.experiment());
+        // Whoever solves an exercise looks for such a run.
+        let solves = session.exercise.is_some();
+        let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
+        html! {
+            <div class="off" data-test="without">
+                if let Some((verdict, event)) = shown.and_then(|verdict| match verdict.standing {
+                    Standing::Broken(event, _) => Some((verdict, event)),
+                    _ => None,
+                }) {
+                    <p><b class="tone-bad">{ format!("✗ {}", verdict.title) }</b>{ " breaks at " }
+                        { go_to(panel, event) }{ without }</p>
+                } else if session.asked() {
+                    <p>{ "The story asks about this moment. Answer it to see what the missing \
+                        line changes." }</p>
+                } else if alone && !solves {
+                    <p>{ format!("This run does not need line {}.", line.number) }</p>
+                }
+                <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
+                    { rule.why }</p>
+                <p class="row" hidden={solves}>
+                    if shown.is_none() && !is_example && !session.asked() {
+                        <a class="button small" data-test="needs-it" href={href(&example)}>
+                            { "See a run that needs it" }</a>
+                    }
+                    if rule.check.is_some() {
+                        <button class="button small" data-test="shortest" onclick={find}
+                            disabled={self.search.is_some()}>
+                            { "Find the shortest run that breaks it" }</button>
+                    }
+                </p>
+                if let Some((_, checked)) = self.found.as_ref().filter(|(of, _)| *of == rule) {
+                    { shortest(session.trace.pattern, rule, checked) }
+                }
+            </div>
+        }
+    }
+
+    /// The figures that the missing lines change, beside those of the whole algorithm.
+    fn figures(&self, panel: &Panel) -> Html {
+        let ready = |it: &&Variants| it.all.len() == 2 && it.done() == 2;
+        let Some(variants) = self.compared.as_ref().filter(ready) else { return html! {} };
+        if panel.session.asked() {
+            return html! {};
+        }
+        let lines = variants.lines();
+        let differ = lines.iter().filter(|line| line.differs).take(FIGURES);
+        let cell =
+            |cell: &Option<Cell>| cell.as_ref().map_or("–".to_string(), |it| it.text.clone());
+        let row = |line: &Told| {
+            html! {
+                <tr>
+                    <th scope="row">{ &line.label }</th>
+                    <td>{ cell(&line.cells[0]) }</td>
+                    <td class="changed">{ cell(&line.cells[1]) }</td>
+                </tr>
+            }
+        };
+        html! {
+            if lines.iter().any(|line| line.differs) {
+                <table class="card" data-test="with-and-without">
+                    <thead><tr><td></td><th scope="col">{ "With" }</th>
+                        <th scope="col">{ "Without" }</th></tr></thead>
+                    <tbody>{ for differ.map(row) }</tbody>
+                </table>
+            } else {
+                <p class="hint">{ "Nothing else comes out differently in this run." }</p>
+            }
+        }
+    }
+}
+
+/// What the search for the shortest run has found.
+fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
+    let lesson = catalog().get(pattern);
+    let guarantee = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
+    match &checked.found {
+        None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
+        Some(Found::Broken(shown)) => {
+            let Counterexample { why, moves, run } = &**shown;
+            let count = match rule.check.map_or(0, |check| check.bounds.opening.len()) {
+                0 => many(moves.len() as u64, "step"),
+                given => {
+                    let more = many(moves.len().saturating_sub(given) as u64, "step");
+                    format!("{more} after {given} that set the scene")
+                }
+            };
+            html! {
+                <div class="shortest">
+                    <p data-test="shortest-found">
+                        { format!("“{guarantee}” can break in {count}: {why}. The run has a small \
+                            cluster and settings of its own.") }
+                    </p>
+                    if let Some((link, event)) = run {
+                        <p><a class="button small" data-test="shortest-run"
+                            href={href(&Link { at: Some(event.to_string()), ..link.clone() })}>
+                            { "Open this run" }</a></p>
+                    }
+                </div>
+            }
+        }
+        Some(Found::Holds | Found::TooMany) => html! {
+            <p class="soft">{ format!("No such run among {} states.", checked.states) }</p>
+        },
+    }
+}

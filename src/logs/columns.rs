@@ -3,6 +3,8 @@
 
 use super::messages::says_direction;
 use super::table::Row;
+use super::times::times;
+use crate::sim::sorted::SortedSet;
 
 /// What a column says.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -30,20 +32,36 @@ const NAMES: &[(&[&str], Meaning)] = &[
     (&["event", "text", "description", "log", "what", "action", "activity"], Meaning::Event),
     (&["host", "node", "process", "service", "server", "hostname"], Meaning::Host),
     (&["pod", "instance", "thread", "source", "container", "machine"], Meaning::Host),
-    (&["servicename", "app", "application", "component"], Meaning::Host),
-    (&["from", "sender", "src", "name"], Meaning::Host),
+    (&["servicename", "app", "application", "component", "logger"], Meaning::Host),
+    (&["from", "sender", "src", "producer", "name"], Meaning::Host),
     (&["clock", "vectorclock", "vclock", "vc"], Meaning::Clock),
     (&["time", "timestamp", "date", "datetime", "when", "ts", "t"], Meaning::Time),
-    (&["timems", "timeus", "times", "timens"], Meaning::Time),
+    (&["timems", "timeus", "times", "timens", "sentat", "createdat"], Meaning::Time),
     (&["messageid", "msgid", "correlationid", "mid"], Meaning::Message),
     (&["requestid", "reqid", "traceid", "xrequestid"], Meaning::Request),
-    (&["to", "receiver", "recipient", "dst", "destination", "target"], Meaning::Receiver),
+    (
+        &["to", "receiver", "recipient", "dst", "destination", "target", "consumer"],
+        Meaning::Receiver,
+    ),
 ];
 
 /// Names for what happened, unless another column says that: then they may pair events.
 const MESSAGE: [&str; 2] = ["message", "msg"];
 /// Hosts that send to whom another column names.
-const SENDERS: [&str; 4] = ["from", "sender", "src", "source"];
+const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
+/// So many rows are looked at to tell what a column of an unknown name holds.
+const SAMPLE: usize = 200;
+
+/// How the columns of a log come by their meanings.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Reading<'c> {
+    /// Host and event have names that are known, or it is no such log.
+    Named,
+    /// Whatever they are called.
+    Guessed,
+    /// As the reader says.
+    Chosen(&'c Columns),
+}
 
 /// The columns of a log, and what is taken from each.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,6 +75,7 @@ impl Columns {
     pub(super) fn guess(names: &[String], rows: &[Row]) -> Columns {
         let names: Vec<String> = names.iter().map(|name| name.trim().to_string()).collect();
         let mut columns = Columns { meanings: meanings(&names), names };
+        columns.fill(&rows[..rows.len().min(SAMPLE)]);
         if let Some(host) = columns.telling_host(rows) {
             columns.choose(Meaning::Host, Some(host));
         }
@@ -104,6 +123,35 @@ impl Columns {
         self.place(meaning).is_some_and(|at| names.contains(&plain(&self.names[at]).as_str()))
     }
 
+    /// Finds what no name has told: the time is what reads as one, the event the longest text, and
+    /// the host the first column whose few values come again and again.
+    fn fill(&mut self, rows: &[Row]) {
+        if self.place(Meaning::Host).and(self.place(Meaning::Event)).is_some() {
+            return;
+        }
+        let cells = |at: usize| rows.iter().map(|row| row.cell(at)).collect::<Vec<&str>>();
+        let is_time = |at: &usize| {
+            let cells = cells(*at);
+            cells.iter().all(|it| it.contains(':')) && times(&cells).all.iter().all(Option::is_some)
+        };
+        let length = |at: &usize| cells(*at).iter().map(|cell| cell.len()).sum::<usize>();
+        let is_few = |at: &usize| {
+            let values: SortedSet<&str> = cells(*at).into_iter().collect();
+            !values.contains("") && (2..rows.len()).contains(&values.len())
+        };
+        for meaning in [Meaning::Time, Meaning::Event, Meaning::Host] {
+            let is_free = |at: &usize| self.meanings[*at] == Meaning::Other;
+            let mut free = (0..self.names.len()).filter(is_free);
+            let found = match meaning {
+                _ if self.meanings.contains(&meaning) => continue,
+                Meaning::Time => free.find(is_time),
+                Meaning::Event => free.max_by_key(length),
+                _ => free.clone().find(is_few).or_else(|| free.next()),
+            };
+            self.choose(meaning, found);
+        }
+    }
+
     /// Where all services run on one machine, the column that tells them apart.
     fn telling_host(&self, rows: &[Row]) -> Option<usize> {
         let differs = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
@@ -131,17 +179,22 @@ impl Columns {
 
 /// What a column of this name says, and how usual the name is for that: the lower, the more.
 fn ranked(name: &str) -> Option<(Meaning, (usize, usize))> {
-    let name = plain(name);
-    NAMES.iter().enumerate().find_map(|(row, (names, meaning))| {
-        Some((*meaning, (row, names.iter().position(|other| *other == name)?)))
-    })
+    let find = |name: &str, first: usize| {
+        let name = plain(name);
+        (first..).zip(NAMES).find_map(|(row, (names, meaning))| {
+            Some((*meaning, (row, names.iter().position(|other| *other == name)?)))
+        })
+    };
+    // Of a path such as `kubernetes.container.name` the end counts, after all plain names.
+    let end = || name.trim_end_matches(".name").rsplit('.').next();
+    find(name, 0).or_else(|| find(end()?, NAMES.len()))
 }
 
 /// What columns of these names say. Of several that say the same, the one with the most usual name
 /// is taken, and the others are shown as they are.
 pub(super) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
     let plain: Vec<String> = names.iter().map(|name| plain(name.as_ref())).collect();
-    let ranks: Vec<_> = plain.iter().map(|name| ranked(name)).collect();
+    let ranks: Vec<_> = names.iter().map(|name| ranked(name.as_ref())).collect();
     let chosen = |at: usize| {
         let Some((meaning, rank)) = ranks[at] else { return Meaning::Other };
         let is_better = |other: usize| {

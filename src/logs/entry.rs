@@ -42,7 +42,6 @@ impl Entry {
                 let before = if self.when.is_empty() { "" } else { " " };
                 self.when = format!("{}{before}{}{unit}", self.when, value.trim());
             }
-            Meaning::Message => self.message = value.trim().to_string(),
             Meaning::Clock if value.trim().is_empty() => {}
             Meaning::Clock => {
                 self.clock = clock(value);
@@ -53,11 +52,15 @@ impl Entry {
                 }
             }
             _ if value.trim().is_empty() => {}
-            Meaning::Request | Meaning::Receiver | Meaning::Other => {
-                if meaning == Meaning::Request {
-                    self.request = value.trim().to_string();
+            Meaning::Message | Meaning::Request | Meaning::Receiver | Meaning::Other => {
+                let value = value.trim();
+                match meaning {
+                    _ if is_nothing(value) => {}
+                    Meaning::Message => self.message = value.to_string(),
+                    Meaning::Request => self.request = value.to_string(),
+                    _ => {}
                 }
-                self.fields.push((name.to_string(), value.trim().to_string()));
+                self.fields.push((name.to_string(), value.to_string()));
             }
         }
     }
@@ -67,6 +70,11 @@ impl Entry {
         let clock = self.clock.as_ref()?;
         clock.iter().find(|(host, _)| *host == self.host).map(|(_, count)| *count)
     }
+}
+
+/// Whether a cell is empty, or holds what exports write for that: it pairs no events.
+pub(super) fn is_nothing(cell: &str) -> bool {
+    ["", "-", "null", "nil", "none", "n/a"].iter().any(|word| cell.eq_ignore_ascii_case(word))
 }
 
 /// Not more of a text than somebody wants to read in a sentence.

@@ -1,7 +1,7 @@
 //! What a text is: a document of the lab, a structured log, a table, or a log that an expression
 //! takes apart.
 
-use super::columns::{Columns, Meaning, meanings};
+use super::columns::{Columns, Meaning, Reading, meanings};
 use super::entry::{Entry, short};
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log, document, objects, table};
@@ -98,7 +98,7 @@ impl Input {
             if let Some(read) = document::read(text) {
                 return read.map(Input::Log);
             }
-            if let Some(read) = by_columns(text, None) {
+            if let Some(read) = by_columns(text, Reading::Named) {
                 return read.map(Input::Log);
             }
         }
@@ -109,12 +109,18 @@ impl Input {
 impl Columns {
     /// The log in the text that has these columns, read by them. The error is a sentence.
     pub fn read(&self, text: &str) -> Result<Log, String> {
-        by_columns(text, Some(self)).unwrap_or_else(|| Err(UNKNOWN.to_string()))
+        by_columns(text, Reading::Chosen(self)).unwrap_or_else(|| Err(UNKNOWN.to_string()))
     }
 }
 
-fn by_columns(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
-    objects::read(text, chosen).or_else(|| table::read(text, chosen))
+/// The log in a text that [`Input::of`] refuses, if it has columns at all: they are told apart by
+/// what stands in them, which the reader has to check.
+pub fn guessed(text: &str) -> Option<Log> {
+    by_columns(Some(text).filter(|text| !text.contains('\0'))?, Reading::Guessed)?.ok()
+}
+
+fn by_columns(text: &str, reading: Reading<'_>) -> Option<Result<Log, String>> {
+    objects::read(text, reading).or_else(|| table::read(text, reading))
 }
 
 fn search(text: &str, event: &str, between: &str) -> Result<Search, String> {

@@ -15,6 +15,8 @@ enum Does {
 
 fn does(entry: &Entry) -> Does {
     let fields = entry.fields.iter().map(|(_, value)| value.as_str());
+    // Both ends have the name of the message, whatever it says.
+    let fields = fields.filter(|value| *value != entry.message);
     fields.chain([entry.text.as_str()]).find_map(direction).unwrap_or(Does::Unsaid)
 }
 

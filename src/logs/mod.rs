@@ -30,7 +30,7 @@ pub mod write;
 pub use columns::{Columns, Meaning};
 pub use entry::Entry;
 pub use execution::{Execution, Told};
-pub use input::{Answer, Expressions, Found, Input, Match, Part, Search};
+pub use input::{Answer, Expressions, Found, Input, Match, Part, Search, guessed};
 pub use notes::Note;
 
 /// A larger file is not read.

@@ -1,6 +1,6 @@
 //! A structured log: a JSON object for each event, one after the other or in a list.
 
-use super::columns::{Columns, Meaning, meanings};
+use super::columns::{Meaning, Reading, meanings};
 use super::notes::Notes;
 use super::table::{self, Row};
 use super::{FIELDS_MAX, Log};
@@ -10,13 +10,13 @@ use serde_json::{Deserializer, Map, Value};
 const DEPTH: usize = 4;
 
 /// The log in such a text; `None` for what is none.
-pub(super) fn read(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
+pub(super) fn read(text: &str, reading: Reading<'_>) -> Option<Result<Log, String>> {
     let start = text.trim_start();
     let rest = start.strip_prefix('[').unwrap_or(start);
     let line = 1 + newlines(&text[..text.len() - rest.len()]);
     let mut objects = Objects { rest, line, notes: Notes::default() };
-    // What begins otherwise is a log of another kind with something like JSON in it.
-    let first = objects.next().filter(|_| objects.notes.is_empty())?;
+    // Otherwise it is a log of another kind with something like JSON in it.
+    let first = objects.next().filter(|_| objects.notes.is_empty() || is_mostly_objects(text))?;
     let (mut names, mut rows) = (Vec::new(), Vec::new());
     let mut add = |(line, object): (u32, Map<String, Value>)| {
         let mut cells = Vec::new();
@@ -37,17 +37,24 @@ pub(super) fn read(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, S
     };
     add(first);
     objects.by_ref().take(super::EVENTS_MAX).for_each(add);
-    if !meanings(&names).contains(&Meaning::Event) {
+    let lacks = |meaning| reading == Reading::Named && !meanings(&names).contains(&meaning);
+    if lacks(Meaning::Event) {
         return None;
     }
-    if !meanings(&names).contains(&Meaning::Host) {
+    if lacks(Meaning::Host) {
         let names = names.join(", ");
         return Some(Err(format!(
             "Each event is a JSON object, but none says where it happened. One of its fields has \
              to be called host, node, service or process. These are there: {names}."
         )));
     }
-    Some(table::log(&names, rows.into_iter(), chosen, objects.notes))
+    Some(table::log(&names, rows.into_iter(), reading, objects.notes))
+}
+
+/// Whether most of the first lines begin as objects, as they do below the banner of a program.
+fn is_mostly_objects(text: &str) -> bool {
+    let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty()).take(20);
+    2 * lines().filter(|line| line.starts_with('{')).count() > lines().count()
 }
 
 fn newlines(text: &str) -> u32 {

@@ -1,7 +1,7 @@
 //! A table of events: a line for each, with a first line that names the columns.
 
-use super::columns::{Columns, Meaning, meanings};
-use super::entry::Entry;
+use super::columns::{Columns, Meaning, Reading, meanings};
+use super::entry::{Entry, is_nothing};
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log};
 
@@ -10,21 +10,25 @@ const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 /// So many lines may stand above the names of the columns, as a title does.
 const ABOVE: usize = 5;
 
+const ROW_IS_MESSAGE: &str = "Each row is drawn as a message that arrives at once. To show delays \
+    and losses, a log needs a row for the sending and one for the receipt.";
+
 /// The log in a table; `None` for what is no table of events.
-pub(super) fn read(text: &str, chosen: Option<&Columns>) -> Option<Result<Log, String>> {
+pub(super) fn read(text: &str, reading: Reading<'_>) -> Option<Result<Log, String>> {
     // What Excel writes into the first line for itself.
     let (own, text_below) = match text.split_once('\n') {
         Some((first, rest)) if first.trim().starts_with("sep=") => (1, rest),
         _ => (0, text),
     };
-    let (above, separator) = head(text_below)?;
+    let (above, separator) = head(text_below)
+        .or_else(|| (reading != Reading::Named).then(|| any_head(text_below))?)?;
     let mut rows = Rows { rest: text_below, line: own + 1, separator };
     let cells = |cells: Vec<String>| -> Vec<String> {
         cells.iter().map(|cell| unquoted(cell).to_string()).collect()
     };
     let names = cells(rows.by_ref().nth(above)?.1);
     let rows = rows.map(|(line, row)| Row { line, cells: cells(row) });
-    Some(log(&names, rows, chosen, Notes::default()))
+    Some(log(&names, rows, reading, Notes::default()))
 }
 
 /// An event with what it says under each name.
@@ -46,16 +50,19 @@ impl Row {
 pub(super) fn log(
     names: &[String],
     rows: impl Iterator<Item = Row>,
-    chosen: Option<&Columns>,
+    reading: Reading<'_>,
     mut notes: Notes,
 ) -> Result<Log, String> {
     let mut rows = rows.filter(|row| row.cells.iter().any(|cell| !cell.trim().is_empty()));
     let first: Vec<Row> = rows.by_ref().take(EVENTS_MAX).collect();
-    let columns = chosen.cloned().unwrap_or_else(|| Columns::guess(names, &first));
+    let columns = match reading {
+        Reading::Chosen(columns) => columns.clone(),
+        Reading::Named | Reading::Guessed => Columns::guess(names, &first),
+    };
     let receiver = columns.place(Meaning::Receiver);
     let (mut entries, mut is_cut) = (Vec::new(), false);
     for row in first.into_iter().chain(rows) {
-        let to = receiver.map(|at| row.cell(at)).filter(|to| !to.is_empty());
+        let to = receiver.map(|at| row.cell(at)).filter(|to| !is_nothing(to));
         if entries.len() + usize::from(to.is_some()) >= EVENTS_MAX {
             is_cut = true;
             break;
@@ -77,6 +84,9 @@ pub(super) fn log(
             Some(to) => entries.extend(sent_and_received(entry, to)),
             None => entries.push(entry),
         }
+    }
+    if receiver.is_some() {
+        notes.remark(0, || ROW_IS_MESSAGE.to_string());
     }
     if is_cut {
         notes.remark(0, || format!("The log has more events: the first {EVENTS_MAX} are shown."));
@@ -108,6 +118,22 @@ fn head(text: &str) -> Option<(usize, char)> {
         rows.take(ABOVE).position(names).map(|above| (above, separator))
     };
     SEPARATORS.into_iter().find_map(fits)
+}
+
+/// The same for any table: its first row with several names, and as many cells in the next two.
+fn any_head(text: &str) -> Option<(usize, char)> {
+    let fits = |separator: char| {
+        let rows = Rows { rest: text, line: 1, separator };
+        let rows: Vec<Vec<String>> = rows.take(ABOVE + 2).map(|(_, cells)| cells).collect();
+        let is_table = |three: &[Vec<String>]| {
+            three[0].iter().filter(|name| !name.trim().is_empty()).count() > 1
+                && three.iter().all(|row| row.len() == three[0].len())
+        };
+        let above = rows.windows(3).position(is_table)?;
+        Some((rows[above].len(), above, separator))
+    };
+    let (_, above, separator) = SEPARATORS.into_iter().filter_map(fits).max()?;
+    Some((above, separator))
 }
 
 /// A cell that a spreadsheet was kept from taking for a formula.

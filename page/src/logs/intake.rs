@@ -123,7 +123,8 @@ pub fn intake(link: &Scope<YourLog>, typed: &Expressions, has_text: bool) -> Htm
                     <li>{ "In a structured log every event is a JSON object. Its fields have the \
                         same names." }</li>
                     <li>{ "A ShiViz log may say its expression in the first line. For other logs, \
-                        type one here, with the groups event, host and clock." }</li>
+                        type one here, with the groups event and host, and if you have them time, \
+                        clock and message." }</li>
                     <li>{ "A run of this lab is read from its JSON document." }</li>
                 </ul>
                 { field(Typed::Event, "ShiViz expression for an event", &typed.event,

@@ -26,7 +26,8 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
 use patternscope::logs::{
-    Columns, Execution, Expressions, Found, Input, Log, Meaning, Search, lines_of, refusal, text_of,
+    Columns, Execution, Expressions, Found, Input, Log, Meaning, Search, guessed, lines_of,
+    refusal, text_of,
 };
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
@@ -46,6 +47,9 @@ part!("your_log": pub fn draw(begin: &Begin) -> Html = inside);
 
 /// So many logs can be chosen again.
 const LOGS_MAX: usize = 8;
+
+const GUESSED: &str = "The names in this log do not say what is the host and what the event, so \
+    that is a guess. Check it under “Columns”, where you can choose others.";
 
 /// A log that has been opened.
 struct Opened {
@@ -243,7 +247,13 @@ impl YourLog {
                 };
                 self.search = finder.map(|finder| (finder, name, search));
             }
-            Err(why) => self.refuse(&name, &why),
+            Err(why) => match guessed(&text).filter(|_| self.typed.event.trim().is_empty()) {
+                Some(log) => {
+                    self.show(name, Ok(log));
+                    self.news = GUESSED.to_string();
+                }
+                None => self.refuse(&name, &why),
+            },
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::save::{save_drawing, save_text, whole};
 use patternscope::logs::{Execution, write};
 use patternscope::session::{NodeId, Session};
-use patternscope::view::{Axis, Sheet, SpacetimeOptions, spacetime};
+use patternscope::view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Target, spacetime};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -37,6 +37,9 @@ enum Format {
 
 /// So far apart are lanes in a picture.
 const LANE: f64 = 48.0;
+/// So high is a line of its caption, and so wide a letter at most, on average.
+const LINE: f64 = 22.0;
+const LETTER: f64 = 8.0;
 
 /// A button for every format.
 #[component]
@@ -103,7 +106,30 @@ fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
         ..whole(trace)
     };
     let news = news.clone();
-    save_drawing(name, &spacetime(trace, session.cursor, &options), Sheet::Diagram, told(news));
+    let mut scene = spacetime(trace, session.cursor, &options);
+    for line in caption(session) {
+        let line = cut_to(&line, (scene.width / LETTER) as usize);
+        let at = Point::new(10.0, scene.height + LINE - 6.0);
+        scene.shapes.push(Shape::text(at, Anchor::Start, line, "lane-name"));
+        scene.height += LINE;
+    }
+    save_drawing(name, &scene, Sheet::Diagram, told(news));
+}
+
+/// What the playhead stands at, and what is pale: who gets the picture has no page around it.
+fn caption(session: &Session) -> Vec<String> {
+    let (at, record) = (session.cursor, session.trace.record(session.cursor));
+    let host = record.node.map_or_else(String::new, |it| format!(" at {}", session.trace.name(it)));
+    let mut lines = vec![format!("Event {at}{host}: {}", record.text)];
+    if let Some(Target::Event(event)) = session.selected {
+        lines.push(format!("Pale events are concurrent with event {event}."));
+    }
+    lines
+}
+
+fn cut_to(text: &str, letters: usize) -> String {
+    let rest = if text.chars().count() > letters { "…" } else { "" };
+    text.chars().take(letters).chain(rest.chars()).collect()
 }
 
 fn told(news: UseStateSetter<String>) -> Callback<String> {

@@ -24,9 +24,9 @@ const BUTTONS_MAX: usize = 24;
 /// So many notes are shown at once.
 const NOTES: usize = 4;
 
-const NO_ARROWS: &str = "No arrows are drawn, because the log does not say what went from one host \
-    to another. So an event seems to depend only on its own host. Arrows need a message ID, a \
-    request ID or a vector clock.";
+const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
+    Arrows need a message ID, a request ID or a vector clock. Where your log has one, choose it \
+    under “Columns” or give it a group in the expression.";
 
 /// An execution that is shown.
 pub struct Side {

@@ -2,7 +2,7 @@
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};
-use crate::logs::{Columns, Execution, Expressions, Meaning, write};
+use crate::logs::{Columns, Execution, Expressions, Meaning, guessed, write};
 
 const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
 10:00:00.000,gateway,POST /orders,r1,info
@@ -66,6 +66,38 @@ fn a_row_may_be_a_message() {
     let texts: Vec<&str> = execution.trace.records[1..].iter().map(|it| it.text.as_str()).collect();
     assert_eq!(texts, ["sends PAY", "receives PAY", "books", "sends PAID", "receives PAID"]);
     assert_eq!(one("host,event,target\na,opens,file").trace.last(), 1, "a target is no receiver");
+}
+
+#[test]
+fn an_export_has_paths_for_names_and_a_dash_for_nothing() {
+    let execution = one("@timestamp,kubernetes.container.name,log,labels.message_id
+1s,a,starts,-\n2s,b,starts,-\n3s,a,sends,received-1\n4s,b,takes,received-1");
+    assert_eq!(arrows(&execution), ["a 2 → b 2"]);
+}
+
+#[test]
+fn columns_of_unknown_names_are_told_apart_by_what_they_hold() {
+    let table = "Bericht;;;\nNr;Zeit;Dienst;Meldung\n1;10:00:01;shop;fragt nach, ob es geht
+2;10:00:02;bank;bucht den Betrag\n3;10:00:03;shop;liefert aus";
+    let objects =
+        ["shop", "bank", "shop"].map(|it| format!(r#"{{"who":"{it}","says":"all is well"}}"#));
+    for (text, is_timed) in [(table, true), (&objects.join("\n"), false)] {
+        assert!(log(text, &Expressions::default()).is_err(), "nothing is guessed unasked");
+        let log = guessed(text).expect("a guess");
+        assert_eq!(hosts(&log.executions[0]), ["shop", "bank"], "{text}");
+        assert_eq!(log.executions[0].trace.is_timed(), is_timed, "{text}");
+        let again = log.columns.expect("columns").read(text).expect("the same");
+        assert_eq!(again.executions[0].told, log.executions[0].told);
+    }
+    assert!(guessed("Dear reader, hello.\nThis is a letter.\nYours").is_none());
+}
+
+#[test]
+fn objects_may_follow_a_banner() {
+    let execution =
+        one("> npm start\n{\"host\":\"a\",\"msg\":\"up\"}\n{\"host\":\"b\",\"msg\":\"up\"}");
+    assert_eq!(hosts(&execution), ["a", "b"]);
+    assert_eq!(notes(&execution), ["1: this line is no JSON object, so it is left out."]);
 }
 
 #[test]

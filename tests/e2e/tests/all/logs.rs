@@ -62,6 +62,16 @@ fn a_table_says_how_it_is_read_and_can_be_read_otherwise() {
 }
 
 #[test]
+fn a_table_of_unknown_names_is_shown_as_a_guess() {
+    let page = open();
+    page.type_keys("[data-test=log-text]", "Dienst;Meldung\na;fragt\nb;bucht\na;liefert\n");
+    page.click("[data-test=log-open]");
+    page.wait_text("[data-test=log-news]", "that is a guess");
+    page.wait_text("[data-test=log-columns]", "“Dienst” as the host, “Meldung” as the event");
+    page.wait_text("[data-test=log-size]", "2 hosts, 3 events");
+}
+
+#[test]
 fn a_log_of_ten_thousand_events_is_searched_without_waiting() {
     let mut text = "time,host,event,message\n".to_string();
     for at in 0..5_000 {

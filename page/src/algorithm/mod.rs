@@ -152,8 +152,12 @@ fn off(session: &Session) -> Vec<&Line> {
 
 /// Whether a line is off unless it is switched on, and nobody has switched it off.
 fn is_optional(session: &Session, line: &Line) -> bool {
-    let mut off = session.link.param("off").unwrap_or_default().split('~');
-    line.rule.is_some_and(|rule| rule.on.is_some()) && !off.any(|name| name == line.id)
+    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_named(session, line)
+}
+
+/// Whether the link switches a line off by its name.
+fn is_named(session: &Session, line: &Line) -> bool {
+    session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
 }
 
 /// Whether a line is an optional rule that nobody has switched on.

@@ -1,7 +1,7 @@
 //! What comes of the rules that are switched off: the guarantee that breaks, the figures beside
 //! those of the whole algorithm, and the shortest run that needs a rule.
 
-use super::off;
+use super::{is_named, off};
 use crate::address::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::scroll::show;
@@ -41,6 +41,8 @@ pub struct Without {
     found: Option<(&'static Rule, Checked)>,
     /// Whether what it found has yet to be brought into sight.
     is_news: bool,
+    /// Whether more is said than when it was drawn last.
+    has_grown: bool,
 }
 
 impl Component for Without {
@@ -74,6 +76,7 @@ impl Component for Without {
             Msg::Made(at, outcome) => {
                 if let Some(compared) = &mut self.compared {
                     compared.take(at, outcome);
+                    self.has_grown = true;
                 }
             }
         }
@@ -84,13 +87,20 @@ impl Component for Without {
         if std::mem::take(&mut self.is_news) {
             show(".remark .shortest", (8.0, 8.0));
         }
+        // The remark takes its room from the listing, perhaps that of the switch just used.
+        if std::mem::take(&mut self.has_grown) {
+            show(".listing .line:has(.switch:focus)", (4.0, 4.0));
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = ctx.props();
+        // What somebody has switched off comes before what settings leave out.
+        let lines = off(&panel.session).into_iter();
+        let (named, others): (Vec<_>, Vec<_>) = lines.partition(|it| is_named(&panel.session, it));
         html! {
             <>
-                { for off(&panel.session).into_iter().map(|line| self.without(ctx, line)) }
+                { for named.into_iter().chain(others).map(|line| self.without(ctx, line)) }
                 { self.figures(panel) }
             </>
         }
@@ -105,6 +115,7 @@ impl Without {
             return;
         }
         (self.link, self.search, self.found) = (link, None, None);
+        self.has_grown = true;
         let lesson = catalog().get(&self.link.pattern);
         let lesson = lesson.filter(|_| self.link.param("off").is_some());
         self.compared = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));

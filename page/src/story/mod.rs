@@ -32,14 +32,11 @@ pub fn Column(panel: &Panel) -> Html {
     let page = session.page();
     let shown = (page.number, page.judged.len(), page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
-        // On a low screen the part is below its experiment, and question and verdict below it.
-        if part > 1 {
+        // On a low screen the part is below its experiment, and the verdict below the part.
+        if part > 1 || asks {
             show(".column > .telling", (PROGRESS, 0.0));
         }
         show(".progress", (0.0, 0.0));
-        if asks {
-            show(".predict", (0.0, 12.0));
-        }
         if verdicts > 0 {
             show(".verdict", (0.0, 12.0));
         }

@@ -422,7 +422,10 @@ fn late_lease(now: &Now<'_>) -> Option<String> {
     let term = now.world.node(who).server()?.term;
     now.protocol.servers().filter(|id| now.world.is_up(*id)).find_map(|other| {
         let server = now.world.node(other).server().filter(|it| it.lead().is_some())?;
-        (server.term > term).then(|| text::late_lease(who, other, server.term))
+        let rate = now.world.slot(who).clock.rate_ppm();
+        (server.term > term).then(|| {
+            text::late_lease((who, rate), (other, server.term), server.machine.view.status)
+        })
     })
 }
 

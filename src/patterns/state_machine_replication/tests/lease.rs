@@ -179,7 +179,8 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         let mut parts = trace.beats.iter();
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
-    assert!(late(&slow).is_some_and(|text| text.contains("Node D already leads term 2")));
+    let text = late(&slow).expect("it is told");
+    assert!(text.contains("runs at 40%") && text.contains("Node D already leads term 2"), "{text}");
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
         breaks(&slow, guarantee);

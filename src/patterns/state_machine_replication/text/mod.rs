@@ -496,7 +496,8 @@ pub const TOPICS: &[Phrase] = &[
     phrase(
         "replace",
         "Membership changes",
-        "To try your own, raise “Nodes that stand by” in Settings, then click the leader.",
+        "To try your own, raise “Nodes” and “Nodes that stand by” in Settings. Then click \
+         the leader.",
     ),
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];

@@ -647,12 +647,21 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     )
 }
 
-pub fn late_lease(who: NodeId, leader: NodeId, term: u32) -> String {
+/// `ppm` is the rate of the former leader's clock, `status` that of the machine at the new one.
+pub fn late_lease(
+    (who, ppm): (NodeId, u32),
+    (leader, term): (NodeId, u32),
+    status: Status,
+) -> String {
     let (who, leader) = (node(who), node(leader));
+    let slow = match ppm {
+        ..1_000_000 => format!(", which runs at {}%,", f64::from(ppm) / 10_000.0),
+        _ => String::new(),
+    };
     format!(
-        "By its own clock {who} still has a lease, so it answers a read without asking the others. \
-         But {leader} already leads term {term}. If {leader} has changed the machine since, this \
-         answer is stale."
+        "By its own clock{slow} {who} still has a lease, so it answers a read without asking the \
+         others. But {leader} already leads term {term}, and there the machine is {status}. The \
+         answer misses whatever {leader} has committed."
     )
 }
 

@@ -123,8 +123,8 @@ impl Columns {
         self.place(meaning).is_some_and(|at| names.contains(&plain(&self.names[at]).as_str()))
     }
 
-    /// Finds what no name has told: the time is what reads as one, the event the longest text, and
-    /// the host the first column whose few values come again and again.
+    /// Finds what no name has told: the time is what reads as one, the event what has most letters,
+    /// and the host the first column whose few values come again and again.
     fn fill(&mut self, rows: &[Row]) {
         if self.place(Meaning::Host).and(self.place(Meaning::Event)).is_some() {
             return;
@@ -134,7 +134,7 @@ impl Columns {
             let cells = cells(*at);
             cells.iter().all(|it| it.contains(':')) && times(&cells).all.iter().all(Option::is_some)
         };
-        let length = |at: &usize| cells(*at).iter().map(|cell| cell.len()).sum::<usize>();
+        let length = |at: &usize| cells(*at).concat().chars().filter(|c| c.is_alphabetic()).count();
         let is_few = |at: &usize| {
             let values: SortedSet<&str> = cells(*at).into_iter().collect();
             !values.contains("") && (2..rows.len()).contains(&values.len())

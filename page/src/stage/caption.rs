@@ -29,7 +29,7 @@ pub fn caption(panel: &Panel) -> Html {
         match verdict.promised {
             Ok(()) => ("Broken", verdict.title, ""),
             Err(_) => {
-                let aside = ". These settings do not guarantee it";
+                let aside = ", nor is it guaranteed";
                 ("Does not hold here", verdict.title, aside)
             }
         }

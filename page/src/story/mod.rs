@@ -22,8 +22,8 @@ use web_sys::{Element, HtmlElement};
 use worded::Worded;
 use yew::prelude::*;
 
-/// Pixels above a part that its bars take.
-const PROGRESS: f64 = 44.0;
+/// Pixels above a part that its bars take, on a phone.
+const PROGRESS: f64 = 64.0;
 
 /// The column of the story; in free play the way back to it.
 #[component]

@@ -661,7 +661,7 @@ pub fn late_lease(
     format!(
         "By its own clock{slow} {who} still has a lease, so it answers a read without asking the \
          others. But {leader} already leads term {term}, and there the machine is {status}. The \
-         answer misses whatever {leader} has committed."
+         answer misses whatever {leader} has committed in that term."
     )
 }
 

@@ -66,7 +66,7 @@
 //!   is opened, and its checks when something is proved. The points where it does are the lines of
 //!   the catalog ([`patterns`]), `page/src/later.rs`, `page/src/workers` and `page/src/logs`;
 //!   who shows a link waits for its pattern (`page/src/arrival.rs`), and everything else finds it
-//!   there.
+//!   there, with its exercises.
 //! - `native`: the same runs in a terminal; it exists only outside wasm32.
 //!
 //! # Invariants

@@ -51,8 +51,8 @@ pub enum Reproduced {
     Differs(u32, u32),
     /// Too little of the digest has arrived to compare anything.
     Unreadable,
-    /// The digest is of a version that compared sentences, and some are others now. The run that
-    /// was shared had so many events.
+    /// The digest is from an earlier version: it hashed sentences that have been reworded, or its
+    /// run hit a bug that has been fixed. Holds the number of events of the shared run.
     Earlier(u32),
 }
 
@@ -92,7 +92,12 @@ pub fn compare(shared: &str, trace: &Trace) -> Reproduced {
     let shared = &shared[before.len()..];
     if before.ends_with(|last: char| last.eq_ignore_ascii_case(&FACTS)) {
         let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
-        return arrived(shared, &chains);
+        return match arrived(shared, &chains) {
+            Reproduced::Differs(_, last) if trace.corrected.is_some_and(|event| event <= last) => {
+                Reproduced::Earlier(events(shared).unwrap_or(0))
+            }
+            verdict => verdict,
+        };
     }
     match arrived(shared, &sentences(trace)) {
         Reproduced::Differs(..) => Reproduced::Earlier(events(shared).unwrap_or(0)),

@@ -223,6 +223,12 @@ pub trait Lesson: Protocol {
     fn tell(&self, _moment: &Moment<'_, Self>) -> Option<String> {
         None
     }
+    /// Whether a released version handled this step differently, because of a bug that has been
+    /// fixed since. A shared digest that differs from here on is reported as one of an earlier
+    /// version instead of as another run.
+    fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
+        false
+    }
     /// What this announcement means for an operation that a person asked for: its costs and its
     /// message delays are counted from the one milestone to the other.
     fn milestone(&self, _note: &Self::Note) -> Option<Milestone> {

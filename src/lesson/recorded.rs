@@ -94,6 +94,7 @@ impl Recorded {
             stage: Box::new(Unseen(nodes)),
             cache: Cache::new(self.keepers),
             waits: Waits::new(nodes),
+            corrected: None,
             recorded: Some(kept),
         }
     }

@@ -158,6 +158,9 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.judge.set(property, standing, world);
         }
         self.ledger.enter(self.lesson, &moment);
+        if self.book.corrected.is_none() && self.lesson.is_corrected(&moment) {
+            self.book.corrected = Some(step.index);
+        }
         self.book.write(&happened, said);
         if step.index == 0 {
             let clocks = (0..).map(NodeId).zip(world.slots().iter().map(|seat| &seat.clock));

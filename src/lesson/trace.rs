@@ -371,6 +371,8 @@ pub struct Trace {
     pub opening: u32,
     /// The event from which a story needs each node, in order of ids.
     pub(super) entrances: Vec<u32>,
+    /// The first event that a released version [got wrong](super::Lesson::is_corrected).
+    pub(super) corrected: Option<u32>,
     pub(super) stage: Box<dyn Stage>,
     pub(super) cache: Cache,
     pub(super) waits: Waits,

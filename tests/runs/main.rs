@@ -10,6 +10,7 @@ mod cuts;
 mod denials;
 mod event_clock;
 mod exports;
+mod nemesis;
 mod pasted;
 mod patterns;
 mod released;

@@ -6,6 +6,9 @@
 //! is what a person would type.
 #![allow(dead_code, reason = "every test uses a part of it")]
 
+pub mod agreement;
+pub mod nemesis;
+
 use patternscope::lesson::lesson::{ACTS_MAX, EVENTS_MAX};
 use patternscope::lesson::trace::{Ending, Standing};
 use patternscope::lesson::{AnyLesson, ArgKind, CommandSpec, Group, Link, Trace};

@@ -14,6 +14,7 @@ mod two_phase_commit;
 mod vector_clock;
 mod version_vector;
 
+use crate::support::nemesis::{settings, with_faults};
 use crate::support::{Rules, chance, disturbed, drawn, link, pick, stories};
 use patternscope::lesson::{Link, Trace};
 use patternscope::patterns::catalog;
@@ -44,6 +45,9 @@ const USUAL: Table =
 /// After the experiments as they are come so many random links, just enough for every line: half of
 /// them are one of the experiments under another seed, the others have random parameters.
 const RANDOM: u64 = 20;
+/// Number of further links under the nemesis: partitions, pauses, quick restarts and long delays,
+/// mostly with several rules off. `NEMESIS_RUNS` overrides it.
+const NEMESIS_RUNS: u64 = 30;
 /// Interventions in one link, at most.
 const ACTS: u64 = 12;
 
@@ -101,6 +105,13 @@ fn never_denied(table: &Table) {
         let calm = lesson.run_within(&base, table.events);
         let link = disturbed(lesson, &base, &calm, ACTS, &mut rng);
         found.compare(table, &base, &calm);
+        found.compare(table, &link, &lesson.run_within(&link, table.events));
+    }
+    let runs = std::env::var("NEMESIS_RUNS").map(|runs| runs.parse().expect("a number of runs"));
+    for number in 0..runs.unwrap_or(NEMESIS_RUNS) {
+        let mut rng = chance(0xde28, number);
+        let base = (table.set)(settings(lesson, Rules::PerhapsBroken, &mut rng), number);
+        let link = with_faults(lesson, &base, table.events, &mut rng);
         found.compare(table, &link, &lesson.run_within(&link, table.events));
     }
     let Found { counts, wrong } = found;

@@ -1,0 +1,124 @@
+//! Every pattern under the nemesis: guarantees hold, runs are sound, and counts are grammatical.
+//!
+//! A failure prints its link. Set `NEMESIS_RUNS` to search further than CI does.
+
+use crate::support::agreement::{disagreement, texts};
+use crate::support::nemesis::schedule;
+use crate::support::{Rules, broken_promise, chance, drawn, sound};
+use patternscope::lesson::{AnyLesson, Kind, Link, Trace};
+use patternscope::patterns::catalog;
+use patternscope::sim::random::below;
+use std::collections::BTreeMap;
+
+/// Default number of runs per pattern and test.
+const RUNS: u64 = 40;
+/// Event limit of one run.
+const EVENTS: u32 = 2_000;
+
+fn runs() -> u64 {
+    std::env::var("NEMESIS_RUNS").map_or(RUNS, |runs| runs.parse().expect("a number of runs"))
+}
+
+fn guarantees_hold(lesson: &dyn AnyLesson) {
+    let failures: Vec<String> = (0..runs())
+        .filter_map(|number| {
+            let link = schedule(lesson, Rules::Kept, number, EVENTS);
+            let trace = lesson.run_within(&link, EVENTS);
+            assert_eq!(trace.complaints, [], "{link}");
+            assert_eq!(sound(&trace), Ok(()), "{link}");
+            broken_promise(&trace).map(|broken| format!("run {number}: {broken}\n  {link}"))
+        })
+        .collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// Returns random parameters in which half of the counts are at or next to their minimum.
+fn small_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
+    let (mut rng, params) = (chance(0x5a11, number), lesson.params());
+    let mut link = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+    for param in params.iter() {
+        if matches!(param.kind, Kind::Number { decimals: 0, .. }) && below(&mut rng, 2) == 0 {
+            let (least, most) = param.range_for(&params.resolve(&link.params).0);
+            let count = most.min(least + below(&mut rng, 2) as i64);
+            link = link.with_param(param.name, Some(&param.text(param.of(count))));
+        }
+    }
+    link
+}
+
+fn counts_are_grammatical(lesson: &dyn AnyLesson) {
+    let mut wrong = BTreeMap::new();
+    let mut check = |link: &Link, trace: &Trace| {
+        assert_eq!(sound(trace), Ok(()), "{link}");
+        for text in texts(trace) {
+            if let Some(words) = disagreement(&text) {
+                let kind = words.replace(|c: char| c.is_ascii_digit(), "");
+                wrong.entry(kind).or_insert_with(|| format!("“{words}” in: {text}\n  {link}"));
+            }
+        }
+    };
+    for number in 0..runs() {
+        let nasty = schedule(lesson, Rules::PerhapsBroken, number, EVENTS / 2);
+        for link in [nasty, small_counts(lesson, number)] {
+            check(&link, &lesson.run_within(&link, EVENTS / 2));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.into_values().collect::<Vec<_>>().join("\n"));
+}
+
+/// Declares the tests once per pattern, so that they run in parallel and can be filtered.
+macro_rules! patterns {
+    ($($pattern:ident),*) => {
+        $(mod $pattern {
+            fn with_lesson(test: fn(&dyn super::AnyLesson)) {
+                let name = stringify!($pattern).replace('_', "-");
+                test(super::catalog().get(&name).expect("a pattern of this name"));
+            }
+
+            #[test]
+            fn guarantees_hold() {
+                with_lesson(super::guarantees_hold);
+            }
+
+            #[test]
+            fn counts_are_grammatical() {
+                with_lesson(super::counts_are_grammatical);
+            }
+        })*
+
+        #[test]
+        fn every_pattern_is_listed() {
+            assert_eq!([$(stringify!($pattern)),*].len(), catalog().iter().count());
+        }
+    };
+}
+
+patterns!(
+    failure_detector,
+    federated_query,
+    lease,
+    quorum,
+    state_machine_replication,
+    two_phase_commit,
+    vector_clock,
+    version_vector
+);
+
+#[test]
+fn the_agreement_check_tells_counts_from_names() {
+    let wrong = [
+        "It waits for 1 clinics.",
+        "At least 2 clinics is in both.",
+        "Once the only node have it",
+        "1 entry are missing",
+        "It asks all 1 of them",
+        "It has 1 replies",
+    ];
+    for text in wrong {
+        assert!(disagreement(text).is_some(), "{text}");
+    }
+    let right = ["Node 1 votes yes.", "1 of 3 clinics is down", "2 clinics have 1 copy", "0 rows"];
+    for text in right {
+        assert_eq!(disagreement(text), None, "{text}");
+    }
+}

@@ -1,4 +1,4 @@
-//! The boundaries of ARCHITECTURE section 5 and the style of section 8, read off the sources.
+//! Checks the sources against the dependency rules of docs/architecture.md and the style rules.
 //!
 //! ```text
 //! sim ◀── lesson ◀── patterns/x          an arrow: the right may use the left, never the reverse

@@ -1,5 +1,5 @@
 //! The end of a story: what it teaches beyond itself. The pictures of what was seen are made from
-//! the run (`app`, or the native command for the document).
+//! the run, by the `page` crate or, for the static page, by the native command.
 
 use super::read::{Item, Section};
 use super::write::{Place, plain, question, seen, sentences, sources};

@@ -6,7 +6,7 @@
 //!                               └─▶ links ──▶ tests/guide: each run shows what is said of it
 //! ```
 //!
-//! The same markup is put into the page by `app` and written to files by the native command
+//! The `page` crate displays this markup, and the native command writes it to files
 //! (`--pages`), so that a search engine, a preview or a reader without WebAssembly gets the same.
 
 pub mod closing;

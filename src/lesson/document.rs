@@ -1,6 +1,6 @@
 //! A run as one JSON document and as text, for people without a browser and for other programs.
 //!
-//! The schema is told in the crate docs and kept by a test; fields are only ever added.
+//! docs/command-line.md describes the schema, and tests pin it. Fields are only ever added.
 
 use super::complaint::Complaint;
 use super::digest::digest;

@@ -1,4 +1,4 @@
-//! A run that this lab has written as a JSON document (see the crate's documentation).
+//! A run that this lab has written as a JSON document (see docs/command-line.md).
 
 use super::execution::{Execution, Told};
 use super::{EVENTS_MAX, Log};

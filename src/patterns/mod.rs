@@ -1,4 +1,4 @@
-//! The catalog, in teaching order. A pattern is one folder and one line here.
+//! The catalog of patterns. CONTRIBUTING.md lists the steps for adding one.
 
 pub mod failure_detector;
 pub mod federated_query;

@@ -1,10 +1,10 @@
 //! `cargo xtask package`: one archive for a classroom without a network or without Rust.
 //!
 //! ```text
-//! patternscope-0.1.0-linux-x86_64.tar.gz
-//!   patternscope-0.1.0/patternscope    the native command: `./patternscope --serve`
-//!   patternscope-0.1.0/page/           the built page, which it serves
-//!   patternscope-0.1.0/README.txt
+//! patternscope-VERSION-linux-x86_64.tar.gz
+//!   patternscope-VERSION/patternscope    the native command: `./patternscope --serve`
+//!   patternscope-VERSION/page/           the built page, which it serves
+//!   patternscope-VERSION/README.txt
 //! ```
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};

@@ -141,7 +141,7 @@ mod tests {
         gaps
     }
 
-    /// PATTERNS: mean 1000, σ at its floor of 100, φ = 8. Seconds, exact to the microsecond.
+    /// Mean 1000 ms, σ at its floor of 100 ms, φ = 8. Seconds, exact to the microsecond.
     #[test]
     fn conviction_in_closed_form() {
         let gaps = constant(Span::seconds(1));

@@ -1,0 +1,131 @@
+//! Runs every `patternscope` command in the manual.
+//!
+//! Commands are taken from inline code and from `sh` and `console` blocks. In a `console` block
+//! the lines after `$ command` are its expected output. Each page gets a temporary folder with the
+//! files that the page shows.
+
+use crate::assert_no_problems;
+use crate::manual::{Page, pages, read};
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+#[derive(Debug, PartialEq)]
+struct Example {
+    args: Vec<String>,
+    output: Option<String>,
+}
+
+/// Returns the arguments that a shell line passes to the native command, if it runs it.
+fn arguments(line: &str) -> Option<Vec<String>> {
+    let prefixes = ["patternscope ", "./patternscope ", "cargo run -- ", "cargo run --release -- "];
+    let rest = prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?;
+    let words = shlex::split(rest).unwrap_or_else(|| panic!("unbalanced quotes in: {line}"));
+    Some(words.into_iter().take_while(|word| word != ">" && word != "|").collect())
+}
+
+fn examples(page: &Page) -> Vec<Example> {
+    let unchecked = |line: &str| Some(Example { args: arguments(line)?, output: None });
+    let mut examples: Vec<Example> = page.spans.iter().filter_map(|it| unchecked(it)).collect();
+    for block in &page.blocks {
+        match block.language.as_str() {
+            "sh" => examples.extend(block.text.lines().filter_map(unchecked)),
+            "console" => {
+                let (line, output) = block.text.split_once('\n').expect("a command line");
+                let args = line.strip_prefix("$ ").and_then(arguments).expect("$ patternscope");
+                examples.push(Example { args, output: Some(output.to_owned()) });
+            }
+            _ => {}
+        }
+    }
+    examples
+}
+
+/// Creates a folder with the files that `page` shows, and a minimal `dist/`.
+fn folder_for(page: &Page) -> PathBuf {
+    let name = format!("docs-{}-{}", std::process::id(), page.path.replace('/', "-"));
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::create_dir_all(folder.join("dist")).expect("a temporary folder");
+    fs::write(folder.join("dist/index.html"), read("index.html")).expect("a writable folder");
+    for block in &page.blocks {
+        if let Some(file) = &block.file {
+            fs::write(folder.join(file), &block.text).expect("a writable folder");
+        }
+    }
+    folder
+}
+
+fn run(example: &Example, folder: &Path) -> Result<(), String> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_patternscope"));
+    command.current_dir(folder).stdin(Stdio::null());
+    if example.args.first().is_some_and(|flag| flag == "--serve") {
+        return serve(command, &example.args[1..]);
+    }
+    let output = command.args(&example.args).output().map_err(|error| error.to_string())?;
+    if !output.status.success() || !output.stderr.is_empty() {
+        return Err(format!("{}: {}", output.status, String::from_utf8_lossy(&output.stderr)));
+    }
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let printed = printed.trim_start_matches('\u{feff}');
+    match &example.output {
+        Some(expected) if !expected.lines().eq(printed.lines()) => {
+            Err(format!("prints\n{printed}"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Starts the server and waits for its address. The documented address is only parsed: the test
+/// listens on a free loopback port, because the documented one may be in use.
+fn serve(mut command: Command, args: &[String]) -> Result<(), String> {
+    let is_address = |arg: &String| arg.parse::<u16>().is_ok() || arg.parse::<SocketAddr>().is_ok();
+    if args.len() > 1 || !args.iter().all(is_address) {
+        return Err("expected one port or address".to_owned());
+    }
+    let server = command.args(["--serve", "127.0.0.1:0"]).stdout(Stdio::piped()).spawn();
+    let mut server = server.map_err(|error| error.to_string())?;
+    let mut first_line = String::new();
+    let stdout = server.stdout.take().expect("a piped standard output");
+    let read = BufReader::new(stdout).read_line(&mut first_line);
+    server.kill().and_then(|()| server.wait()).and(read).map_err(|error| error.to_string())?;
+    if first_line.contains("http://127.0.0.1:") {
+        Ok(())
+    } else {
+        Err(format!("prints no address: {first_line}"))
+    }
+}
+
+fn failures(page: &Page) -> Vec<String> {
+    let folder = folder_for(page);
+    let failure = |example: &Example| {
+        let why = run(example, &folder).err()?;
+        Some(format!("{}: patternscope {}: {why}", page.path, example.args.join(" ")))
+    };
+    let failures = examples(page).iter().filter_map(failure).collect();
+    fs::remove_dir_all(&folder).expect("a removable folder");
+    failures
+}
+
+#[test]
+fn every_command_succeeds() {
+    assert_no_problems(&pages().iter().flat_map(failures).collect::<Vec<_>>());
+}
+
+#[test]
+fn commands_are_found_without_comments_and_redirections() {
+    let markdown = "`patternscope` `patternscope -h`\n\
+                    ```sh\ncargo xtask test\ncargo run -- --svg 'a?b=1&c=2' > a.svg\n\
+                    ./patternscope lease # comment\n```";
+    let found = examples(&Page::parse("a.md", markdown));
+    let args: Vec<String> = found.iter().map(|example| example.args.join(" ")).collect();
+    assert_eq!(args, ["-h", "--svg a?b=1&c=2", "lease"]);
+}
+
+#[test]
+fn a_failing_command_and_outdated_output_are_reported() {
+    let markdown = "`patternscope --no-such-flag` `patternscope --serve nowhere`\n\
+                    ```console\n$ patternscope quorum\nother output\n```";
+    assert_eq!(failures(&Page::parse("faulty.md", markdown)).len(), 3);
+}

@@ -1,0 +1,18 @@
+//! The example logs of docs/your-own-logs.md can be read and show the same exchange.
+
+use crate::manual::Page;
+use patternscope::logs::{Expressions, Input};
+
+#[test]
+fn the_example_table_and_json_log_have_two_hosts_and_two_messages() {
+    let page = Page::open("docs/your-own-logs.md");
+    for language in ["csv", "json"] {
+        let block = page.blocks.iter().find(|block| block.language == language);
+        let text = &block.expect("an example in this format").text;
+        let Ok(Input::Log(log)) = Input::of(text, &Expressions::default()) else {
+            panic!("the {language} example is not recognized");
+        };
+        let trace = &log.executions[0].trace;
+        assert_eq!((trace.cast.len(), trace.letters.len()), (2, 2), "{language}");
+    }
+}

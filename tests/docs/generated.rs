@@ -1,0 +1,55 @@
+//! Keeps the generated sections of the manual current.
+
+use crate::manual::{read, root};
+use crate::reference::{self, code_list, table};
+use patternscope::guide::home::{Entry, entries};
+use patternscope::lesson::exercise::declared;
+use patternscope::patterns::catalog;
+use std::{env, fs};
+
+const BEGIN: &str = "<!-- Generated from the code by `UPDATE=1 cargo test --test docs`. -->\n";
+const END: &str = "<!-- End of the generated section. -->\n";
+
+/// Compares the generated section of a page with `current`, or rewrites it if `UPDATE=1`.
+fn assert_current(path: &str, current: &str) {
+    let text = read(path);
+    let (before, rest) = text.split_once(BEGIN).expect("the start of a generated section");
+    let (section, after) = rest.split_once(END).expect("the end of a generated section");
+    let current = format!("\n{}\n\n", current.trim());
+    if section == current {
+        return;
+    }
+    if env::var_os("UPDATE").is_some_and(|update| update == "1") {
+        // Rename, so that tests running in parallel never read a half-written page.
+        let temporary = root().join(format!("{path}.tmp"));
+        fs::write(&temporary, format!("{before}{BEGIN}{current}{END}{after}"))
+            .and_then(|()| fs::rename(&temporary, root().join(path)))
+            .expect("a writable page");
+        return;
+    }
+    let differing = section.lines().zip(current.lines()).find(|(old, new)| old != new);
+    let (old, new) = differing.unwrap_or_default();
+    panic!("{path} is out of date. Run UPDATE=1 cargo test --test docs\n- {old}\n+ {new}");
+}
+
+#[test]
+fn the_pattern_reference_is_current() {
+    assert_current("docs/links.md", &reference::all_patterns(&catalog()));
+}
+
+#[test]
+fn the_course_outline_is_current() {
+    let catalog = catalog();
+    let row = |entry: &Entry| {
+        let lesson = catalog.get(entry.pattern).expect("a pattern of the catalog");
+        let exercises = declared(entry.pattern, lesson.exercises());
+        [
+            entry.question.to_owned(),
+            lesson.about().title.to_owned(),
+            format!("{} min", entry.minutes),
+            code_list(exercises.iter().map(|exercise| exercise.id.as_str())),
+        ]
+    };
+    let outline = table(["Question", "Pattern", "Story", "Exercises"], entries().iter().map(row));
+    assert_current("docs/teaching.md", &outline);
+}

@@ -1,0 +1,255 @@
+//! Generates the pattern reference of docs/links.md from what the patterns declare.
+
+use crate::manual::anchor;
+use patternscope::lesson::{
+    AnyLesson, ArgKind, ArgSpec, Catalog, Kind, Link, Listed, Param, Params, Trace, Value, Values,
+};
+
+/// Settings as a link gives them.
+type Settings = Vec<(String, String)>;
+
+type Row<const N: usize> = [String; N];
+
+pub fn table<const N: usize>(head: [&str; N], rows: impl IntoIterator<Item = Row<N>>) -> String {
+    render(&head, rows.into_iter().map(Vec::from))
+}
+
+fn render(head: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
+    let line = |cells: Vec<String>| {
+        let cells: Vec<String> = cells.iter().map(|cell| cell.replace('|', "\\|")).collect();
+        format!("| {} |\n", cells.join(" | "))
+    };
+    let rows: String = rows.map(line).collect();
+    format!("| {} |\n{}|\n{rows}\n", head.join(" | "), "|---".repeat(head.len()))
+}
+
+pub fn code_list<'w>(words: impl Iterator<Item = &'w str>) -> String {
+    words.map(|word| format!("`{word}`")).collect::<Vec<_>>().join(", ")
+}
+
+pub fn all_patterns(catalog: &Catalog) -> String {
+    let index = catalog.listed().iter().map(|Listed { about, also, .. }| {
+        let alias = |(word, settings): &(&str, &str)| match *settings {
+            "" => format!("`{word}`"),
+            settings => format!("`{word}` (sets `{settings}`)"),
+        };
+        [
+            format!("[{}](#{})", about.title, anchor(about.title)),
+            format!("`{}`", about.name),
+            also.iter().map(alias).collect::<Vec<_>>().join(", "),
+        ]
+    });
+    let common = Params::new(Vec::new());
+    let defaults = common.resolve(&[]).0;
+    let shared = common.iter().map(|param| setting(param, &defaults));
+    let sections: String = catalog.iter().map(|it| Pattern::new(it).section(&common)).collect();
+    format!(
+        "{}Every pattern has these settings:\n\n{}{sections}",
+        table(["Pattern", "Name", "Aliases"], index),
+        table(SETTING, shared)
+    )
+}
+
+const SETTING: [&str; 4] = ["Setting", "Values", "Default", "Meaning"];
+
+fn setting(param: &Param, values: &Values) -> Row<4> {
+    let mut meaning = param.about.to_owned();
+    let mut allowed = match param.kind {
+        Kind::Number { .. } | Kind::Span => {
+            let (least, most) = param.range_for(values);
+            format!("{} to {}", param.text(param.of(least)), param.text(param.of(most)))
+        }
+        Kind::Choice(words) => {
+            if !words.iter().all(|(word, _)| ["on", "off"].contains(word)) {
+                meaning.extend(words.iter().map(|(word, about)| format!("<br>`{word}`: {about}")));
+            }
+            code_list(words.iter().map(|(word, _)| *word))
+        }
+        Kind::Several(_) => "rules, joined by `~`".to_owned(),
+    };
+    if param.can_be_off {
+        allowed.push_str(", `off`");
+    }
+    let default = format!("`{}`", param.text(param.default_for(values)));
+    [format!("`{}`", param.name), allowed, default, meaning]
+}
+
+fn argument(arg: &ArgSpec) -> String {
+    let values = match arg.kind {
+        ArgKind::Word(examples) => format!("text, such as `{}`", examples[0]),
+        ArgKind::Number(least, most, _) => format!("{least} to {most}"),
+        ArgKind::Node(kind) => format!("code of a {kind}"),
+        ArgKind::Row(_, example) => format!("a name, such as `{example}`"),
+    };
+    format!("{} ({values})", arg.label)
+}
+
+/// A pattern under one choice of settings.
+struct Variant {
+    settings: Settings,
+    values: Values,
+    /// The first event of a run. It already lists the nodes, guarantees and metrics.
+    start: Trace,
+}
+
+struct Pattern<'l> {
+    lesson: &'l dyn AnyLesson,
+    params: Params,
+    /// The defaults, each choice, each choice that another enables, and each experiment.
+    variants: Vec<Variant>,
+}
+
+impl<'l> Pattern<'l> {
+    fn new(lesson: &'l dyn AnyLesson) -> Self {
+        let mut pattern = Pattern { lesson, params: lesson.params(), variants: Vec::new() };
+        let single = pattern.with_one_choice(&Settings::new());
+        let nested = single.iter().flat_map(|base| pattern.with_one_choice(base)).collect();
+        let mut all = [vec![Settings::new()], single, nested].concat();
+        let name = lesson.about().name;
+        let experiments = lesson.presets().iter();
+        all.extend(
+            experiments.map(|preset| Link::parse(&format!("{name}?{}", preset.link)).params),
+        );
+        pattern.variants = all.into_iter().map(|settings| pattern.variant(settings)).collect();
+        pattern
+    }
+
+    /// Returns `base` with each single choice added. Unless `base` is empty, only the settings that
+    /// it enables are varied.
+    fn with_one_choice(&self, base: &Settings) -> Vec<Settings> {
+        let (defaults, values) = (self.params.resolve(&[]).0, self.params.resolve(base).0);
+        let is_varied = |param: &&Param| base.is_empty() || !param.applies(&defaults);
+        let mut all = Vec::new();
+        for param in self.params.applying(&values).filter(is_varied) {
+            let Kind::Choice(words) = param.kind else { continue };
+            let words = words.iter().map(|(word, _)| *word);
+            for word in words.filter(|word| param.offers(&values, Value::Choice(word))) {
+                all.push([base.clone(), vec![(param.name.to_owned(), word.to_owned())]].concat());
+            }
+        }
+        all
+    }
+
+    fn variant(&self, settings: Settings) -> Variant {
+        let link = Link { params: settings.clone(), ..Link::of(self.lesson.about().name) };
+        let (values, start) = (self.params.resolve(&settings).0, self.lesson.run_within(&link, 1));
+        Variant { settings, values, start }
+    }
+
+    /// Returns the union of the rows of all variants, by first cell. Each row comes with the fewest
+    /// settings under which it appears.
+    fn union<const N: usize>(
+        &self,
+        rows: impl Fn(&Variant) -> Vec<Row<N>>,
+    ) -> Vec<(Row<N>, Settings)> {
+        let mut union: Vec<(Row<N>, Settings)> = Vec::new();
+        for variant in &self.variants {
+            for mut row in rows(variant) {
+                if union.iter().any(|(known, _)| known[0] == row[0]) {
+                    continue;
+                }
+                let mut needs = variant.settings.clone();
+                for setting in variant.settings.iter().filter(|_| variant.settings.len() > 1) {
+                    let fewer = needs.iter().filter(|other| *other != setting).cloned().collect();
+                    let fewer = self.variant(fewer);
+                    if let Some(same) = rows(&fewer).into_iter().find(|it| it[0] == row[0]) {
+                        (row, needs) = (same, fewer.settings);
+                    }
+                }
+                union.push((row, needs));
+            }
+        }
+        union
+    }
+
+    fn section(&self, common: &Params) -> String {
+        let tables = [
+            table_with_needs(["Node kind", "Codes"], self.union(nodes)),
+            table_with_needs(SETTING, self.settings(common)),
+            table_with_needs(["Command", "Node kind", "Action", "Arguments"], self.commands()),
+            table_with_needs(["Rule", "Purpose", "Protects"], self.rules()),
+            table_with_needs(["Guarantee", "Statement", "Checked"], self.union(guarantees)),
+            table_with_needs(["Metric", "Meaning"], self.union(metrics)),
+        ];
+        let sweeps = code_list(self.lesson.sweeps().iter().map(|sweep| sweep.name));
+        format!("### {}\n\n{}Sweeps: {sweeps}.\n\n", self.lesson.about().title, tables.concat())
+    }
+
+    fn settings(&self, common: &Params) -> Vec<(Row<4>, Settings)> {
+        let own = || self.params.iter().filter(|param| common.get(param.name).is_none());
+        let rows = self.union(|Variant { values, .. }| {
+            own().filter(|it| it.applies(values)).map(|it| setting(it, values)).collect()
+        });
+        self.assert_complete(&rows, own().map(|param| param.name));
+        rows
+    }
+
+    fn commands(&self) -> Vec<(Row<4>, Settings)> {
+        self.union(|variant| {
+            let commands = self.lesson.commands(&variant.values).into_iter();
+            let rows = commands.map(|spec| {
+                let args = spec.args.iter().map(argument).collect::<Vec<_>>().join(", ");
+                [format!("`{}`", spec.verb), spec.to.to_owned(), spec.label.to_owned(), args]
+            });
+            rows.collect()
+        })
+    }
+
+    fn rules(&self) -> Vec<(Row<3>, Settings)> {
+        let rows = self.union(|Variant { start, .. }| {
+            let rules = start.algorithm.lines().filter_map(|line| line.rule);
+            let rows = rules.map(|rule| {
+                let on = rule.on.map(|(name, value)| format!(" Enable with `{name}={value}`."));
+                let purpose = format!("{}{}", rule.why, on.unwrap_or_default());
+                [format!("`{}`", rule.line), purpose, format!("`{}`", rule.breaks)]
+            });
+            rows.collect()
+        });
+        if let Some(Kind::Several(declared)) = self.params.get("off").map(|param| param.kind) {
+            self.assert_complete(&rows, declared.iter().map(|(name, _)| *name));
+        }
+        rows
+    }
+
+    fn assert_complete<const N: usize>(
+        &self,
+        rows: &[(Row<N>, Settings)],
+        names: impl Iterator<Item = &'static str>,
+    ) {
+        let is_listed = |name: &str| rows.iter().any(|(row, _)| row[0].trim_matches('`') == name);
+        let missing: Vec<&str> = names.filter(|name| !is_listed(name)).collect();
+        let pattern = self.lesson.about().name;
+        assert!(missing.is_empty(), "no choice or experiment of {pattern} uses {missing:?}");
+    }
+}
+
+fn nodes(variant: &Variant) -> Vec<Row<2>> {
+    let cast = &variant.start.cast;
+    let codes = |kind| cast.iter().filter(move |it| it.kind == kind).map(|it| it.code.as_str());
+    cast.iter().map(|actor| [actor.kind.to_owned(), code_list(codes(actor.kind))]).collect()
+}
+
+fn guarantees(variant: &Variant) -> Vec<Row<3>> {
+    let rows = variant.start.verdicts.iter().map(|verdict| {
+        let id = format!("`{}`", verdict.id.unwrap_or(verdict.name));
+        [id, verdict.title.to_owned(), verdict.when.to_owned()]
+    });
+    rows.collect()
+}
+
+fn metrics(variant: &Variant) -> Vec<Row<2>> {
+    let metrics = variant.start.metrics.iter();
+    metrics.map(|metric| [format!("`{}`", metric.name), metric.label.to_owned()]).collect()
+}
+
+/// Renders a table, with a column "Needs" if any row needs settings other than the defaults.
+fn table_with_needs<const N: usize>(head: [&str; N], rows: Vec<(Row<N>, Settings)>) -> String {
+    if rows.iter().all(|(_, needs)| needs.is_empty()) {
+        return table(head, rows.into_iter().map(|(row, _)| row));
+    }
+    let with_needs = |(row, needs): (Row<N>, Settings)| {
+        let needs: Vec<String> = needs.iter().map(|(name, it)| format!("{name}={it}")).collect();
+        row.into_iter().chain([code_list(needs.iter().map(String::as_str))]).collect()
+    };
+    render(&[&head[..], &["Needs"]].concat(), rows.into_iter().map(with_needs))
+}

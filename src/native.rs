@@ -53,8 +53,8 @@ patternscope --pages FOLDER
   --algorithm     the algorithm under the settings of the link: its lines with their names; ● is a
                   rule, which off=NAME switches off, and ○ one that is off
   --grade         marks hand-ins of the exercise that the first link names, such as
-                  'quorum?exercise=lost-write': one in a line of the file, as people paste them, or
-                  of standard input for -; prints a table for a spreadsheet
+                  'quorum?exercise=lost-write': a CSV export, or one in a line as people paste
+                  them, from the file or from standard input for -; prints CSV for a spreadsheet
   --serve         serves the page that is beside this program or in dist, to this machine only
                   unless an address such as 0.0.0.0:8080 says otherwise
   --pages FOLDER  writes what can be read without an engine into the folder of a built page

@@ -42,6 +42,7 @@ use crate::lesson::{
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
 use crate::view::Target;
+use exercising::Authorship;
 use notes::Note;
 use pace::Pace;
 use std::rc::Rc;
@@ -128,6 +129,7 @@ pub struct Session {
     pub exercise: Option<Rc<Exercise>>,
     /// What was just asked for, and what the exercise does not allow.
     pub refused: Option<String>,
+    authorship: Authorship,
     notes: Vec<Note>,
     /// What was answered in earlier runs, by their digests.
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
@@ -215,6 +217,7 @@ impl Session {
             story: None,
             exercise: catalog.exercise(&link).map(Rc::new),
             refused: None,
+            authorship: Authorship::Opened,
             notes: Vec::new(),
             answered: Vec::new(),
             complaints: Vec::new(),

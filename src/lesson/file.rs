@@ -20,10 +20,13 @@ pub fn text_of(bytes: &[u8]) -> String {
     match bytes {
         [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] => {
+            String::from_utf8_lossy(rest).trim_start_matches('\u{feff}').to_string()
+        }
         [_, 0, _, 0, ..] if zero(1) => wide(bytes, u16::from_le_bytes),
         [0, _, 0, _, ..] if zero(0) => wide(bytes, u16::from_be_bytes),
         _ => match std::str::from_utf8(bytes) {
-            Ok(text) => text.trim_start_matches('\u{feff}').to_string(),
+            Ok(text) => text.to_string(),
             Err(_) => bytes.iter().copied().map(letter).collect(),
         },
     }

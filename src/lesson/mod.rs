@@ -9,6 +9,7 @@ pub mod check;
 pub mod choice;
 pub mod complaint;
 mod counterexample;
+pub(crate) mod csv;
 pub mod cut;
 mod deriving;
 pub mod dials;

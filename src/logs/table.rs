@@ -4,6 +4,7 @@ use super::columns::{Columns, Meaning, Reading, meanings};
 use super::entry::{Entry, is_nothing};
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log};
+use crate::lesson::csv::{BOM, unguard};
 
 /// What may stand between two columns.
 const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
@@ -15,6 +16,7 @@ const ROW_IS_MESSAGE: &str = "Each row is drawn as a message that arrives at onc
 
 /// The log in a table; `None` for what is no table of events.
 pub(super) fn read(text: &str, reading: Reading<'_>) -> Option<Result<Log, String>> {
+    let text = text.trim_start_matches(BOM);
     // What Excel writes into the first line for itself.
     let (own, text_below) = match text.split_once('\n') {
         Some((first, rest)) if first.trim().starts_with("sep=") => (1, rest),
@@ -24,7 +26,7 @@ pub(super) fn read(text: &str, reading: Reading<'_>) -> Option<Result<Log, Strin
         .or_else(|| (reading != Reading::Named).then(|| any_head(text_below))?)?;
     let mut rows = Rows { rest: text_below, line: own + 1, separator };
     let cells = |cells: Vec<String>| -> Vec<String> {
-        cells.iter().map(|cell| unquoted(cell).to_string()).collect()
+        cells.iter().map(|cell| unguard(cell).to_string()).collect()
     };
     let names = cells(rows.by_ref().nth(above)?.1);
     let rows = rows.map(|(line, row)| Row { line, cells: cells(row) });
@@ -134,12 +136,6 @@ fn any_head(text: &str) -> Option<(usize, char)> {
     };
     let (_, above, separator) = SEPARATORS.into_iter().filter_map(fits).max()?;
     Some((above, separator))
-}
-
-/// A cell that a spreadsheet was kept from taking for a formula.
-fn unquoted(cell: &str) -> &str {
-    let rest = cell.strip_prefix('\'');
-    rest.filter(|rest| rest.starts_with(['=', '+', '-', '@'])).unwrap_or(cell)
 }
 
 /// The rows of a table (RFC 4180), each with the number of its first line. A cell in quotes may

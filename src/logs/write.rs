@@ -2,8 +2,8 @@
 //! last two clocks are counted anew, from 1 at every host, so that others accept them.
 
 use super::{Execution, FIELDS_MAX, Told};
+use crate::lesson::csv::{BOM, escape};
 use crate::lesson::document::Document;
-use crate::lesson::exercise::hand_in::cell;
 use crate::lesson::trace::{Ending, Record, RecordKind};
 use crate::lesson::{Link, Trace};
 use serde::Serialize;
@@ -52,10 +52,10 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
 }
 
 /// The table, with a column for every other field of the log. What a spreadsheet would take for a
-/// formula gets an apostrophe.
+/// formula gets an apostrophe. The text starts with a byte order mark.
 pub fn table(execution: &Execution) -> Result<String, String> {
     let row = |cells: [&str; 4], more: &[&str]| {
-        let cells: Vec<String> = cells.iter().chain(more).copied().map(cell).collect();
+        let cells: Vec<String> = cells.iter().chain(more).copied().map(escape).collect();
         cells.join(",") + "\n"
     };
     let mut names: Vec<&str> = Vec::new();
@@ -64,7 +64,7 @@ pub fn table(execution: &Execution) -> Result<String, String> {
             names.push(name);
         }
     }
-    let mut out = row(["time", "host", "event", "clock"], &names);
+    let mut out = format!("{BOM}{}", row(["time", "host", "event", "clock"], &names));
     each(execution, |at, host, clock| {
         let Told { when, fields, .. } = &execution.told[at as usize];
         let field = |name: &&str| fields.iter().find(|it| it.0 == *name).map_or("", |it| &it.1);

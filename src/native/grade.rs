@@ -1,4 +1,4 @@
-//! `--grade LINK FILE`: marks hand-ins, one in a line, as a table for a spreadsheet.
+//! `--grade LINK FILE`: marks a list of hand-ins and prints the marks as CSV.
 
 use crate::lesson::exercise::hand_in::{LINES_MAX, Marker, csv};
 use crate::lesson::file::text_of;
@@ -23,13 +23,11 @@ pub fn grade(
     };
     let mut marker = Marker::new(catalog, &Link::parse(exercise))?;
     let text = text_of(&read(file).map_err(|why| format!("{file}: {why}"))?);
-    let mut rows = Vec::new();
-    for (line, text) in (1..).zip(text.lines()) {
-        if rows.len() == LINES_MAX {
-            return Err(format!("{file} has more than {LINES_MAX} hand-ins"));
-        }
-        rows.extend(marker.mark(catalog, line, text));
+    let hand_ins = marker.read(&text);
+    if hand_ins.len() > LINES_MAX {
+        return Err(format!("{file} has more than {LINES_MAX} hand-ins"));
     }
+    let rows: Vec<_> = hand_ins.iter().map(|it| marker.mark_hand_in(catalog, it)).collect();
     out.write_all(csv(&rows).as_bytes()).map_err(|why| why.to_string())
 }
 

@@ -1,8 +1,20 @@
 //! An exercise that is being solved: what may be done, what is done, and whether it is solved.
 
 use super::Session;
-use crate::lesson::Link;
+use super::progress::Progress;
 use crate::lesson::exercise::{Attempt, Words};
+use crate::lesson::{Link, Param, Value};
+
+/// The origin of the interventions and settings in an exercise.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Authorship {
+    /// They came with a link, which anyone may have made.
+    Opened,
+    /// The learner has changed a run that did not solve the exercise yet.
+    Own,
+    /// The learner has changed a solution that came with a link and used this many interventions.
+    Adapted(u32),
+}
 
 impl Session {
     /// What has come of the exercise so far, if the run belongs to one.
@@ -11,6 +23,60 @@ impl Session {
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let words = Words { params, commands, cast: &self.trace.cast };
         Some(exercise.judge(&self.link, &self.trace, &words))
+    }
+
+    /// Records the exercise in `progress` if the learner has solved it here. Opening a solution
+    /// does not count, and neither does editing one that is better than the learner's own best.
+    pub fn record_solution(&self, progress: &mut Progress) {
+        let Some((name, used)) = self.progress_name().zip(self.solved_with()) else { return };
+        let is_own = match self.authorship {
+            Authorship::Opened => false,
+            Authorship::Own => true,
+            Authorship::Adapted(opened) => progress.exercise(&name).is_some_and(|it| it <= opened),
+        };
+        if is_own {
+            progress.solved(&name, used);
+        }
+    }
+
+    /// Whether the run solves an exercise that the learner has yet to solve without help.
+    pub fn is_borrowed_solution(&self, progress: &Progress) -> bool {
+        self.authorship != Authorship::Own
+            && self.progress_name().is_some_and(|name| progress.exercise(&name).is_none())
+            && self.solved_with().is_some()
+    }
+
+    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none.
+    fn progress_name(&self) -> Option<String> {
+        let exercise = self.exercise.as_ref().filter(|it| !it.is_own())?;
+        Some(format!("{}.{}", self.link.pattern, exercise.id))
+    }
+
+    fn solved_with(&self) -> Option<u32> {
+        self.attempt().filter(Attempt::is_solved).map(|attempt| attempt.spent.count)
+    }
+
+    /// Returns the authorship of `next`, which the learner has made by editing this session.
+    pub(super) fn authorship_of(&self, next: &Session) -> Authorship {
+        let is_untouched = || next.attempt().is_none_or(|attempt| attempt.spent.count == 0);
+        match self.authorship {
+            _ if next.link.acts.is_empty() && is_untouched() => Authorship::Own,
+            Authorship::Opened => self.solved_with().map_or(Authorship::Own, Authorship::Adapted),
+            known => known,
+        }
+    }
+
+    /// Returns the value with which the exercise starts, if the run belongs to one. A form resets
+    /// `param` to this value, because the pattern's default is often the answer.
+    pub fn starting_value(&self, param: &Param) -> Option<Value> {
+        let (values, _) = self.declared.params.resolve(&self.exercise.as_ref()?.start.params);
+        Some(values.get(param.name))
+    }
+
+    /// Returns the number with which a command's form is filled in. In a built-in exercise that is
+    /// the `least` one, because the `usual` one may be the answer.
+    pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
+        if self.progress_name().is_some() { least } else { usual }
     }
 
     /// Why this session may not become `next`: an exercise does not allow it. Who has come by a

@@ -50,6 +50,7 @@ impl Session {
             story: Some(Rc::new(link.clone())),
             exercise: None,
             refused: None,
+            authorship: super::Authorship::Opened,
             notes: Vec::new(),
             answered: Vec::new(),
             complaints: Vec::new(),

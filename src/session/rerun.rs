@@ -1,6 +1,6 @@
 //! Another experiment, seen at the same moment: interventions, parameters, Back and Forward.
 
-use super::{Action, Guess, Session, pointer};
+use super::{Action, Authorship, Guess, Session, pointer};
 use crate::lesson::trace::{RecordKind, Source};
 use crate::lesson::{Catalog, Link, Trace, act};
 use crate::sim::sorted::SortedMap;
@@ -160,7 +160,7 @@ impl Session {
         if let Some(why) = self.refuses(&fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
-        let next = self.followed_by(fresh);
+        let next = Session { authorship: self.authorship_of(&fresh), ..self.followed_by(fresh) };
         let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
         let cursor = match differs {
             Some(first) if self.cursor >= first => {
@@ -222,7 +222,9 @@ impl Session {
     pub(super) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
         if link.same_experiment(&self.link) && link.run == self.link.run {
             let exercise = catalog.exercise(&link).map(Rc::new);
-            let next = Session { link, exercise, playing: false, ..self.clone() };
+            let is_same = exercise == self.exercise;
+            let authorship = if is_same { self.authorship } else { Authorship::Opened };
+            let next = Session { link, exercise, authorship, playing: false, ..self.clone() };
             return next.looked();
         }
         let fresh = Session::open(catalog, link);

@@ -1,12 +1,16 @@
 //! The exercises that the patterns declare: their solutions are accepted, near misses are not.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod lists;
+mod progress;
+
 use patternscope::lesson::exercise::hand_in::{Marker, Row, csv};
 use patternscope::lesson::exercise::solver::Solver;
 use patternscope::lesson::exercise::{Least, declared, has_more, named, proof};
 use patternscope::lesson::file::text_of;
 use patternscope::lesson::{Found, Link};
 use patternscope::patterns::catalog;
+use patternscope::session::Session;
 
 /// Exercises, each followed by hand-ins: `yes 2 LINK` is solved with 2 interventions.
 const HAND_INS: &str = include_str!("hand_ins.txt");
@@ -22,7 +26,7 @@ fn solutions_are_accepted_and_near_misses_are_not() {
             "yes" => (true, rest.split_once(' ').map_or(rest, |(_, link)| link)),
             "no" => (false, rest.split("  # ").next().unwrap_or(rest)),
             exercise => {
-                exercises += 1;
+                exercises += u32::from(!exercise.contains('.'));
                 marker = Some(Marker::new(&catalog, &Link::parse(exercise)).expect(exercise));
                 continue;
             }
@@ -31,13 +35,19 @@ fn solutions_are_accepted_and_near_misses_are_not() {
         let row = marker.mark(&catalog, 1, text).expect("a line");
         (solutions, misses) = (solutions + u32::from(solved), misses + u32::from(!solved));
         let used: Option<u32> = rest.split(' ').next().and_then(|it| it.parse().ok());
-        if row.solved != solved || solved && row.interventions != used {
+        let is_unread =
+            ["not understood", "no link", "another"].iter().any(|it| row.reason.starts_with(it));
+        // The page judges a full trace, by another path than the marker.
+        let link = marker.exercise().run(&Link::parse(text));
+        let attempt = Session::open(&catalog, link).and_then(|session| session.attempt());
+        let agrees = attempt.is_some_and(|attempt| attempt.is_solved() == solved);
+        if is_unread || !agrees || row.solved != solved || solved && row.interventions != used {
             wrong.push(format!("{line}\n    {row:?}"));
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
-    assert_eq!((exercises, solutions), (40, 41));
-    assert!(misses >= 40, "{misses}");
+    assert_eq!(exercises, 40);
+    assert!(solutions >= 60 && misses >= 60, "{solutions} solutions, {misses} near misses");
 }
 
 /// The marker of an exercise, and the rows of these lines.
@@ -86,9 +96,8 @@ fn hand_ins_are_marked_as_people_paste_them() {
         ]
     );
     let table = csv(&rows);
-    assert!(
-        table.starts_with("line,name,solved,interventions,reason,same_as,link\n1,Student 1,yes,2,")
-    );
+    let head = "\u{feff}line,name,solved,interventions,reason,same_as,link\n";
+    assert!(table.starts_with(&format!("{head}1,Student 1,yes,2,")), "{table}");
     assert!(table.contains("\n8,'=1+1,yes,2,,1,"), "{table}");
 }
 
@@ -203,4 +212,32 @@ fn what_is_said_to_be_the_least_is_proved() {
             assert_eq!(holds, proved, "{}: {} states, {check:?}", exercise.id, checked.states);
         }
     }
+}
+
+/// The page says "It can be done with N", so no accepted hand-in may use fewer.
+#[test]
+fn the_declared_least_is_that_of_the_best_hand_in() {
+    let catalog = catalog();
+    for block in HAND_INS.split("\n\n").skip(1) {
+        let name = block.lines().next().expect("an exercise");
+        let exercise = catalog.exercise(&Link::parse(name)).expect(name);
+        let used = |line: &str| line.strip_prefix("yes ")?.split(' ').next()?.parse::<u32>().ok();
+        if let Some(least) = exercise.least {
+            assert_eq!(block.lines().filter_map(used).min(), Some(least.count), "{name}");
+        }
+    }
+}
+
+/// Simultaneous interventions happen in the order of the link, so that order can decide.
+#[test]
+fn a_verdict_is_not_reused_for_another_order_of_interventions() {
+    let exercise = "raft?exercise=next-leader.1";
+    let (crash, restart) = ("275ms.crash.B", "275ms.restart.B");
+    let links =
+        [format!("{exercise}&do={restart}~{crash}"), format!("{exercise}&do={crash}~{restart}")];
+    let alone = links.each_ref().map(|link| marked(exercise, link)[0].solved);
+    assert_eq!(alone, [true, false]);
+    let together: Vec<bool> =
+        marked(exercise, &links.join("\n")).iter().map(|it| it.solved).collect();
+    assert_eq!(together, alone);
 }

@@ -8,7 +8,7 @@ use crate::widgets::icon::icon;
 use crate::words::capital;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::Page;
-use patternscope::lesson::exercise::hand_in::{LINES_MAX, Marker, Row, csv};
+use patternscope::lesson::exercise::hand_in::{HandIn, LINES_MAX, Marker, Row, csv};
 use patternscope::lesson::file::text_of;
 use patternscope::lesson::{Catalog, Link};
 use std::rc::Rc;
@@ -47,7 +47,8 @@ pub struct Mark {
     catalog: Rc<Catalog>,
     exercise: String,
     list: String,
-    marker: Option<Marker>,
+    /// The marker, and the list as it was when marking began.
+    marker: Option<(Marker, Vec<HandIn>)>,
     rows: Vec<Row>,
     /// What is wrong, or what was done.
     news: String,
@@ -114,7 +115,7 @@ impl Component for Mark {
                             <input class="text mono" data-test="mark-exercise"
                                 placeholder="quorum?exercise=lost-write"
                                 value={self.exercise.clone()} oninput={typed} /></label>
-                        <label class="own">{ "The hand-ins, one in a line, as you got them" }
+                        <label class="own">{ "The hand-ins: a CSV export, or one in a line" }
                             <textarea rows="8" data-test="mark-list" value={self.list.clone()}
                                 oninput={listed} /></label>
                         <p class="row">
@@ -143,21 +144,22 @@ impl Mark {
     fn begin(&mut self, ctx: &Context<Self>) {
         match Marker::new(&self.catalog, &Link::parse(&self.exercise)) {
             Ok(marker) => {
-                self.marker = Some(marker);
+                let hand_ins = marker.read(&self.list);
+                self.marker = Some((marker, hand_ins));
                 self.slice(ctx, 0);
             }
             Err(why) => self.news = format!("{}.", capital(&why)),
         }
     }
 
-    /// Marks a few from this line on.
+    /// Marks a few hand-ins, starting at index `from`.
     fn slice(&mut self, ctx: &Context<Self>, from: usize) {
-        let Some(marker) = &mut self.marker else { return };
-        for (at, text) in self.list.lines().enumerate().skip(from).take(AT_ONCE) {
-            self.rows.extend(marker.mark(&self.catalog, at as u32 + 1, text));
+        let Some((marker, hand_ins)) = &mut self.marker else { return };
+        for hand_in in hand_ins.iter().take(LINES_MAX).skip(from).take(AT_ONCE) {
+            self.rows.push(marker.mark_hand_in(&self.catalog, hand_in));
         }
         let next = from + AT_ONCE;
-        let more = self.list.lines().nth(next).is_some();
+        let more = next < hand_ins.len();
         if more && next < LINES_MAX {
             let link = ctx.link().clone();
             self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice(next))));
@@ -166,7 +168,7 @@ impl Mark {
         let solved = self.rows.iter().filter(|row| row.solved).count();
         self.news = match (self.rows.len(), more) {
             (0, _) => "There are no hand-ins.".to_string(),
-            (_, true) => format!("More than {LINES_MAX} lines: only those are marked."),
+            (_, true) => format!("Only the first {LINES_MAX} hand-ins are marked."),
             (count, false) => format!("{solved} of {count} are solved."),
         };
     }

@@ -5,7 +5,7 @@ use super::fewer::Fewer;
 use crate::address::{href, window};
 use crate::panel::Panel;
 use crate::panels::field::field;
-use crate::progress::change;
+use crate::progress::{change, progress};
 use crate::save::copy;
 use crate::widgets::icon::icon;
 use crate::words::{capital, time};
@@ -22,7 +22,7 @@ pub fn Solve(panel: &Panel) -> Html {
     let session = &panel.session;
     let attempt = use_memo(session.link.experiment(), |_| session.attempt());
     let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved);
-    use_solved(session, solved, attempt.as_ref().as_ref());
+    use_solved(session);
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
         return html! {};
     };
@@ -58,16 +58,12 @@ pub fn Solve(panel: &Panel) -> Html {
     }
 }
 
-/// Remembers that the exercise was solved, and with how much.
+/// Saves the learner's own solution as progress.
 #[hook]
-fn use_solved(session: &Session, solved: bool, attempt: Option<&Attempt>) {
-    let exercise = session.exercise.as_ref().filter(|it| !it.is_own());
-    let name = exercise.map(|it| format!("{}.{}", session.link.pattern, it.id));
-    let used = attempt.map_or(0, |attempt| attempt.spent.count);
-    use_effect_with((name, solved, used), |(name, solved, used)| {
-        if let (Some(name), true) = (name, solved) {
-            change(|progress| progress.solved(name, *used));
-        }
+fn use_solved(session: &Rc<Session>) {
+    let session = session.clone();
+    use_effect_with(session.link.experiment(), move |_| {
+        change(|progress| session.record_solution(progress));
     });
 }
 
@@ -200,6 +196,11 @@ fn verdict(panel: &Panel, exercise: &Exercise, attempt: &Attempt, is_untouched: 
         None => html! {
             <section class="verdict as-said" data-test="solved">
                 <h3>{ icon("check") }{ format!(" Solved with {}", interventions(used)) }</h3>
+                if panel.session.is_borrowed_solution(&progress()) {
+                    <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
+                        it does not count as your progress. Choose Start again to solve the \
+                        exercise yourself." }</p>
+                }
                 { broken(panel) }
                 if let Some(Least { count, proved }) = fewest(exercise).filter(|_| used > 1) {
                     <p class="soft">{ match (used.cmp(&count), proved) {
@@ -307,9 +308,10 @@ fn fewest(exercise: &Exercise) -> Option<Least> {
     exercise.least.or_else(found)
 }
 
-/// The same as a sentence.
+/// The same as a sentence, unless the task is to find that number.
 fn least(exercise: &Exercise) -> Html {
-    let Some(Least { count, proved }) = fewest(exercise) else { return html! {} };
+    let shown = fewest(exercise).filter(|_| !exercise.asks_for_fewest());
+    let Some(Least { count, proved }) = shown else { return html! {} };
     html! {
         <p class="hint" data-test="least">
             { format!("It can be done with {}.", interventions(count)) }

@@ -3,7 +3,7 @@
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
-use patternscope::session::Action;
+use patternscope::session::{Action, Session};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -47,9 +47,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     let declared = &panel.session.declared;
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let value = declared.values.get(param.name);
-    let default = param.default_for(&declared.values);
     let idle = !param.applies(&declared.values) || !param.offers(&declared.values, value);
-    let typed = panel.session.link.param(param.name).is_some();
     let id = format!("param-{}", param.name);
     let input = match param.kind {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
@@ -64,7 +62,6 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
         }
         _ => None,
     };
-    let back = panel.on(Action::SetParam(param.name, None));
     html! {
         <div class="field" key={param.name} data-test={id.clone()}>
             <label for={id.clone()}>{ label(param.label) }</label>
@@ -77,14 +74,26 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
                 if let Some((_, meaning)) = meaning {
                     { ": " }{ *meaning }
                 }
-                if typed {
-                    <button class="inline" onclick={back} data-test={format!("{id}-default")}>
-                        { format!("default {}", param.text(default)) }
+                if let Some((words, text)) = reset(&panel.session, param) {
+                    <button class="inline" data-test={format!("{id}-default")}
+                        onclick={panel.on(Action::SetParam(param.name, text))}>
+                        { words }
                     </button>
                 }
             </p>
         </div>
     }
+}
+
+/// Returns the label of the button that resets a changed parameter, and the text that it sets.
+fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
+    let values = &session.declared.values;
+    if let Some(start) = session.starting_value(param) {
+        let text = param.text(start);
+        return (start != values.get(param.name)).then(|| (format!("back to {text}"), Some(text)));
+    }
+    let default = param.text(param.default_for(values));
+    session.link.param(param.name).map(|_| (format!("default {default}"), None))
 }
 
 /// A letter that stands for the parameter in the literature is set in full ink: **N** replicas.

@@ -141,7 +141,7 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<St
     let trace = &session.trace;
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
-        ArgKind::Number(_, _, default) => default.to_string(),
+        ArgKind::Number(least, _, usual) => session.suggested_number(least, usual).to_string(),
         ArgKind::Row(..) => String::new(),
         // The pattern's choice, or the node that was clicked; else the last, because the first is
         // the one that is asked.

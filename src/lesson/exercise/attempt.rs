@@ -2,8 +2,9 @@
 
 use super::{Exercise, Spent};
 use crate::lesson::metric::Metric;
-use crate::lesson::trace::Verdict;
+use crate::lesson::trace::{Trace, Verdict};
 use crate::sim::simulation::End;
+use std::borrow::Borrow;
 
 /// What goals look at.
 #[derive(Copy, Clone)]
@@ -29,6 +30,22 @@ impl Attempt {
     /// Whether the exercise is solved.
     pub fn is_solved(&self) -> bool {
         self.missing.is_none()
+    }
+
+    /// Applies the conditions of `exercise`. A trace costs several times as much as an outcome, so
+    /// it is requested only if the goals are reached.
+    pub(super) fn checked<T: Borrow<Trace>>(
+        self,
+        exercise: &Exercise,
+        trace: impl FnOnce() -> T,
+    ) -> Attempt {
+        if !self.is_solved() || exercise.conditions.is_empty() {
+            return self;
+        }
+        let trace = trace();
+        let unmet =
+            exercise.conditions.iter().find(|it| !it.holds(trace.borrow(), self.spent.count));
+        Attempt { missing: unmet.map(|condition| condition.reason.clone()), ..self }
     }
 }
 

@@ -75,10 +75,14 @@ const NOUNS: &[(&str, &str, &str)] = &[
     ("set", "changed setting", "changed settings"),
 ];
 
+fn verb_and_args(text: &str) -> Option<(&str, &str)> {
+    let (_, rest) = act::split_time(text)?;
+    Some(rest.split_once('.').unwrap_or((rest, "")))
+}
+
 /// Whether an intervention only mends what another has broken.
 pub(super) fn mends(text: &str) -> bool {
-    let verb = act::split_time(text).and_then(|(_, rest)| rest.split('.').next());
-    verb.is_some_and(|verb| MENDS.iter().any(|(mend, _)| *mend == verb))
+    verb_and_args(text).is_some_and(|(verb, _)| MENDS.iter().any(|(mend, _)| *mend == verb))
 }
 
 /// "2 crashes", "1 lost message", "2 × Write".
@@ -157,13 +161,11 @@ impl Exercise {
     /// What `link` has used, as far as it says so itself.
     pub fn spent(&self, link: &Link, words: &Words<'_>) -> Spent {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
-        let mut earlier: Vec<(String, String)> = Vec::new();
-        for text in &link.acts {
-            let text = act::exactly(words.commands, words.cast, text);
-            let Some((_, rest)) = act::split_time(&text) else { continue };
-            let (verb, args) = rest.split_once('.').unwrap_or((rest, ""));
-            spent.act(self, (verb, args), &earlier, words);
-            earlier.push((verb.to_string(), args.to_string()));
+        let exact = |text: &String| act::exactly(words.commands, words.cast, text);
+        let texts: Vec<String> = link.acts.iter().map(exact).collect();
+        let acts: Vec<(&str, &str)> = texts.iter().filter_map(|it| verb_and_args(it)).collect();
+        for act in &acts {
+            spent.act(self, *act, &acts, words);
         }
         for name in self.changed(link, words.params) {
             let allowed = self.may.iter().position(|one| one.settings().any(|(it, _)| it == name));
@@ -198,7 +200,7 @@ impl Spent {
         &mut self,
         exercise: &Exercise,
         (verb, args): (&str, &str),
-        earlier: &[(String, String)],
+        acts: &[(&str, &str)],
         words: &Words<'_>,
     ) {
         let fits = |one: &Allowed| one.fits(verb, args, words.cast);
@@ -218,18 +220,26 @@ impl Spent {
             return;
         }
         let mends = MENDS.iter().find(|(mend, _)| *mend == verb).map(|(_, breaks)| *breaks);
-        let own = |(done, to): &(String, String)| {
+        // A link need not list its interventions in order of time.
+        let own = |&(done, to): &(&str, &str)| {
             let whom = |text: &str| text.split('.').next().map(str::to_string);
-            mends.is_some_and(|breaks| breaks.contains(&done.as_str()))
+            mends.is_some_and(|breaks| breaks.contains(&done))
                 && (verb == "heal" || verb == "deliver" && to == args || whom(to) == whom(args))
         };
-        if earlier.iter().any(own) {
+        if acts.iter().any(own) {
             return;
         }
         self.count += 1;
+        let name = |code: &String| {
+            let actor = words.cast.iter().find(|actor| actor.code == *code);
+            actor.map_or_else(|| code.clone(), |actor| actor.name.clone())
+        };
+        let allowed = exercise.may.iter().filter(|one| one.verb == verb);
+        let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();
         self.refused.push(match mends {
             Some(_) => format!("{verb}: nothing of one's own is to be mended there"),
-            None => format!("{verb} is not allowed here"),
+            None if only.is_empty() => format!("{verb} is not allowed here"),
+            None => format!("{verb} is not allowed here, only for {}", only.join(", ")),
         });
     }
 
@@ -241,7 +251,7 @@ impl Spent {
 }
 
 /// Whether somebody has mended what the exercise broke.
-pub(super) fn mended(trace: &Trace) -> Option<String> {
+pub(super) fn mended(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
         let act = trace.record(event).act?;
         trace.acts.get(act as usize).map(|planned| planned.source)
@@ -251,8 +261,15 @@ pub(super) fn mended(trace: &Trace) -> Option<String> {
     };
     let ended = trace.stretches.iter().find_map(|stretch| {
         let to = stretch.to?;
-        // A crash in the middle of a step comes with that step.
-        let broken = matches!(source(stretch.from), Some(Source::Script(_) | Source::Given(_)));
+        let broken = match stretch.kind {
+            // A crash in the middle of a step starts at that step, whoever ordered the step.
+            StretchKind::Down(node) if trace.record(stretch.from).kind.is_a_step() => {
+                let prefix = format!("{}.", trace.cast[node.index()].code);
+                let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));
+                given.any(|(verb, args)| verb == "crash" && args.starts_with(&prefix))
+            }
+            _ => matches!(source(stretch.from), Some(Source::Script(_) | Source::Given(_))),
+        };
         let mended = match stretch.kind {
             StretchKind::Down(_) | StretchKind::Cut(_) => true,
             // To crash who is paused mends nothing.

@@ -1,4 +1,4 @@
-//! Marks hand-ins as people paste them, one in a line.
+//! Marks a list of hand-ins: a CSV export, or lines as people paste them.
 //!
 //! ```text
 //! Student 1, https://lab.example.edu/#/quorum?exercise=lost-write&do=…       in
@@ -8,17 +8,23 @@
 //! The exercise is the marker's: of a hand-in only what was done counts, and the settings that may
 //! be changed.
 
+mod header;
+mod links;
+mod list;
+
 use super::{Exercise, Outcome, Words, attempt, budget};
+use crate::lesson::csv::{BOM, escape};
 use crate::lesson::lesson::{ACTS_MAX, AnyLesson};
 use crate::lesson::link::{LENGTH_MAX, Link, length};
 use crate::lesson::metric::Measured;
+use crate::lesson::trace::Actor;
 use crate::lesson::{Catalog, SortedMap};
 use std::fmt::Write;
 
+pub use list::HandIn;
+
 /// So many lines are marked at most.
 pub const LINES_MAX: usize = 10_000;
-/// A name is cut after so many characters.
-const NAME_MAX: usize = 100;
 
 /// The first line of the table.
 pub const HEAD: &str = "line,name,solved,interventions,reason,same_as,link";
@@ -28,7 +34,7 @@ pub const HEAD: &str = "line,name,solved,interventions,reason,same_as,link";
 pub struct Row {
     /// Its line, from 1.
     pub line: u32,
-    /// What stands in the line besides the link.
+    /// The student's name: the name columns of a table, or else the text around the link.
     pub name: String,
     /// Whether the exercise is solved.
     pub solved: bool,
@@ -45,8 +51,11 @@ pub struct Row {
 /// Marks one hand-in after the other.
 pub struct Marker {
     exercise: Exercise,
-    /// What was done before, with the line and what came of it.
-    known: SortedMap<String, Row>,
+    cast: Vec<Actor>,
+    /// Memoized results by run: the interventions used, and why the run is no solution.
+    results: SortedMap<String, (u32, Option<String>)>,
+    /// The first line with each set of interventions, in whatever order they are listed.
+    first_lines: SortedMap<String, u32>,
 }
 
 impl Marker {
@@ -58,10 +67,11 @@ impl Marker {
             Some(id) => format!("{} has no exercise “{id}”", lesson.about().title),
             None => "the link is of no exercise: it says neither exercise= nor goal=".to_string(),
         })?;
-        match exercise.wrong.first() {
-            Some(why) => Err(format!("the exercise cannot be judged: {why}")),
-            None => Ok(Marker { exercise, known: SortedMap::new() }),
+        if let Some(why) = exercise.wrong.first() {
+            return Err(format!("the exercise cannot be judged: {why}"));
         }
+        let cast = lesson.run_within(&exercise.start, 1).cast;
+        Ok(Marker { exercise, cast, results: SortedMap::new(), first_lines: SortedMap::new() })
     }
 
     /// The exercise.
@@ -69,30 +79,52 @@ impl Marker {
         &self.exercise
     }
 
-    /// Marks a line; nothing is said of an empty one.
+    /// Splits a list into hand-ins, skipping its header and blank rows. Returns at most
+    /// [`LINES_MAX`] + 1 of them, so that the caller can tell that a list is too long.
+    pub fn read(&self, list: &str) -> Vec<HandIn> {
+        list::read(list, &self.cast, LINES_MAX + 1)
+    }
+
+    /// Marks a single line; returns `None` for a blank one. For a whole list, use [`Marker::read`].
     pub fn mark(&mut self, catalog: &Catalog, line: u32, text: &str) -> Option<Row> {
-        let text = text.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}' || c == '\0');
-        if text.is_empty() {
-            return None;
-        }
-        let (name, found) = parted(text);
+        let hand_in = list::read_one(line, text, &self.cast)?;
+        Some(self.mark_hand_in(catalog, &hand_in))
+    }
+
+    /// Marks one entry of a list.
+    pub fn mark_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
         let row = Row {
-            line,
-            name,
+            line: hand_in.line,
+            name: hand_in.name.clone(),
             solved: false,
             interventions: None,
             reason: String::new(),
             same_as: None,
             link: String::new(),
         };
-        Some(match found {
+        let parsed = hand_in.links.iter().map(|it| (it, catalog.called_by_name(Link::parse(it))));
+        // Reversed, because `max_by_key` returns the last of equally relevant links.
+        match parsed.rev().max_by_key(|(_, link)| self.relevance(link)) {
             None => Row { reason: "no link found".to_string(), ..row },
-            Some(link) if length(link) > LENGTH_MAX => {
+            Some((text, _)) if length(text) > LENGTH_MAX => {
                 let reason = format!("the link is longer than {} KB", LENGTH_MAX / 1_024);
                 Row { reason, ..row }
             }
-            Some(link) => self.judged(catalog, row, &catalog.called_by_name(Link::parse(link))),
-        })
+            Some((_, link)) => self.judged(catalog, row, &link),
+        }
+    }
+
+    /// Ranks the links of one entry: a quiz export has one per question, and a student may quote
+    /// the link of the task before the solution.
+    fn relevance(&self, link: &Link) -> [bool; 4] {
+        let Exercise { id, start, .. } = &self.exercise;
+        let is_changed = link.params.iter().any(|pair| !start.params.contains(pair));
+        [
+            link.pattern == start.pattern,
+            link.exercise.as_ref().is_none_or(|named| named == id),
+            !link.acts.is_empty() || is_changed,
+            link.exercise.is_some(),
+        ]
     }
 
     fn judged(&mut self, catalog: &Catalog, row: Row, typed: &Link) -> Row {
@@ -116,23 +148,23 @@ impl Marker {
             return Row { interventions, reason, ..row };
         }
         let mut done = run.experiment();
+        // The order of simultaneous interventions can change the run, so it is part of the key.
+        let key = done.to_string();
+        let result = self.results.get(&key).cloned().unwrap_or_else(|| self.run(lesson, &run));
+        self.results.insert(key, result.clone());
+        let (count, missing) = result;
         crate::lesson::sort_by_key(&mut done.acts, Clone::clone);
         let done = done.to_string();
-        let link = exercise.brief(&run).address().trim_start_matches('/').to_string();
-        if let Some(same) = self.known.get(&done) {
-            let same_as = same.interventions.filter(|count| *count > 0).map(|_| same.line);
-            return Row { line: row.line, name: row.name, same_as, link, ..same.clone() };
-        }
-        let (count, missing) = self.run(lesson, &run);
-        let row = Row {
+        let first = self.first_lines.get(&done).copied();
+        self.first_lines.insert(done, first.unwrap_or(row.line));
+        Row {
             solved: missing.is_none(),
             interventions: Some(count),
             reason: missing.unwrap_or_default(),
-            link,
+            same_as: first.filter(|_| count > 0),
+            link: self.exercise.brief(&run).address().trim_start_matches('/').to_string(),
             ..row
-        };
-        self.known.insert(done, row.clone());
-        row
+        }
     }
 
     /// How much was used, and why it is not solved.
@@ -148,11 +180,13 @@ impl Marker {
             return (spent.count, Some(reason.clone()));
         }
         let mends = |text: &String| budget::mends(text);
-        let refused = link.acts.iter().any(mends).then(|| budget::mended(&lesson.run(link)));
+        let mended = || budget::mended(&self.exercise, &lesson.run(link));
+        let refused = link.acts.iter().any(mends).then(mended);
         let Measured { metrics, verdicts, end } = lesson.measure(link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let spent = spent.with(refused.flatten());
         let attempt = attempt::attempt(&self.exercise, spent, None, &outcome);
+        let attempt = attempt.checked(&self.exercise, || lesson.run(link));
         (attempt.spent.count, attempt.missing)
     }
 }
@@ -161,72 +195,14 @@ fn brief(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// A line as a name and a link.
-fn parted(line: &str) -> (String, Option<&str>) {
-    let Some((start, end)) = span(line) else { return (named(line, ""), None) };
-    (named(&line[..start], &line[end..]), Some(&line[start..end]))
-}
-
-/// Where the link begins and ends: an address of a run, else the first of what may be one.
-fn span(line: &str) -> Option<(usize, usize)> {
-    let addresses = line.match_indices("http").map(|(at, _)| at);
-    let addresses =
-        addresses.filter(|at| line[*at..].split("://").next().is_some_and(|it| it.len() < 6));
-    let runs = |(start, end): &(usize, usize)| {
-        ["#/", "%23", "exercise", "do="].iter().any(|sign| line[*start..*end].contains(sign))
-    };
-    let found = addresses.map(|start| (start, end(line, start))).find(runs);
-    let marked = || line.find("#/").map(|start| (start, end(line, start)));
-    // `quorum?exercise=…`, as the native command takes it.
-    let bare = || {
-        let sign = line.find('?')?;
-        let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
-        let start = line[..sign].trim_end_matches(is_name).len();
-        (start < sign && line[sign..].contains('=')).then(|| (start, end(line, start)))
-    };
-    found.or_else(marked).or_else(bare)
-}
-
-fn end(line: &str, start: usize) -> usize {
-    let rest = &line[start..];
-    let is_break = |c: char| c.is_whitespace() || matches!(c, '<' | '>' | '"' | '“' | '”');
-    let mut end = rest.find(is_break).unwrap_or(rest.len());
-    // Where nothing stands before it, a name may follow a comma; in a link that is the code of a
-    // node.
-    let is_name = |text: &str| {
-        let word = text.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
-        word.chars().count() > 1 && word.contains(char::is_lowercase)
-    };
-    if line[..start].trim().is_empty() {
-        let mut commas = rest[..end].match_indices([',', ';']);
-        end = commas.find(|(at, _)| is_name(&rest[at + 1..])).map_or(end, |(at, _)| at);
-    }
-    start + rest[..end].trim_end_matches([',', ';']).len()
-}
-
-/// What is left of a line around a link, in one piece.
-fn named(before: &str, after: &str) -> String {
-    let parts = |c: char| c.is_whitespace() || c.is_control() || matches!(c, ',' | ';' | '|');
-    let wraps = |c: char| matches!(c, '<' | '>' | '"' | '“' | '”' | ':' | '(' | ')');
-    let words = before.split(parts).chain(after.split(parts));
-    let words = words.map(|word| word.trim_matches(wraps)).filter(|word| !word.is_empty());
-    let name = words.collect::<Vec<_>>().join(" ");
-    name.chars().take(NAME_MAX).collect()
-}
-
-/// A cell of a table. A name that a spreadsheet would take for a formula gets an apostrophe.
+/// Escapes a cell of a table. Text that a spreadsheet would take for a formula gets an apostrophe.
 pub fn cell(text: &str) -> String {
-    let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    let text = format!("{}{text}", if is_formula { "'" } else { "" });
-    match text.contains([',', '"', '\n', '\r', ';']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text,
-    }
+    escape(text)
 }
 
-/// The rows as a table for any spreadsheet.
+/// Returns the rows as a CSV file, which starts with a byte order mark.
 pub fn csv(rows: &[Row]) -> String {
-    let mut out = format!("{HEAD}\n");
+    let mut out = format!("{BOM}{HEAD}\n");
     let number = |it: Option<u32>| it.map_or_else(String::new, |it| it.to_string());
     for row in rows {
         let Row { line, name, solved, interventions, reason, same_as, link } = row;

@@ -13,6 +13,7 @@
 
 mod attempt;
 mod budget;
+mod condition;
 mod goal;
 pub mod hand_in;
 pub mod proof;
@@ -20,6 +21,7 @@ pub mod solver;
 
 use super::link::Link;
 use super::trace::Trace;
+use condition::Condition;
 
 pub use attempt::{Attempt, Outcome};
 pub use budget::{Allowed, Spent, Words, noun};
@@ -61,6 +63,8 @@ pub struct Exercise {
     pub wrong: Vec<String>,
     /// A way that may solve it: settings and interventions, for the solver alone.
     way: Option<Link>,
+    /// Conditions on how the goals are reached.
+    conditions: Vec<Condition>,
 }
 
 /// What stands in an `exercises.txt` below a heading.
@@ -68,6 +72,7 @@ pub struct Exercise {
 /// ```text
 /// # stale-read | Open a record without its newest allergy
 /// run n=3&r=1&w=1&skip=all&given=…&goal=break.fresh&may=read.1
+/// need one-way | the reason that is shown otherwise       optional, see `condition.rs`
 /// task The network is split, and …
 /// hint R + W is 2. How many clinics have both?
 /// solved The read asked …
@@ -140,6 +145,14 @@ impl<'t> Declared<'t> {
         let least = self.one("least");
         let count = least.split(' ').next().and_then(|count| count.parse().ok());
         let least = count.map(|count| Least { count, proved: least.ends_with("proved") });
+        let par = way.as_ref().map(|way| way.acts.len() as u32).or(count);
+        let mut said = Exercise::said(&link);
+        for line in self.every("need") {
+            match Condition::parse(line, par) {
+                Some(condition) => said.conditions.push(condition),
+                None => said.wrong.push(format!("“{line}” is not a valid condition")),
+            }
+        }
         let id = match variant {
             Some(number) => format!("{}.{number}", self.id),
             None => self.id.to_string(),
@@ -154,7 +167,7 @@ impl<'t> Declared<'t> {
             // Of another run it is not known.
             least: least.filter(|_| variant.is_none()),
             way,
-            ..Exercise::said(&link)
+            ..said
         }
     }
 }
@@ -231,12 +244,19 @@ impl Exercise {
             may,
             wrong,
             way: None,
+            conditions: Vec::new(),
         }
     }
 
     /// Whether a link says all of it itself.
     pub fn is_own(&self) -> bool {
         self.id.is_empty()
+    }
+
+    /// Whether the task is to find the fewest interventions. That number is then its answer, and
+    /// must not be shown before it is solved.
+    pub fn asks_for_fewest(&self) -> bool {
+        self.conditions.iter().any(Condition::is_fewest)
     }
 
     /// The run of `link`, which says what somebody has done: the exercise decides the rest. What
@@ -295,10 +315,10 @@ impl Exercise {
 
     /// What has come of the run of `link` so far.
     pub fn judge(&self, link: &Link, trace: &Trace, words: &Words<'_>) -> Attempt {
-        let spent = self.spent(link, words).with(budget::mended(trace));
+        let spent = self.spent(link, words).with(budget::mended(self, trace));
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
-        attempt::attempt(self, spent, complaint, &outcome)
+        attempt::attempt(self, spent, complaint, &outcome).checked(self, || trace)
     }
 }

@@ -116,7 +116,7 @@ fn the_reader_has_the_last_word() {
 fn a_saved_table_keeps_every_field() {
     let execution = one(&REQUESTS.replace("Level", "=Level"));
     let table = write::table(&execution).expect("a table");
-    assert!(table.starts_with("time,host,event,clock,Request ID,'=Level\n"), "{table}");
+    assert!(table.starts_with("\u{feff}time,host,event,clock,Request ID,'=Level\n"), "{table}");
     let again = one(&table);
     assert_eq!(arrows(&again), arrows(&execution));
     for (again, before) in again.told.iter().zip(&execution.told) {

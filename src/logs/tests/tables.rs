@@ -99,6 +99,10 @@ fn what_is_written_is_read_again() {
     let execution = one(&text);
     let table = write::table(&execution).expect("a table");
     assert!(table.contains(",'=1+1,"), "no formula: {table}");
+    assert!(table.starts_with('\u{feff}'), "a byte order mark: {table}");
+    let wide = write::table(&one(&ORDERS.replace("receives it", "＝1"))).expect("a table");
+    assert!(wide.contains(",'＝1,"), "no formula: {wide}");
+    assert!(one(&wide).trace.records.iter().any(|record| record.text == "＝1"), "{wide}");
     let log = write::shiviz(&execution).expect("a log");
     for written in [table, log] {
         let again = one(&written);

@@ -5,7 +5,7 @@
 //!          └───────── slowest of n ─────┘
 //! ```
 
-use super::guarantees::{audited, is_committed, view};
+use super::guarantees::{audited, is_committed, opening, view};
 use super::history::{Deed, Stay};
 use super::participant::Stage;
 use super::record::{Decision, Task};
@@ -47,6 +47,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         bank.held.values().filter(|hold| hold.stage != Stage::Preparing).count()
     };
     let open: usize = lesson.banks().map(prepared).sum();
+    let balances: i64 = lesson.banks().map(|id| view(lesson, run.world, id).balance).sum();
     let dollars = |sum: i64| sum as f64;
     let values = [
         Some(committed().count() as f64),
@@ -63,6 +64,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         Some(dollars(audited(lesson, run.world))),
         history.audits().last().map(|sum| dollars(*sum)),
         history.lowest().map(dollars),
+        Some(dollars(opening(lesson) - balances)),
     ];
     let figures = text::FIGURES.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()

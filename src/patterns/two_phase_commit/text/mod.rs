@@ -559,6 +559,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
     ("money", "All money, $"),
     ("audit", "Found by the last audit, $"),
     ("lowest", "Lowest balance, $"),
+    ("in_no_account", "Money in no account at the end, $"),
 ];
 
 pub(super) const COUNTED: &str = "counted in the protocol: rounds × participants";

@@ -28,7 +28,7 @@ fn patternscope(args: &[&str], input: &str) -> String {
 }
 
 #[test]
-fn an_exercise_is_found_solved_and_remembered() {
+fn an_exercise_is_found_and_a_hand_in_shows_its_verdict() {
     let page = open("#/quorum");
     page.click("[data-test=mode-exercises]");
     page.click_text("Open a record without its newest allergy");
@@ -43,9 +43,45 @@ fn an_exercise_is_found_solved_and_remembered() {
     page.visit(SOLUTION);
     page.wait_text("[data-test=solved]", "Solved with 1 intervention");
     page.wait_text("[data-test=solved]", "stale read");
+    page.wait_for("[data-test=borrowed]");
     page.click("[data-test=mode-exercises]");
-    page.wait_text("[data-test=exercises]", "solved with 1");
+    page.wait_for("[data-test=exercise-link]");
+    assert_eq!(page.count("[data-test=exercises] .solved"), 0, "an opened hand-in is no progress");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn own_work_is_remembered_across_reloads() {
+    let page = open("#/quorum?exercise=choose-quorum");
+    page.wait_for(".may-set #param-r");
+    assert_eq!(page.count(".may-set [data-test=param-r-default]"), 0, "the default is the answer");
+    let set = |name: &str| {
+        page.wait_for(&format!(".may-set #param-{name}"));
+        page.exec(&format!(
+            "const field = document.querySelector('.may-set #param-{name}'); field.value = 3; \
+             field.dispatchEvent(new Event('change', {{ bubbles: true }}))"
+        ));
+        page.wait_until("the new address", &format!("location.hash.includes('{name}=3')"));
+    };
+    set("r");
+    page.wait_text(".may-set [data-test=param-r-default]", "back to 5");
+    page.reload();
+    set("w");
+    page.wait_text("[data-test=solved]", "Solved with 2 interventions");
+    page.wait_until("saved progress", "localStorage.getItem('patternscope-progress') !== null");
+    page.reload();
+    page.wait_for("[data-test=solved]");
+    assert_eq!(page.count("[data-test=borrowed]"), 0);
+    page.click("[data-test=mode-exercises]");
+    page.wait_text("[data-test=exercises]", "solved with 2");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_fewest_crashes_are_not_given_away() {
+    let page = open("#/raft?exercise=majority");
+    page.wait_for("[data-test=give-hint]");
+    assert_eq!(page.count("[data-test=least]"), 0);
 }
 
 #[test]
@@ -108,7 +144,10 @@ fn hand_ins_are_marked_in_the_page() {
     page.type_keys("[data-test=mark-exercise]", "quorum?exercise=stale-read");
     page.type_keys(
         "[data-test=mark-list]",
-        &format!("Student 1 {SOLUTION}\n=1+1 #/quorum?exercise=stale-read&do=40ms.read.A"),
+        &format!(
+            "Name,Link,Score\nStudent 1,{SOLUTION},0.0\n\
+             =1+1 #/quorum?exercise=stale-read&do=40ms.read.A"
+        ),
     );
     page.click("[data-test=mark]");
     page.wait_text("[data-test=mark-news]", "1 of 2 are solved");

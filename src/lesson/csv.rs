@@ -1,0 +1,148 @@
+//! CSV for spreadsheets: escaping for saved tables, and a lenient reader for pasted lists.
+
+/// Byte order mark. Without it, Excel reads a UTF-8 file in a legacy code page.
+pub(crate) const BOM: char = '\u{feff}';
+
+/// Most fields in a record. Further delimiters on the line are read as text.
+const FIELDS_MAX: usize = 10_000;
+
+/// Whether a spreadsheet might evaluate `text` as a formula (CSV injection).
+fn is_formula(text: &str) -> bool {
+    text.starts_with(['\t', '\r', '\n'])
+        || text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
+}
+
+/// Escapes one field. A possible formula gets a leading apostrophe.
+pub(crate) fn escape(text: &str) -> String {
+    let text = format!("{}{text}", if is_formula(text) { "'" } else { "" });
+    if text.contains([',', ';', '\t', '"', '\n', '\r']) {
+        return format!("\"{}\"", text.replace('"', "\"\""));
+    }
+    text
+}
+
+/// Removes the apostrophe that [`escape`] puts before a formula.
+pub(crate) fn unguard(field: &str) -> &str {
+    field.strip_prefix('\'').filter(|rest| is_formula(rest)).unwrap_or(field)
+}
+
+/// One field of a record, without its quotes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Field {
+    pub(crate) text: String,
+    pub(crate) is_quoted: bool,
+    /// The delimiter before the field; `None` for the first.
+    pub(crate) delimiter: Option<char>,
+}
+
+/// Reads records as RFC 4180 describes them, from text that may be only partly CSV.
+///
+/// Lines end with LF, CRLF or CR. A quote that does not enclose a whole field is plain text, so a
+/// stray one cannot swallow the lines after it.
+#[derive(Clone)]
+pub(crate) struct Reader<'t> {
+    rest: &'t str,
+    /// The line on which the next record starts, from 1.
+    pub(crate) line: u32,
+}
+
+impl<'t> Reader<'t> {
+    pub(crate) fn new(text: &'t str) -> Reader<'t> {
+        Reader { rest: text, line: 1 }
+    }
+
+    /// Returns the next record, split at any of `delimiters`.
+    pub(crate) fn record(&mut self, delimiters: &[char]) -> Option<Vec<Field>> {
+        // Concatenated files have a byte order mark in the middle.
+        self.rest = self.rest.trim_start_matches([BOM, '\0']);
+        if self.rest.is_empty() {
+            return None;
+        }
+        let (mut fields, mut delimiter) = (Vec::new(), None);
+        loop {
+            let delimiters = if fields.len() < FIELDS_MAX { delimiters } else { &[] };
+            let quoted = quoted(self.rest, delimiters);
+            let is_quoted = quoted.is_some();
+            let (text, rest) = quoted.unwrap_or_else(|| unquoted(self.rest, delimiters));
+            self.line += text.replace("\r\n", "\n").matches(['\r', '\n']).count() as u32;
+            fields.push(Field { text, is_quoted, delimiter });
+            let mut after = rest.chars();
+            delimiter = after.next().filter(|next| delimiters.contains(next));
+            self.rest = rest.strip_prefix("\r\n").unwrap_or(after.as_str());
+            if delimiter.is_none() {
+                self.line += 1;
+                return Some(fields);
+            }
+        }
+    }
+}
+
+/// Splits off a quoted field, if `text` starts with a well-formed one.
+fn quoted<'t>(text: &'t str, delimiters: &[char]) -> Option<(String, &'t str)> {
+    let inner = text.trim_start_matches(' ').strip_prefix('"')?;
+    let mut end = inner.find('"')?;
+    while inner[end..].starts_with("\"\"") {
+        end += 2 + inner[end + 2..].find('"')?;
+    }
+    let rest = inner[end + 1..].trim_start_matches(' ');
+    let is_closed = rest.chars().next().is_none_or(|next| ends_field(next, delimiters));
+    is_closed.then(|| (inner[..end].replace("\"\"", "\""), rest))
+}
+
+fn unquoted<'t>(text: &'t str, delimiters: &[char]) -> (String, &'t str) {
+    let ends = |(at, c): &(usize, char)| {
+        ends_field(*c, delimiters) && !(*c == ';' && ends_with_entity(&text[..*at]))
+    };
+    let end = text.char_indices().find(ends).map_or(text.len(), |(at, _)| at);
+    (text[..end].to_string(), &text[end..])
+}
+
+fn ends_field(c: char, delimiters: &[char]) -> bool {
+    matches!(c, '\r' | '\n') || delimiters.contains(&c)
+}
+
+/// Whether a semicolon after `text` would close an HTML entity such as `&amp;`.
+fn ends_with_entity(text: &str) -> bool {
+    let in_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '#';
+    let before = text.trim_end_matches(in_name);
+    before.ends_with('&') && (2..=8).contains(&(text.len() - before.len()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str) -> Vec<(u32, Vec<String>)> {
+        let mut reader = Reader::new(text);
+        let next = || {
+            let line = reader.line;
+            Some((line, reader.record(&[',', ';'])?.into_iter().map(|it| it.text).collect()))
+        };
+        std::iter::from_fn(next).collect()
+    }
+
+    #[test]
+    fn formulas_are_guarded_and_read_back() {
+        let signs = ["=", "+", "-", "@", "＝", "＋", "－", "＠", "\t", "\r", "\n", "\n=", " ="];
+        for sign in signs {
+            let text = format!("{sign}SUM(\"a\";1,2)");
+            let records = read(&escape(&text));
+            assert_eq!(records, [(1, vec![format!("'{text}")])], "{sign:?}");
+            assert_eq!(unguard(&records[0].1[0]), text);
+        }
+        for plain in ["Zoë", "a=b", "'t Hart", ""] {
+            assert_eq!((escape(plain).as_str(), unguard(plain)), (plain, plain));
+        }
+    }
+
+    #[test]
+    fn records_know_their_first_line() {
+        let records = read("\u{feff}a,\"b\r\n\"\"c\"\"\"\r\"d,x&amp;y;\n\"\"");
+        let expected =
+            [(1, vec!["a", "b\r\n\"c\""]), (3, vec!["\"d", "x&amp;y", ""]), (4, vec![""])];
+        assert_eq!(records.len(), expected.len(), "{records:?}");
+        for ((line, fields), (expected_line, expected_fields)) in records.iter().zip(expected) {
+            assert_eq!((*line, fields.join("|")), (expected_line, expected_fields.join("|")));
+        }
+    }
+}

@@ -589,6 +589,16 @@ impl Lesson for FailureDetector {
         }
     }
 
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        match self.detector {
+            // Released versions noticed a clock that was set forward only if a timer was overdue.
+            Detector::Phi => {
+                moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
+            }
+            Detector::Swim => swim::is_corrected(moment),
+        }
+    }
+
     fn fact(&self, note: &Note) -> &'static str {
         match note {
             Note::Wanted { .. } => "wants-services",

@@ -248,7 +248,11 @@ impl FailureDetector {
         let (now, seen) = (io.now(), monitor.seen);
         let late = |due: LocalTime| now.since(due) > LATE;
         let overdue = monitor.watches.values().filter_map(|watch| watch.due).any(late);
-        if !(overdue || now < seen) {
+        // A jump forward must be handled at once: it moves deadlines toward the past, and after the
+        // next look at the clock an overdue timer could not be told from a pause.
+        let passed = now.since(seen);
+        let set = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
+        if !(overdue || now < seen || set > LATE) {
             return false;
         }
         if !io.line(Line::OwnPause) {
@@ -257,8 +261,6 @@ impl FailureDetector {
             }
             return false;
         }
-        let passed = now.since(seen);
-        let set = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
         io.note(match now < seen {
             true => Note::SetBack { span: seen.since(now) },
             false if set > LATE => Note::SetForward { span: set },

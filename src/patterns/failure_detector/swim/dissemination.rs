@@ -114,7 +114,7 @@ impl Turn<'_, '_> {
         let (multiplier, period) = (self.config().suspicion, self.config().period);
         let group = self.member.group();
         let suspicion = Suspicion {
-            began: self.io.now(),
+            began: self.io.stopwatch(),
             accusers: SortedSet::from([by]),
             wanted: confirmations(multiplier, group),
             least: least(multiplier, group, period),
@@ -136,10 +136,17 @@ impl Turn<'_, '_> {
     /// Another one suspects the same: the time to refute gets shorter, and that is told on.
     fn confirm(&mut self, news: News) {
         let News { about, by, .. } = news;
-        let now = self.io.now();
+        let (now, tolerance) = (self.io.stopwatch(), self.config().asleep());
         let Some(suspicion) = self.member.suspicions.get_mut(&about) else { return };
+        let due = suspicion.timeout().min(now.since(suspicion.began));
         if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
             return;
+        }
+        // The shorter timeout may have passed long ago. The timer is then due now, or at its old
+        // deadline if that was missed, and only lateness beyond that is evidence of a pause.
+        let timeout = suspicion.timeout();
+        if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
+            suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);
         }
         let (confirmations, left) = (suspicion.confirmations(), suspicion.left(now));
         self.line(Line::TimeToRefute);
@@ -150,7 +157,7 @@ impl Turn<'_, '_> {
 
     /// The time to refute is up.
     pub(super) fn unrefuted(&mut self, about: NodeId) {
-        let (now, period) = (self.io.now(), self.config().period);
+        let (now, period) = (self.io.stopwatch(), self.config().period);
         let Some(suspicion) = self.member.suspicions.get(&about) else { return };
         let after = now.since(suspicion.began);
         let late = Span(after.0.saturating_sub(suspicion.timeout().0));

@@ -57,7 +57,7 @@ pub struct Errand {
 /// A suspicion that may still be refuted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspicion {
-    /// Since when, on the member's own clock.
+    /// Since when, on the member's monotonic clock.
     pub began: LocalTime,
     /// Who suspects, each on its own account.
     pub accusers: SortedSet<NodeId>,
@@ -67,7 +67,8 @@ pub struct Suspicion {
     pub least: Span,
     /// The longest time.
     pub most: Span,
-    /// Time added because the member was paused when the time was up.
+    /// Time added to the timeout: after a pause of the member, or to keep a confirmation from
+    /// moving the deadline into the past.
     pub forgiven: Span,
 }
 
@@ -113,7 +114,7 @@ pub struct Member {
     pub round: Round,
     /// Periods it has begun since it booted.
     pub periods: u32,
-    /// When the next one shall begin at the latest, on its own clock.
+    /// When the next one shall begin at the latest, on its monotonic clock.
     pub due: LocalTime,
     /// The probe it waits for.
     pub probe: Option<Probe>,

@@ -47,9 +47,10 @@ use super::algorithm::{Line, RULES};
 use super::message::Command;
 use super::{Detector, FailureDetector};
 use crate::lesson::algorithm::off;
-use crate::lesson::{CommandSpec, Group, Look, Params, Value, Values, choice};
+use crate::lesson::{CommandSpec, Group, Look, Moment, Params, Value, Values, choice};
+use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::settings::settings;
-use crate::sim::{Context, NodeId, Role, Span};
+use crate::sim::{Context, Fault, NodeId, Role, Span};
 use member::Phase;
 use probe::Turn;
 use text::{PROBE, SETTINGS};
@@ -208,6 +209,16 @@ pub(super) fn step(
             _ => {}
         },
     }
+}
+
+/// Whether released versions differ from this step on. They mistook two things for a pause of the
+/// member: a deadline that a confirmation moved into the past, and a clock that was set.
+pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
+    let sets_clock = matches!(fault(now), Some(Fault::Clock(_, offset, _)) if *offset != 0);
+    sets_clock
+        || now.notes().any(|(_, note)| {
+            matches!(note, super::message::Note::Swim(Note::Confirmed { left: Span(0), .. }))
+        })
 }
 
 /// How long to go on after the last act: until everybody must know of a crash.

@@ -57,7 +57,7 @@ impl Turn<'_, '_> {
     pub(super) fn begin(&mut self) {
         let period = self.config().period;
         self.member.phase = Phase::In;
-        self.member.due = later(self.io.now(), period);
+        self.member.due = later(self.io.stopwatch(), period);
         self.io.arm_between(message::Timer::Swim(Timer::Period), Span(0), period);
     }
 
@@ -66,7 +66,7 @@ impl Turn<'_, '_> {
         if self.member.phase != Phase::In {
             return;
         }
-        let late = self.io.now().since(self.member.due);
+        let late = self.io.stopwatch().since(self.member.due);
         let was_paused = self.was_paused(late);
         let unanswered = self.member.probe.take();
         // A member that was paused when the answer was due does not know whether there was one.
@@ -82,7 +82,7 @@ impl Turn<'_, '_> {
             return;
         }
         self.member.periods += 1;
-        self.member.due = later(self.io.now(), period);
+        self.member.due = later(self.io.stopwatch(), period);
         self.arm(Timer::Period, period);
         self.line(Line::ProbePeriod);
         if self.config().probe == Order::Everybody {

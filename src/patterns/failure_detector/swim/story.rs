@@ -241,7 +241,8 @@ fn joins(now: &Now) -> Option<String> {
         Note::Learns { from: Source::Joins, .. } => Some(()),
         _ => None,
     });
-    Some(text::joins(name.from, name.to, is_news.is_some()))
+    let spreads = is_news.is_some() && now.protocol.keeps(Line::SpreadNews);
+    Some(text::joins(name.from, name.to, spreads))
 }
 
 // Another one is only slow.
@@ -258,7 +259,8 @@ fn refutes(now: &Now) -> Option<String> {
         Note::Refutes { of } => Some((who, *of)),
         _ => None,
     })?;
-    Some(text::refutes(who, of, !now.protocol.keeps(Line::LaterWins)))
+    let rules = [Line::LaterWins, Line::OwnIncarnation];
+    Some(text::refutes(who, of, !rules.into_iter().all(|rule| now.protocol.keeps(rule))))
 }
 
 fn false_death(now: &Now) -> Option<String> {

@@ -201,10 +201,10 @@ pub fn group(config: &Config) -> String {
 
 pub fn probe(who: NodeId, target: NodeId, at_random: bool) -> String {
     let next = match at_random {
-        true => "In the next period it chooses again, and perhaps the same one.",
+        true => "It chooses at random in every period, so the same member may come again.",
         false => {
-            "Then it pings the others, in a random order, and shuffles them again when each has \
-             had its turn."
+            "It takes the other members in turn, in a random order that it shuffles again after \
+             each round."
         }
     };
     format!("{} pings {}. {next}", member(who), member(target))
@@ -246,8 +246,8 @@ pub enum Told {
 pub fn suspect(who: NodeId, about: NodeId, time: Span, told: Told) -> String {
     let (who, about) = (member(who), member(about));
     let news = match told {
-        Told::Everybody => "The news travels on the next PINGs and ACKs.",
-        Told::Suspect => "No other member is told, only the suspect itself.",
+        Told::Everybody => "The news rides on PINGs and ACKs.",
+        Told::Suspect => "The news rides only on messages to the suspect itself.",
         Told::Nobody => "No other member is told.",
     };
     format!(
@@ -268,16 +268,17 @@ pub fn second(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
             format!("{} hears that {} got no answer from {about} either.", member(who), member(by))
         }
     };
-    format!(
-        "{found} Two members are hardly both wrong, so the time to refute gets shorter: {left} are \
-         left."
-    )
+    let left = match left {
+        Span(0) => ", and it is already over".to_string(),
+        _ => format!(", with {left} left"),
+    };
+    format!("{found} Two members are hardly both wrong, so the time to refute gets shorter{left}.")
 }
 
 pub fn unrefuted(who: NodeId, about: NodeId, after: Span) -> String {
     format!(
-        "{} has not refuted the suspicion for {after}, so {} declares it dead. That is final for \
-         this instance: no other news overrides it.",
+        "No refutation of {} has reached {} for {after}, so it declares the suspect dead. That is \
+         final for this instance: no other news overrides it.",
         member(about),
         member(who)
     )
@@ -305,7 +306,7 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
 pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
     let since = periods.map(|periods| format!(", {} after the crash", many(periods, "period")));
     format!(
-        "Every member that is up takes {} for dead now{}.",
+        "No other running member of the group takes {} for alive any more{}.",
         member(about),
         since.unwrap_or_default()
     )
@@ -321,10 +322,12 @@ pub fn new_instance(who: NodeId, life: u32) -> String {
 
 pub fn joins(who: NodeId, about: NodeId, is_news: bool) -> String {
     let news = match is_news {
-        true => " The news travels on PINGs and ACKs, and each member adds it to its round.",
+        true => {
+            " The news rides on PINGs and ACKs, and a member that hears it adds it to its round."
+        }
         false => "",
     };
-    format!("{} lets {} in and sends it the list of all members.{news}", member(who), member(about))
+    format!("{} lets {} in and sends it its list of members.{news}", member(who), member(about))
 }
 
 pub fn pause(who: NodeId) -> String {
@@ -506,8 +509,11 @@ impl fmt::Display for Note {
             }
             Note::Learns { about, is, from, .. } => learns(f, &member(*about), *is, *from),
             Note::Confirmed { about, by, left, .. } => {
-                let (about, by) = (member(*about), member(*by));
-                write!(f, "{by} suspects {about}, too, so {left} are left to refute.")
+                write!(f, "{} suspects {}, too, so ", member(*by), member(*about))?;
+                match left {
+                    Span(0) => f.write_str("the time to refute is over."),
+                    _ => write!(f, "the time left to refute is {left}."),
+                }
             }
             Note::Accused { is, by } => {
                 let is = match is.state {
@@ -557,7 +563,7 @@ fn learns(f: &mut fmt::Formatter<'_>, about: &str, is: Standing, from: Source) -
             write!(f, "No answer from {about}, so it declares that member dead.")
         }
         (State::Dead, Source::Unrefuted(after)) => {
-            write!(f, "{about} has not refuted for {after}, so it declares that member dead.")
+            write!(f, "No refutation from {about} for {after}, so it declares that member dead.")
         }
         (_, Source::Raised) => {
             let of = is.incarnation;
@@ -873,7 +879,7 @@ pub mod card {
     pub fn to_refute(time: Span, has: u32, wanted: u32) -> String {
         match wanted {
             0 => format!("{time} to refute"),
-            _ => format!("{time} to refute, {has} of {wanted} others agree"),
+            _ => format!("{time} to refute, confirmations: {has} of {wanted}"),
         }
     }
 

@@ -2,6 +2,7 @@
 //! Claims that need statistics are asserted over many seeds. Claims 9 to 12 are in `swim/tests/`.
 
 mod algorithm;
+mod clock_jumps;
 mod expected;
 mod quality;
 mod story;

@@ -107,7 +107,7 @@ impl fmt::Display for Timer {
             Timer::Alert(who) => write!(f, "{} reaches the alert threshold", name(*who)),
             Timer::Convict(who) => write!(f, "{} reaches the failover threshold", name(*who)),
             Timer::Retell(who) => write!(f, "time to repeat the orders for {}", name(*who)),
-            Timer::Reconcile(who) => write!(f, "{} is not running as it should", name(*who)),
+            Timer::Reconcile(who) => write!(f, "{} has not reported a new instance", name(*who)),
             Timer::Swim(timer) => timer.fmt(f),
         }
     }
@@ -160,8 +160,8 @@ impl fmt::Display for Note {
             }
             Note::Slept { span } => write!(
                 f,
-                "Its own timer is {span} late, so the monitor was paused. That time does not count \
-                 as silence."
+                "Its own timer is late, so the monitor was paused. It does not count the last \
+                 {span} as silence."
             ),
             Note::SetBack { span } => write!(
                 f,
@@ -177,11 +177,11 @@ impl fmt::Display for Note {
                 write!(f, "It orders both a failover to the standby and a restart of {service}.")
             }
             Note::Orders { service, to: Site::Own, after: 0 } => {
-                write!(f, "{} is running, so its traffic goes back.", name(*service))
+                write!(f, "It has heard from {}, so it orders its traffic back.", name(*service))
             }
             Note::Orders { service, to: Site::Own, .. } => write!(
                 f,
-                "A new instance of {} is running, so its traffic goes back.",
+                "It has heard from a new instance of {}, so it orders its traffic back.",
                 name(*service)
             ),
             Note::Ready { service } => {
@@ -191,7 +191,7 @@ impl fmt::Display for Note {
                 write!(f, "The clients of {} are sent to the standby now.", name(*service))
             }
             Note::Moved { service, to: Site::Own } => {
-                write!(f, "{} answers its own clients again.", name(*service))
+                write!(f, "The clients of {} are sent to the service itself again.", name(*service))
             }
             Note::Wants { service, after } => {
                 write!(f, "{} has to run as instance {} or later.", name(*service), after + 1)

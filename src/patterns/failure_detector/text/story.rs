@@ -125,7 +125,7 @@ pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps)
 pub fn slows(service: NodeId, slow: Span, beats_on: bool) -> String {
     let service = name(service);
     let late = match beats_on {
-        true => format!(" {service} is still running, but its next heartbeat will be late."),
+        true => format!(" {service} is still running, but its heartbeats are delayed, too."),
         false => String::new(),
     };
     format!("Everything that {service} sends now takes {slow} longer.{late}")
@@ -281,9 +281,8 @@ pub fn instance(service: NodeId, gap: Span, learning: Learning) -> String {
 
 pub fn stays(service: NodeId) -> String {
     format!(
-        "{0} was only slow, and the monitor trusts it again. But its traffic does not come back \
-         yet: the orchestrator is already replacing this instance, so the monitor waits for a new \
-         one.",
+        "The monitor hears from {} and trusts it again. But it has already ordered a failover and \
+         a new instance, so it waits for that instance before it sends the traffic back.",
         name(service)
     )
 }
@@ -308,7 +307,7 @@ pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
 // Questions. The order of the answers counts: `story.rs` knows the right one by its place.
 
 pub const WHAT_COMES_FIRST: Asked = (
-    "The next heartbeat will be late. What will happen first?",
+    "Heartbeats are delayed now. What will happen first?",
     &["The heartbeat arrives", "The on-call team is alerted", "The monitor suspects a crash"],
 );
 

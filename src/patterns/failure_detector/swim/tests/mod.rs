@@ -2,5 +2,6 @@
 
 mod accusers;
 mod claims;
+mod deadlines;
 mod faults;
 mod single;

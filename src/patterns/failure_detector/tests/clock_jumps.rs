@@ -1,0 +1,26 @@
+//! The monitor tells a clock that was set forward from a pause, however small the jump.
+
+use super::{count, run};
+use crate::lesson::digest::{Reproduced, compare};
+use crate::patterns::testing::keeps_its_promises;
+
+#[test]
+fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
+    for time in (5_000..6_000).step_by(200) {
+        for jump in ["1ms", "200ms", "900ms"] {
+            let query = format!("workload=empty&do={time}ms.clock.M.{jump},100%~{time}ms.crash.S1");
+            let trace = run(&query);
+            assert_eq!(count(&trace, "was-paused"), 0, "{query}");
+            assert_eq!(count(&trace, "clock-was-set"), 1, "{query}");
+            assert_eq!(count(&trace, "suspects"), 1, "{query}");
+            keeps_its_promises(&trace);
+        }
+    }
+}
+
+#[test]
+fn the_digest_of_such_a_run_is_from_an_earlier_version() {
+    let trace = run("workload=empty&do=5200ms.clock.M.200ms,100%~5200ms.crash.S1");
+    let released = "f98-ug2FrmU_bEawygSqZkJE6XomG76Rus2hf0dorttHoAH9mmkA0idB0dB2mgSQB-bZoY2s";
+    assert_eq!(compare(released, &trace), Reproduced::Earlier(98));
+}

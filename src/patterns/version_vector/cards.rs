@@ -147,6 +147,11 @@ fn uncounted(
     me: NodeId,
 ) -> SortedMap<Dot, i64> {
     let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
+    let due = world.history().due_at(lesson.opening, me);
+    if due.count.is_some() && due.stock == value.stock {
+        // A count has made up for whatever was dropped.
+        return SortedMap::new();
+    }
     let (heard, all) = (world.history().heard(me), world.history().movements());
     let lost = |dot: &Dot| heard.contains(dot) && !value.movements.contains_key(dot);
     all.iter().filter(|(dot, _)| lost(dot)).map(|(dot, delta)| (*dot, *delta)).collect()

@@ -1,6 +1,7 @@
 //! What warehouses that keep one record together guarantee and under which settings, and what the
 //! checker proves of it.
 
+use super::counts::Count;
 use super::message::Shows;
 use super::record::Record;
 use super::text::{broken, check, unless};
@@ -47,6 +48,19 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
         guarantee(CONVERGED, Finally, converged).given(synced),
         guarantee(STOCK, Finally, stock).given(finally_counted).within(whole),
     ]
+}
+
+/// A count that missed an earlier write cannot be merged correctly, whatever the settings. A later
+/// count that has seen everything repairs the final stock.
+pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<String> {
+    let counts = world.history().counts();
+    let missed = |count: &Count| !count.missed.is_empty();
+    let is_excused = match guarantee {
+        COUNTED => counts.iter().any(missed),
+        STOCK => counts.last().is_some_and(missed),
+        _ => false,
+    };
+    is_excused.then(|| unless::CONCURRENT_COUNT.to_string())
 }
 
 /// Whether vectors ever lose an entry by the settings.
@@ -169,11 +183,11 @@ fn counted(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(),
     if not_given_up(lesson, world).is_err() {
         return Ok(());
     }
-    let due = world.history().due(lesson.opening);
+    let due = world.history().due_of_all(lesson.opening);
     for (id, one) in all_warehouses(lesson, world).filter(|(id, _)| knows_all(world, *id)) {
         let shows = lesson.shows(one, id);
-        if shows != Shows::One(due) {
-            return Err(broken::counted(id, &shows, due));
+        if shows.agreed() != Some(due.stock) {
+            return Err(broken::counted(id, &shows, &due));
         }
     }
     Ok(())
@@ -189,7 +203,11 @@ fn not_given_up(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(),
 fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     for (id, one) in all_warehouses(lesson, world) {
         if let Shows::One(stock @ ..0) = lesson.shows(one, id) {
-            return Err(broken::not_oversold(id, stock));
+            return Err(broken::not_oversold(
+                id,
+                stock,
+                &world.history().due_of_all(lesson.opening),
+            ));
         }
     }
     Ok(())
@@ -224,11 +242,11 @@ fn stock(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), S
     if whole(lesson, world).is_err() {
         return Ok(());
     }
-    let due = world.history().due(lesson.opening);
+    let due = world.history().due_of_all(lesson.opening);
     for (id, one) in all_warehouses(lesson, world) {
         let shows = lesson.shows(one, id);
-        if shows != Shows::One(due) {
-            return Err(broken::stock(id, &shows, due));
+        if shows.agreed() != Some(due.stock) {
+            return Err(broken::stock(id, &shows, &due));
         }
     }
     Ok(())

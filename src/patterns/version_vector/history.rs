@@ -5,6 +5,7 @@
 //! records that came, with their pasts. Of that the versions that are in no other's past must stand
 //! in the record, and no other: that is what every scheme is measured by.
 
+use super::counts::{Count, Due, pieces_found};
 use super::message::{Booking, Comparison, Held, Note, Read, What};
 use super::version::Vector;
 use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
@@ -20,6 +21,7 @@ pub struct History {
     /// What was asked for and is recorded; each counts once, however often it was recorded.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
+    counts: Vec<Count>,
     heard: SortedMap<NodeId, Dots>,
     vectors: SortedMap<NodeId, Vector>,
     forgotten: Option<(NodeId, Dot)>,
@@ -65,14 +67,34 @@ impl History {
                     // A name that is used again has a movement already.
                     let all = self.deltas.entry(*dot).or_insert(0);
                     *all = all.saturating_add(*delta);
+                    self.add_to_counts(*op, *dot, *delta);
                 }
             }
             What::Picked(_) => self.picks += 1,
             What::Merged => {}
         }
+        if let Some(stock) = pieces_found(booking) {
+            self.counted(*dot, stock);
+        }
         self.booked = Some(now);
         self.changed = Some(now);
         self.judge(who, &[*dot], held);
+    }
+
+    fn counted(&mut self, dot: Dot, stock: i64) {
+        let earlier = self.deltas.iter().map(|(dot, delta)| (*dot, *delta));
+        let missed = earlier.filter(|(old, delta)| *delta != 0 && !self.is_past(*old, dot));
+        let in_flight = self.reads.keys().filter(|op| !self.requests.contains(op));
+        let (missed, in_flight) = (missed.collect(), in_flight.copied().collect());
+        self.counts.push(Count { dot, stock, included: self.deltas.clone(), missed, in_flight });
+    }
+
+    /// Adds a clerk's movement to the counts that were made while it was in flight.
+    fn add_to_counts(&mut self, op: OpId, dot: Dot, delta: i64) {
+        for count in self.counts.iter_mut().filter(|count| count.in_flight.contains(&op)) {
+            *count.included.entry(dot).or_insert(0) += delta;
+            count.missed.push((dot, delta));
+        }
     }
 
     fn compared(&mut self, now: Time, who: NodeId, comparison: &Comparison) {
@@ -150,9 +172,38 @@ impl History {
         &self.deltas
     }
 
-    /// The stock that all movements make of `opening`.
+    /// The right stock: the latest count, or else `opening`, plus every movement since.
     pub fn due(&self, opening: i64) -> i64 {
-        self.deltas.values().fold(opening, |stock, delta| stock.saturating_add(*delta))
+        self.due_of_all(opening).stock
+    }
+
+    /// The right stock, with the count that it starts from.
+    pub(super) fn due_of_all(&self, opening: i64) -> Due {
+        self.due_among(opening, &|_| true)
+    }
+
+    /// The right stock by the writes that `who` has heard of.
+    pub(super) fn due_at(&self, opening: i64, who: NodeId) -> Due {
+        let heard = self.heard(who);
+        self.due_among(opening, &|dot| heard.contains(&dot))
+    }
+
+    fn due_among(&self, opening: i64, is_known: &dyn Fn(Dot) -> bool) -> Due {
+        let count = self.counts.iter().rfind(|count| is_known(count.dot));
+        let included = |dot: &Dot| count.and_then(|it| it.included.get(dot)).copied().unwrap_or(0);
+        let known = self.deltas.iter().filter(|(dot, _)| is_known(**dot));
+        let since = known.map(|(dot, delta)| delta.saturating_sub(included(dot)));
+        let missed = count.iter().flat_map(|count| &count.missed);
+        Due {
+            stock: since.fold(count.map_or(opening, |count| count.stock), i64::saturating_add),
+            count: count.map(|count| (count.dot, count.stock)),
+            missed: missed.copied().filter(|(dot, _)| is_known(*dot)).collect(),
+        }
+    }
+
+    /// Every count, in the order in which they were made.
+    pub(super) fn counts(&self) -> &[Count] {
+        &self.counts
     }
 
     /// The first write that a warehouse had heard of and forgot, although nothing it holds was

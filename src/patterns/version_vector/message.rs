@@ -109,6 +109,18 @@ pub enum Shows {
     Open(Vec<i64>),
 }
 
+impl Shows {
+    /// Returns the stock if there is only one, or if all sibling versions have the same.
+    pub(super) fn agreed(&self) -> Option<i64> {
+        match self {
+            Shows::One(stock) => Some(*stock),
+            Shows::Open(stocks) => {
+                stocks.first().copied().filter(|first| stocks.iter().all(|stock| stock == first))
+            }
+        }
+    }
+}
+
 /// A record after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Held {

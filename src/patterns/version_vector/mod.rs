@@ -21,6 +21,7 @@
 pub mod algorithm;
 mod cards;
 pub mod clerk;
+mod counts;
 pub mod dvvset;
 pub mod guarantees;
 pub mod history;
@@ -452,6 +453,10 @@ impl Lesson for VersionVectors {
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         story::tell(moment)
+    }
+
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        writes::delivers_into_deficit(moment) && self.keeps(Line::CheckStock)
     }
 
     /// A warehouse's own write is done at once; a clerk's when the clerk is told so.

@@ -5,6 +5,7 @@
 
 use super::algorithm::Line;
 use super::clerk::Reading;
+use super::counts::Due;
 use super::guarantees::{agree, knows_all, show_alike};
 use super::message::{Booking, By, Command, Comparison, Note, Read, Shows, What};
 use super::record::Tag;
@@ -211,9 +212,9 @@ fn movements(now: &Now, id: NodeId) -> Vec<i64> {
     all.iter().filter(|(dot, _)| heard.contains(dot)).map(|(_, delta)| *delta).collect()
 }
 
-/// The stock that they make.
-fn due_at(now: &Now, id: NodeId) -> i64 {
-    movements(now, id).into_iter().fold(now.protocol.opening, i64::saturating_add)
+/// The right stock by what `id` has heard of.
+fn due_at(now: &Now, id: NodeId) -> Due {
+    now.world.history().due_at(now.protocol.opening, id)
 }
 
 // Writing.
@@ -238,6 +239,8 @@ fn builds_on(now: &Now) -> Option<String> {
     let how = match tag {
         // A vector that has lost entries may lack what the older one has.
         Some(Tag::Vector(_)) if !now.protocol.keeps(Line::KeepEntries) => Builds::ItsWord,
+        // So may one whose own entry started again from 1.
+        Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
         Some(Tag::Vector(vector)) => Builds::Vector(vector),
         Some(Tag::Dot(_)) => Builds::ItsWord,
         Some(Tag::Time(_)) | None => Builds::Time,
@@ -294,7 +297,7 @@ fn which_count(now: &Now) -> Option<usize> {
     let (who, comparison) = strangers(now)?;
     Some(match comparison.held.shows {
         Shows::Open(_) => NONE_YET,
-        Shows::One(stock) if stock == due_at(now, who) => ALL_ONCE,
+        Shows::One(stock) if stock == due_at(now, who).stock => ALL_ONCE,
         Shows::One(_) => NOT_ALL_OR_TWICE,
     })
 }
@@ -329,8 +332,8 @@ fn agreed(now: &Now) -> Option<String> {
     let held = now.protocol.held(at(now, A), A);
     let is_one = now.protocol.ids().all(|id| shows(now, id) == held.shows);
     // Once a person has given versions up, no sum tells what is right.
-    let due = (history.picks() == 0).then(|| history.due(now.protocol.opening));
-    Some(text::agree(now.protocol.warehouses, &held, is_one, due))
+    let due = (history.picks() == 0).then(|| history.due_of_all(now.protocol.opening));
+    Some(text::agree(now.protocol.warehouses, &held, is_one, due.as_ref()))
 }
 
 fn has_several(now: &Now) -> bool {
@@ -392,7 +395,8 @@ fn stock(now: &Now) -> Option<String> {
     let how = if !lesson.keeps(Line::MovementsOnce) {
         Resolves::AddsStocks
     } else if !lesson.keeps(Line::SameForAll) {
-        Resolves::PrefersItsOwn
+        let has_own = versions.iter().any(|version| version.dot.who == who);
+        if has_own { Resolves::PrefersItsOwn } else { Resolves::ByPriority }
     } else {
         match lesson.resolve {
             Resolve::MergeMovements => {
@@ -410,29 +414,37 @@ fn stock(now: &Now) -> Option<String> {
 
 fn lost(now: &Now) -> Option<String> {
     let (who, dot) = now.world.history().forgotten()?;
-    let why = if now.protocol.scheme == Scheme::LastWriterWins {
+    let (lesson, record) = (now.protocol, &at(now, who).record);
+    let left = record.dots();
+    // A later write of the same warehouse hides this one with every rule on, so no rule is blamed.
+    let is_hidden = lesson.scheme == Scheme::VersionVector
+        && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
+    let is_covered = record.context().counts.0.get(dot.who) >= dot.count;
+    let why = if lesson.scheme == Scheme::LastWriterWins {
         Loses::LaterTime
-    } else if !now.protocol.keeps(Line::ReplaceWhatWasRead) {
+    } else if is_hidden {
+        Loses::SameEntry
+    } else if booked(now).is_some() && !lesson.keeps(Line::ReplaceWhatWasRead) {
         Loses::ReplacedAll
-    } else if !now.protocol.keeps(Line::ByEntry) {
+    } else if compared(now).is_some() && !is_covered && !lesson.keeps(Line::ByEntry) {
         Loses::SmallerSum
     } else {
-        Loses::SameEntry
+        Loses::SeemsIncluded
     };
-    Some(text::lost(who, dot, &at(now, who).record.dots(), why))
+    Some(text::lost(who, dot, &left, why))
 }
 
 fn wrong_stock(now: &Now) -> Option<String> {
     if now.world.history().picks() > 0 {
         return None;
     }
-    let wrong = |id: &NodeId| match shows(now, *id) {
-        Shows::One(stock) => knows_all(now.world, *id) && stock != due_at(now, *id),
-        Shows::Open(_) => false,
+    let wrong = |id: &NodeId| {
+        let is_wrong = |stock| knows_all(now.world, *id) && stock != due_at(now, *id).stock;
+        shows(now, *id).agreed().is_some_and(is_wrong)
     };
     let who = now.protocol.ids().find(wrong)?;
     let (opening, due) = (now.protocol.opening, due_at(now, who));
-    Some(text::wrong_stock(who, &movements(now, who), opening, due, &shows(now, who)))
+    Some(text::wrong_stock(who, &movements(now, who), opening, &due, &shows(now, who)))
 }
 
 fn by_hand(now: &Now) -> Option<String> {
@@ -494,12 +506,13 @@ fn which_write_stays(now: &Now) -> Option<usize> {
 // What goes wrong.
 
 fn split(now: &Now) -> Option<String> {
-    matches!(fault(now), Some(Fault::Cut(_))).then(|| text::SPLIT.to_string())
+    matches!(fault(now), Some(Fault::Cut(pairs)) if !pairs.is_empty())
+        .then(|| text::SPLIT.to_string())
 }
 
 fn restart(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Booted { held } => Some(text::restart(who, &held.shows)),
+        Note::Booted { held } => Some(text::restart(who, &held.shows, now.protocol.sends_again())),
         _ => None,
     })
 }
@@ -519,6 +532,10 @@ fn oversold(now: &Now) -> Option<String> {
         Shows::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
     };
     let who = now.protocol.ids().find(below)?;
+    // A count that is merged wrongly, or a delivery that is missing here, oversells nothing.
+    if now.world.history().due(now.protocol.opening) >= 0 {
+        return None;
+    }
     // A write that replaces nothing looks at the opening stock alone.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let has_looked = *clerks == 0
@@ -536,7 +553,8 @@ fn pruned(now: &Now) -> Option<String> {
 
 fn false_conflict(now: &Now) -> Option<String> {
     let (who, old, new) = now.world.history().false_conflict()?;
-    Some(text::false_conflict(who, old, new))
+    let is_pruned = !now.protocol.keeps(Line::KeepEntries) && now.protocol.keeps(Line::NumberOnce);
+    Some(text::false_conflict(who, old, new, is_pruned))
 }
 
 /// What a person does, as a sentence; where nothing came of it the general one says that it was

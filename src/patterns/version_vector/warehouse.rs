@@ -16,7 +16,7 @@ use super::version::{Value, Version, Writer, letter, warehouse};
 use super::{Resolve, Scheme, VersionVectors};
 use crate::sim::{
     Context, Dot, Input, Lines, NodeId, OpId, Property, Protocol, Role, Routine, SortedMap, Span,
-    Time,
+    Time, World,
 };
 use std::cmp::Ordering;
 
@@ -123,6 +123,10 @@ impl Protocol for VersionVectors {
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
+    }
+
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(world, property)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

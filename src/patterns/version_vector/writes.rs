@@ -5,13 +5,14 @@
 //! warehouse and replaces what its writer had read.
 
 use super::algorithm::Line;
-use super::message::{Booking, Message, Note, Read, What};
+use super::message::{Booking, Message, Note, Read, Shows, What};
 use super::record::Write;
 use super::resolve::merge_movements;
 use super::vectors::Pruning;
 use super::version::{Value, Vector, Version, Writer};
 use super::warehouse::Warehouse;
 use super::{Scheme, VersionVectors};
+use crate::lesson::Moment;
 use crate::sim::{Context, Dot, NodeId, OpId, VectorClock};
 
 /// So many entries a vector keeps without the rule that keeps them all, unless `prune` says how
@@ -190,15 +191,29 @@ impl VersionVectors {
     }
 }
 
-/// Why a movement is rejected: with it there would be fewer than no pieces.
+/// Rejects a shipment of more pieces than `base` has. A delivery is never rejected.
 pub(super) fn too_few(
     base: &Value,
     delta: i64,
     io: &mut Context<'_, VersionVectors>,
 ) -> Option<Note> {
     let left = base.stock.saturating_add(delta);
-    // A delivery is rejected, too, where more had been shipped than it makes up for.
-    let is_checked = delta < 0 || left < 0;
-    let is_rejected = is_checked && io.line(Line::CheckStock) && left < 0;
+    let is_rejected = delta < 0 && io.line(Line::CheckStock) && left < 0;
     is_rejected.then_some(Note::TooFew { asked: -delta, known: base.stock })
+}
+
+/// Whether this step accepts a delivery that leaves the stock below zero. Released versions
+/// rejected such a delivery as if it were a shipment.
+pub(super) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
+    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize].message);
+    let by_clerk = sent.any(|message| {
+        matches!(message, Message::Book { delta: delta @ 1.., base, .. } if base.stock + delta < 0)
+    });
+    by_clerk
+        || now.notes().any(|(_, note)| match note {
+            Note::Booked(Booking { what: What::Movement(1..), held, .. }) => {
+                matches!(held.shows, Shows::One(..0))
+            }
+            _ => false,
+        })
 }

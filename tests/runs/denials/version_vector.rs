@@ -27,7 +27,9 @@ const FACTS: &[Fact] = &[
         let writes = WRITES.iter().flat_map(|fact| announced(trace, fact));
         writes.filter(|at| gone(trace, *at) > 1).min()
     }),
-    ("split", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Cut(_)))),
+    ("split", |trace| {
+        stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
+    }),
     ("restart", |trace| announced(trace, "restarts").next()),
     ("rejected", |trace| announced(trace, "rejects").next()),
 ];

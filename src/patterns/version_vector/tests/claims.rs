@@ -1,7 +1,7 @@
 //! The claims, each by its experiment.
 
 use super::{
-    A, B, C, bookings, comparisons, dot, events, link, mean, met, run, shown, stocks, told,
+    A, B, C, bookings, comparisons, dot, due, events, link, mean, met, run, shown, stocks, told,
     versions,
 };
 use crate::lesson::trace::Standing;
@@ -98,7 +98,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
         assert_eq!(shown(&trace), ["105"; 3], "{id}");
         assert_eq!(metric(&trace, "stock_off"), Some(40.0), "{id}: B's shipment is missing");
         let shows = Shows::One(130);
-        assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, 90));
+        assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, &due(90)));
         assert!(promised(&trace, COUNTED).is_err());
         let says = story::stock(B, &[130, 60], how, &shows, 100, &both);
         assert_eq!(told(&trace, "stock"), says);

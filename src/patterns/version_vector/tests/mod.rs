@@ -1,8 +1,11 @@
 //! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
 
 mod algorithm;
+mod captions;
 mod claims;
+mod counts;
 mod data;
+mod deliveries;
 mod dvvset;
 mod oracle;
 mod published;
@@ -10,6 +13,7 @@ mod story;
 mod wrong;
 
 use super::VersionVectors;
+use super::counts::Due;
 use super::message::{Booking, Comparison, Note};
 use super::record::Tag;
 use super::vectors::Occurred;
@@ -33,6 +37,11 @@ fn link(id: &str) -> &'static str {
 
 fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<VersionVectors>(query, name, seeds)
+}
+
+/// The right stock of a run without counts.
+fn due(stock: i64) -> Due {
+    Due { stock, count: None, missed: Vec::new() }
 }
 
 /// The write of this name.

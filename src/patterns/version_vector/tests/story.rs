@@ -255,13 +255,12 @@ fn what_is_rejected_is_not_told_as_done() {
     for query in ["skip=all&do=10ms.ship.A.400", "skip=all&do=10ms.merge.A"] {
         assert!(text(query).starts_with("Node A is asked"), "{query}: {}", text(query));
     }
-    // What made a stock negative is not made up for by a small delivery, which is no shipment.
+    // A stock below zero rejects every shipment.
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\
-                 50ms.receive.B.2";
+                 50ms.ship.B.2";
     let all = notes::<VersionVectors>(query);
     let few = all.iter().find(|(.., note)| matches!(note, Note::TooFew { .. })).expect("rejected");
-    assert_eq!(few.2, Note::TooFew { asked: -2, known: -10 });
-    assert!(few.2.to_string().contains("a delivery of 2 pieces"), "{}", few.2);
+    assert_eq!(few.2, Note::TooFew { asked: 2, known: -10 });
 }
 
 /// A warehouse that uses a number again makes a new write look like the old one.

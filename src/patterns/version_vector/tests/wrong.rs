@@ -1,6 +1,6 @@
 //! Each broken rule breaks the guarantee that it is there for.
 
-use super::{A, B, dot, link, run, shown, told};
+use super::{A, B, dot, due, link, run, shown, told};
 use crate::patterns::testing::{breaks, holds};
 use crate::patterns::version_vector::guarantees::{COUNTED, KEEPS, LAWS, SAME, STOCK};
 use crate::patterns::version_vector::message::Shows;
@@ -13,8 +13,8 @@ use crate::sim::VectorClock;
 fn stocks_that_are_added_up_hold_the_opening_stock_twice() {
     let trace = run(link("movements-once"));
     let shows = Shows::One(190);
-    assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, 90));
-    assert_eq!(breaks(&trace, STOCK), broken::stock(A, &Shows::One(165), 65));
+    assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, &due(90)));
+    assert_eq!(breaks(&trace, STOCK), broken::stock(A, &Shows::One(165), &due(65)));
     let both = Vector::new(3, VectorClock::from(&[2, 1][..]));
     let says = story::stock(B, &[130, 60], Resolves::AddsStocks, &shows, 100, &both);
     assert_eq!(told(&trace, "stock"), says);
@@ -61,5 +61,5 @@ fn a_request_counts_once_however_often_it_arrives() {
     assert_eq!(shown(&run(query)), ["120"; 2]);
     let twice = run(&format!("{query}&off=book-once"));
     assert_eq!(shown(&twice), ["140"; 2]);
-    assert_eq!(breaks(&twice, COUNTED), broken::counted(A, &Shows::One(140), 120));
+    assert_eq!(breaks(&twice, COUNTED), broken::counted(A, &Shows::One(140), &due(120)));
 }

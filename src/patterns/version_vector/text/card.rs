@@ -36,6 +36,9 @@ pub fn stock(shows: &Shows, among: usize) -> String {
         (0, _) => format!("{shows}, as at the start"),
         (1, _) => shows.to_string(),
         (_, Shows::One(_)) => format!("{shows}, from {}", versions(among)),
+        (_, Shows::Open(_)) if shows.agreed().is_some() => {
+            format!("{shows} in each of {}", versions(among))
+        }
         (_, Shows::Open(_)) => format!("{shows}, until a person decides"),
     }
 }
@@ -45,9 +48,9 @@ pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
     match (missing, shows) {
         ([only], _) => format!("{shows}, without {}", dotted(*only)),
         ([_, ..], _) => format!("{shows}, {} missing", missing.len()),
-        ([], Shows::Open(_)) => shows.to_string(),
-        ([], Shows::One(_)) if among > 1 => format!("{shows}, {}", versions(among)),
-        ([], Shows::One(_)) => format!("stock {shows}"),
+        ([], _) if shows.agreed().is_none() => shows.to_string(),
+        ([], _) if among > 1 => format!("{shows}, {}", versions(among)),
+        ([], _) => format!("stock {shows}"),
     }
 }
 

@@ -197,7 +197,7 @@ pub const fn check(id: &str) -> &'static str {
 pub const FIGURES: &[(&str, &str)] = &[
     ("converge_ms", "From the last write to equal records, ms"),
     ("movements", "Movements confirmed"),
-    ("stock_due", "Right stock: opening + receipts − shipments"),
+    ("stock_due", "Right stock, by movements and counts"),
     ("stock_least", "Stock shown, least"),
     ("stock_most", "Stock shown, most"),
     ("stock_off", "Largest error of a stock shown, pieces"),

@@ -36,8 +36,9 @@ pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "counted",
         "A warehouse that knows every movement shows the right stock",
-        "That is the opening stock + receipts − shipments, and each movement counts once. This is \
-         not judged after a person has kept one version and given up others.",
+        "That is the opening stock + receipts − shipments, and each movement counts once. After a \
+         count of the shelves, it is the latest count and the movements since. This is not judged \
+         after a person has kept one version and given up others.",
     ),
     phrase(
         "not_oversold",
@@ -59,7 +60,8 @@ pub const GUARANTEES: &[Phrase] = &[
         "stock",
         "The final stock is opening + receipts − shipments",
         "When nothing more happens and all warehouses are up and connected, each shows this stock. \
-         It is not judged after a person has kept one version and given up others.",
+         A count of the shelves takes the place of everything before it. It is not judged after a \
+         person has kept one version and given up others.",
     ),
 ];
 
@@ -94,14 +96,17 @@ two clerks may write at one warehouse, and the later vector includes the earlier
     pub const LAST_PIECE: &str = "two warehouses may ship the same last piece before they sync";
     pub const NOT_SENT_AGAIN: &str = "without periodic syncs, nothing that was lost is sent again";
     pub const GIVEN_UP: &str = "a person kept one version and gave up the movements of others";
+    pub const CONCURRENT_COUNT: &str = "\
+a count is stored as a difference, and its warehouse had not heard of an earlier count or movement";
     pub const CUT_OFF: &str = "a warehouse is down or cut off, and its movements with it";
 }
 
 /// Why a guarantee is broken.
 pub mod broken {
+    use crate::patterns::version_vector::counts::Due;
     use crate::patterns::version_vector::message::Shows;
     use crate::patterns::version_vector::record::Record;
-    use crate::patterns::version_vector::text::at;
+    use crate::patterns::version_vector::text::{at, counted_twice, right_stock};
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
@@ -142,16 +147,21 @@ pub mod broken {
         )
     }
 
-    pub fn counted(who: NodeId, shows: &Shows, due: i64) -> String {
+    pub fn counted(who: NodeId, shows: &Shows, due: &Due) -> String {
         format!(
-            "the record of {} includes every movement, but it shows {shows} instead of {}",
+            "the record of {} includes every movement, but it shows {shows} instead of {}{}",
             warehouse(who),
-            number(due)
+            number(due.stock),
+            counted_twice(due, shows)
         )
     }
 
-    pub fn not_oversold(who: NodeId, stock: i64) -> String {
-        format!("{} shows {}: more was shipped than there was", warehouse(who), number(stock))
+    pub fn not_oversold(who: NodeId, stock: i64, due: &Due) -> String {
+        let shows = format!("{} shows {}", warehouse(who), number(stock));
+        match due.stock {
+            ..0 => format!("{shows}: more was shipped than there was"),
+            _ => format!("{shows}, although {}", right_stock(due)),
+        }
     }
 
     pub const MET: &str = "the warehouses have not held the same record yet";
@@ -166,8 +176,9 @@ pub mod broken {
         }
     }
 
-    pub fn stock(who: NodeId, shows: &Shows, due: i64) -> String {
-        format!("{} shows {shows}, but the movements make {}", warehouse(who), number(due))
+    pub fn stock(who: NodeId, shows: &Shows, due: &Due) -> String {
+        let (right, why) = (right_stock(due), counted_twice(due, shows));
+        format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 
     /// Two records that are synced in both orders.

@@ -12,9 +12,10 @@ mod experiments;
 mod guarantees;
 pub mod story;
 
+use super::counts::Due;
 use super::message::Shows;
 use super::record::Tag;
-use super::version::{Vector, dots, letter, number, versions, warehouse};
+use super::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::{listed, many};
@@ -135,10 +136,37 @@ fn moved(delta: i64) -> String {
     format!("{what} {}", many(delta.unsigned_abs(), "piece"))
 }
 
-/// "a shipment of 40 pieces"; below zero it is a delivery.
+/// "a shipment of 40 pieces".
 fn shipment(asked: i64) -> String {
-    let what = if asked < 0 { "delivery" } else { "shipment" };
-    format!("a {what} of {}", many(asked.unsigned_abs(), "piece"))
+    format!("a shipment of {}", pieces(asked))
+}
+
+/// "the movements make 90", "the latest count found 77".
+fn right_stock(due: &Due) -> String {
+    let stock = number(due.stock);
+    match due.count {
+        None => format!("the movements make {stock}"),
+        Some((_, found)) if found == due.stock => format!("the latest count found {stock}"),
+        Some((_, found)) => {
+            format!("the latest count, {}, and the movements since make {stock}", number(found))
+        }
+    }
+}
+
+/// Returns a further sentence, with its leading full stop, if a count explains the wrong stock.
+fn counted_twice(due: &Due, shows: &Shows) -> String {
+    let Some((count, _)) = due.count.filter(|_| due.is_explained(shows)) else {
+        return String::new();
+    };
+    let missed = match due.missed.as_slice() {
+        [(dot, delta)] => format!("the {} of {}", signed(*delta), dotted(*dot)),
+        all => format!("{} earlier writes", all.len()),
+    };
+    format!(
+        ". Count {} already includes {missed}, which its warehouse had not heard of, so the merge \
+         applies that change twice",
+        dotted(count)
+    )
 }
 
 /// "A.2 and B.1"; of many versions only how many.
@@ -166,12 +194,14 @@ fn letters(ids: &[NodeId]) -> String {
 }
 
 impl fmt::Display for Shows {
-    /// "90", "60 or 130".
+    /// "90", "60 or 130". A stock that several versions have is named once.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Shows::One(stock) => f.write_str(&number(*stock)),
             Shows::Open(stocks) => {
-                let all: Vec<String> = stocks.iter().copied().map(number).collect();
+                let first =
+                    stocks.iter().enumerate().filter(|(at, it)| !stocks[..*at].contains(it));
+                let all: Vec<String> = first.map(|(_, stock)| number(*stock)).collect();
                 f.write_str(&all.join(" or "))
             }
         }

@@ -1,16 +1,19 @@
 //! The story in words: its parts and its questions.
 
-use super::{at, few, letters, moved, pieces, shipment, tagged, warehouses};
+use super::{
+    at, counted_twice, few, letters, moved, pieces, right_stock, shipment, tagged, warehouses,
+};
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::words::listed;
+use crate::patterns::version_vector::counts::Due;
 use crate::patterns::version_vector::message::{Booking, By, Comparison, Held, Read, Shows, What};
 use crate::patterns::version_vector::record::{Record, Tag};
 use crate::patterns::version_vector::version::{
     Vector, Version, Writer, dots, dotted, number, signed, versions, warehouse,
 };
 use crate::patterns::version_vector::{Scheme, VersionVectors};
-use crate::sim::{Dot, NodeId};
+use crate::sim::{Dot, NodeId, Span};
 
 // The story: a title, and what it takes when the part did not come. Without that the part is listed
 // only in runs in which it comes.
@@ -242,6 +245,9 @@ pub fn stock(
 ) -> String {
     let (who, opening) = (warehouse(who), number(opening));
     let all = match stocks.len() {
+        2.. if stocks.iter().all(|stock| *stock == stocks[0]) => {
+            format!("{} of {}", versions(stocks.len()), number(stocks[0]))
+        }
         0..=4 => listed(&stocks.iter().copied().map(number).collect::<Vec<String>>()),
         many => format!("the stocks of {}", versions(many)),
     };
@@ -285,6 +291,8 @@ pub enum Loses {
     SmallerSum,
     /// What is left counts higher in the entry of the same warehouse.
     SameEntry,
+    /// None of these: a vector that is left only seems to include it.
+    SeemsIncluded,
 }
 
 pub fn lost(who: NodeId, dot: Dot, left: &[Dot], why: Loses) -> String {
@@ -295,6 +303,7 @@ pub fn lost(who: NodeId, dot: Dot, left: &[Dot], why: Loses) -> String {
         Loses::SmallerSum => {
             "the sum of its vector is not larger than that of the other".to_string()
         }
+        Loses::SeemsIncluded => "another version seemed to include it".to_string(),
         Loses::SameEntry => {
             format!(
                 "the vector of {left_over} counts higher in the same entry and seems to include it"
@@ -312,22 +321,29 @@ pub fn wrong_stock(
     who: NodeId,
     movements: &[i64],
     opening: i64,
-    due: i64,
+    due: &Due,
     shows: &Shows,
 ) -> String {
+    if due.count.is_some() {
+        let (right, why) = (right_stock(due), counted_twice(due, shows));
+        return format!(
+            "{} has heard of every write and shows {shows}, but {right}{why}.",
+            warehouse(who)
+        );
+    }
     format!(
         "The record of {} includes every movement: {}. With the opening stock of {} that makes {}, \
          but the warehouse shows {shows}.",
         warehouse(who),
         sums(movements),
         number(opening),
-        number(due)
+        number(due.stock)
     )
 }
 
 /// What a person decided; `None` for a movement, which is no decision.
 pub fn by_hand(who: NodeId, booking: &Booking) -> Option<String> {
-    let Booking { what, dot, gone, held, .. } = booking;
+    let Booking { what, dot, gone, held, tag, .. } = booking;
     let how = match what {
         What::Movement(_) => return None,
         What::Picked(kept) => format!(
@@ -335,6 +351,9 @@ pub fn by_hand(who: NodeId, booking: &Booking) -> Option<String> {
             dotted(*kept)
         ),
         What::Merged => "merges the movements of all versions".to_string(),
+        What::Counted(_) if tag.is_none() => {
+            "has counted the shelves, but the count is dropped at once".to_string()
+        }
         What::Counted(delta) => format!(
             "has counted the shelves, and the difference of {} is recorded as one more movement",
             signed(*delta)
@@ -383,19 +402,22 @@ pub fn known(who: NodeId, comparison: &Comparison) -> String {
 
 /// `is_one` tells whether all show the same stock, and `due` what the movements make, unless some
 /// were given up.
-pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<i64>) -> String {
+pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<&Due>) -> String {
     let all = match warehouses {
         2 => "Both warehouses".to_string(),
         many => format!("All {many} warehouses"),
     };
     let shows = &held.shows;
-    let stock = match (is_one, shows, due) {
+    let stock = match (is_one, shows.agreed(), due) {
         (false, ..) => ", but they do not show the same stock".to_string(),
-        (true, Shows::Open(_), _) => format!(". The stock is {shows} until a person decides"),
-        (true, Shows::One(stock), Some(due)) if *stock != due => {
-            format!(" and show {shows}. But all movements together make {}", number(due))
-        }
-        (true, Shows::One(_), _) => format!(" and show {shows}"),
+        (true, None, _) => format!(". The stock is {shows} until a person decides"),
+        (true, Some(stock), Some(due)) if stock != due.stock => match due.count {
+            None => {
+                format!(" and show {shows}. But all movements together make {}", number(due.stock))
+            }
+            Some(_) => format!(" and show {shows}. But {}", right_stock(due)),
+        },
+        (true, Some(_), _) => format!(" and show {shows}"),
     };
     format!("{all} now hold {}{}{stock}.", few(&held.dots), at(&held.vector))
 }
@@ -480,13 +502,16 @@ pub fn two_clerks(read: &[Dot]) -> String {
 }
 
 pub const SPLIT: &str = "\
-Some nodes cannot reach each other. Every warehouse goes on recording movements, because a write \
-needs no other warehouse.";
+Some nodes cannot reach each other. A running warehouse can still record movements, because a \
+write needs no other warehouse.";
 
-pub fn restart(who: NodeId, shows: &Shows) -> String {
+/// `period` is the time between periodic syncs, if there are any.
+pub fn restart(who: NodeId, shows: &Shows, period: Option<Span>) -> String {
+    let forgotten = period.map_or("", |_| {
+        " It has forgotten which warehouses have this record, so it has to send it to them again."
+    });
     format!(
-        "{} is back with the record on its disk, a stock of {shows}. It has forgotten which \
-         warehouses have this record, so its next sync goes to all of them.",
+        "{} is back with the record on its disk, a stock of {shows}.{forgotten}",
         warehouse(who)
     )
 }
@@ -503,14 +528,13 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
 /// `has_looked` tells whether every warehouse saw in its own record what it shipped.
 pub fn oversold(who: NodeId, shows: &Shows, has_looked: bool) -> String {
     let looked = match has_looked {
-        true => " Each warehouse shipped only pieces that it saw in its own record.",
+        true => {
+            " Each warehouse shipped only pieces that it saw in its own record. A version vector \
+             makes this visible afterwards, but it cannot prevent it."
+        }
         false => "",
     };
-    format!(
-        "{} shows a stock of {shows}.{looked} A version vector makes this visible afterwards, but \
-         it cannot prevent it.",
-        warehouse(who)
-    )
+    format!("{} shows a stock of {shows}.{looked}", warehouse(who))
 }
 
 pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
@@ -523,11 +547,13 @@ pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
     )
 }
 
-pub fn false_conflict(who: NodeId, old: Dot, new: Dot) -> String {
+/// `is_pruned` tells whether dropped entries are the only possible cause.
+pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> String {
+    let why = if is_pruned { ": the vector that could tell has lost that entry" } else { "" };
     let (old, new) = (dotted(old), dotted(new));
     format!(
         "{} holds {old} and {new} as if they were in conflict. But the author of {new} had read \
-         {old}: the vector that could tell has lost that entry.",
+         {old}{why}.",
         warehouse(who)
     )
 }
@@ -544,7 +570,7 @@ pub const WHAT_WILL_IT_FIND: Asked = (
 );
 
 pub const WHICH_MOVEMENTS: Asked = (
-    "Two different records are about to meet. Will the stock count the movements of both?",
+    "When two different records meet, will the stock count the movements of both?",
     &[
         "Yes, each of them once",
         "No, one is missing or counts twice",
@@ -558,6 +584,6 @@ pub const WHAT_WILL_A_WRITE_DO: Asked = (
 );
 
 pub const WHICH_WRITE: Asked = (
-    "Both clerks will write through the same warehouse. Which write will it keep?",
+    "If both clerks write through the same warehouse, which write will it keep?",
     &["Both", "Only the later one", "Only the earlier one"],
 );

@@ -1,0 +1,53 @@
+//! Stock counts as the guarantees see them: a count states the true stock at its moment.
+//!
+//! A warehouse stores a count as the difference from its own record. That merges correctly only if
+//! the record had every earlier write. A write that it missed is already reflected on the shelves,
+//! so the merge applies it a second time: two concurrent counts of 77 turn 100 into 54.
+
+use super::message::{Booking, Shows, What};
+use crate::sim::{Dot, OpId, SortedMap, SortedSet};
+
+/// A count of the shelves.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Count {
+    pub dot: Dot,
+    /// Number of pieces found.
+    pub stock: i64,
+    /// Movements that happened before the count, and its own difference.
+    pub included: SortedMap<Dot, i64>,
+    /// Included movements that its warehouse had not heard of.
+    pub missed: Vec<(Dot, i64)>,
+    /// Earlier movements of clerks that no warehouse had recorded yet.
+    pub in_flight: SortedSet<OpId>,
+}
+
+/// The right stock, and the count that it starts from.
+#[derive(Clone, Debug)]
+pub(super) struct Due {
+    pub stock: i64,
+    /// The latest count: its write and the number of pieces found.
+    pub count: Option<(Dot, i64)>,
+    /// Earlier movements that this count missed.
+    pub missed: Vec<(Dot, i64)>,
+}
+
+impl Due {
+    /// Whether `shows` is wrong by exactly the movements that the count missed.
+    pub fn is_explained(&self, shows: &Shows) -> bool {
+        let twice = self.missed.iter().fold(0_i64, |sum, (_, delta)| sum.saturating_add(*delta));
+        twice != 0 && shows.agreed() == Some(self.stock.saturating_add(twice))
+    }
+}
+
+/// Returns the number of pieces found, if `booking` is a count.
+pub(super) fn pieces_found(booking: &Booking) -> Option<i64> {
+    let Booking { what: What::Counted(delta), dot, held, .. } = booking else { return None };
+    let Shows::One(stock) = held.shows else { return None };
+    match held.dots.as_slice() {
+        [only] if only == dot => Some(stock),
+        // The count lost to a later timestamp, so the record still shows what it was compared with.
+        [_] => Some(stock.saturating_add(*delta)),
+        // Versions survive a count only if write numbers are reused. It is then a plain movement.
+        _ => None,
+    }
+}

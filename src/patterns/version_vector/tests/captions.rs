@@ -1,0 +1,35 @@
+//! Captions that were false in particular runs.
+
+use super::{run, shown, told};
+use crate::patterns::testing::holds;
+use crate::patterns::testing::support::agreement::texts;
+use crate::patterns::version_vector::guarantees::STOCK;
+
+#[test]
+fn siblings_with_the_same_stock_show_that_stock() {
+    let trace = run(
+        "resolve=keep-siblings&skip=all&do=10ms.receive.A.20~10ms.ship.B.5~3s.merge.A~3s.merge.B",
+    );
+    assert_eq!(shown(&trace), ["115"; 3]);
+    holds(&trace, STOCK);
+    for text in texts(&trace) {
+        assert!(!text.contains("115 or 115") && !text.contains("115 and 115"), "{text}");
+    }
+}
+
+#[test]
+fn a_lost_write_is_not_blamed_on_a_rule_that_would_not_have_kept_it() {
+    let clerks = "warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
+                  30ms.in.K1.A.20~44ms.out.K2.A.40";
+    let with_all_rules = run(clerks);
+    for off in ["by-entry", "replace-what-was-read"] {
+        let trace = run(&format!("off={off}&{clerks}"));
+        assert_eq!(told(&trace, "lost"), told(&with_all_rules, "lost"), "{off}");
+    }
+}
+
+#[test]
+fn a_split_into_one_group_separates_no_warehouses() {
+    let trace = run("skip=all&do=1s.split.A,B,C");
+    assert!(trace.beats.iter().any(|part| part.name == "split" && part.at.is_none()));
+}

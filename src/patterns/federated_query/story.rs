@@ -15,7 +15,7 @@ use super::{Execution, Federation, Hedge, Known, Line, Moment, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Switch};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Fault, Intervention, Journey, NodeId, Outcome, Span, Time};
+use crate::sim::{Fault, Intervention, Journey, Lines, NodeId, Outcome, Span, Time};
 
 pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
 
@@ -479,7 +479,10 @@ fn avoidable(now: &Now, result: &Answer) -> Option<Span> {
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
     // Rows that came before the query was sent were in the cache, not read for it.
     let read_for_it = now.protocol.replica_of(read.from) > 0 && read.came >= result.asked;
-    let bounded = now.protocol.cut == Moment::Latest && !history.skewed;
+    // A bound keeps the replica out only if it knows its age and rejects the sub-query.
+    let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
+    let is_enforced = !broken(now.protocol).meets(rules);
+    let bounded = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
     let tenth = 100_000;
     let old = Span(result.asked.since(read.as_of).0 / tenth * tenth);
     (read_for_it && bounded && next.at <= result.asked && old > Span(0)).then_some(old)

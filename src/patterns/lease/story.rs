@@ -206,7 +206,12 @@ fn step_down(now: &Now) -> Option<String> {
 
 fn expiry(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::RanOut { of } => Some(text::expiry(*of, now.protocol.keeping)),
+        Note::RanOut { of } => {
+            let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+            let free = sent.filter(|it| it.message == Message::Free && it.copy_of.is_none());
+            let notified: Vec<NodeId> = free.map(|it| it.name.to).collect();
+            Some(text::expiry(*of, now.protocol.keeping, &notified))
+        }
         _ => None,
     })
 }
@@ -261,6 +266,16 @@ fn old_token(now: &Now) -> Option<String> {
     Some(text::old_token_travels(write, (holder, later)))
 }
 
+/// Whether a token above `old` has reached the store.
+fn has_received_above(now: &Now, old: u32) -> bool {
+    now.flights.iter().any(|it| match (&it.message, it.journey) {
+        (Message::Load { token } | Message::Write { token, .. }, Journey::Arrived(_)) => {
+            *token > old
+        }
+        _ => false,
+    })
+}
+
 fn late_write(now: &Now) -> Option<String> {
     let after = |token| now.world.history().holders.after(token);
     let decided = now.notes().find_map(|(_, note)| match note {
@@ -268,8 +283,10 @@ fn late_write(now: &Now) -> Option<String> {
             Some(text::late_write_rejected((op.at, *token, *price), *highest))
         }
         Note::Accepted { op, price, token } if *token > 0 => {
-            let looks_at = looks_at(now.protocol);
-            Some(text::late_write_accepted((op.at, *token, *price), after(*token)?, looks_at))
+            let later = after(*token)?;
+            // Fencing would not have stopped the write unless a higher token had arrived.
+            let ignores = has_received_above(now, *token).then(|| looks_at(now.protocol));
+            Some(text::late_write_accepted((op.at, *token, *price), later, ignores))
         }
         _ => None,
     });

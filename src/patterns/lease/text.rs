@@ -6,7 +6,7 @@
 use super::history::Stale;
 use super::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
 use super::roles::{FIRST_PRICE, FIRST_TOKEN};
-use super::{Coordination, Keeping, Lease};
+use super::{Coordination, Keeping, Lease, Line};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names::named;
@@ -304,18 +304,21 @@ pub(super) fn one_price(lease: &Lease) -> String {
     let span = lease.lease;
     let numbered =
         format!("Each lease has a number, its token, and the last lease had {FIRST_TOKEN}.");
+    let only = match lease.keeps(Line::CheckFirst) {
+        true => "Only the node that holds the lease may change it.",
+        false => "Only the lease holder should change it, but no node checks that.",
+    };
     let rule = match (lease.coordination, lease.keeping) {
         (Coordination::None, _) => {
             "No coordinator connects them: each node sets and shows its own copy.".to_string()
         }
         (Coordination::Lease, Keeping::Replicated) => format!(
-            "Only the node that holds the lease may change it. Two of three coordinators must \
-             grant the lease, for {span} at a time. {numbered}"
+            "{only} Two of three coordinators must grant the lease, for {span} at a time. \
+             {numbered}"
         ),
-        (Coordination::Lease, Keeping::Single | Keeping::Durable) => format!(
-            "Only the node that holds the lease may change it. The coordinator grants the lease \
-             for {span} at a time. {numbered}"
-        ),
+        (Coordination::Lease, Keeping::Single | Keeping::Durable) => {
+            format!("{only} The coordinator grants the lease for {span} at a time. {numbered}")
+        }
     };
     format!(
         "A stock costs {}, and traders ask {} nodes for that price. {rule}",
@@ -364,6 +367,11 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, counts: Counts) -> S
     let (kept, used, keeper) = (lease.lease, lease.term(), keeper(lease.keeping));
     let waits = format!("{keeper} waits for {kept} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
+    if !lease.keeps(Line::OneAtATime) {
+        return format!(
+            "{holds} But nothing keeps {keeper} from granting it to another node, too."
+        );
+    }
     if !lease.stops() {
         return format!("{holds} Nothing makes the node stop using it in time, and {waits}.");
     }
@@ -413,7 +421,7 @@ pub(super) enum LooksAt {
 pub(super) fn update(who: NodeId, to: i64, token: u32, looks_at: LooksAt) -> String {
     let sets = format!("{} sets the price to {}.", node(who), price(to));
     match (token, looks_at) {
-        (0, _) => format!("{sets} It does not hold the lease, so it has no token to send."),
+        (0, _) => format!("{sets} It started without the lease, so it has no token to send."),
         (_, LooksAt::Tokens) => format!(
             "{sets} It sends its token, {token}, with the write, so that the store can tell \
              whether the lease is an old one. Such a number is called a fencing token."
@@ -512,16 +520,22 @@ pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     format!("{who} stops using token {token}, because {why}.{prepared}")
 }
 
-pub(super) fn expiry(of: NodeId, keeping: Keeping) -> String {
+/// `notified` are the nodes that were rejected earlier and are sent FREE now.
+pub(super) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> String {
     let of = node(of);
+    let names: Vec<String> = notified.iter().copied().map(node).collect();
+    let notifies = match notified {
+        [] => String::new(),
+        _ => format!(", and it notifies {}, which had asked for it", listed(&names)),
+    };
     match keeping {
         Keeping::Single | Keeping::Durable => format!(
-            "By the coordinator's clock the lease of {of} has expired. It can be granted again, \
-             and the nodes that had asked for it are told."
+            "By the coordinator's clock the lease of {of} has expired. The coordinator can grant \
+             it again{notifies}."
         ),
         Keeping::Replicated => format!(
             "By the clock of one coordinator the lease of {of} has expired. This coordinator can \
-             promise it to another node now, and tells those that had asked."
+             promise it to another node now{notifies}."
         ),
     }
 }
@@ -537,14 +551,14 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
         ),
         (None, Some(span), _) => format!(
             "The coordinator no longer knows which node holds the lease. Every lease that it has \
-             granted expires within {span}, so until then it grants nothing."
+             granted expires within {span}, so until then it grants no new one."
         ),
         (None, None, Keeping::Durable) => {
             "There is no lease on the coordinator's disk, so it can grant one at once.".to_string()
         }
         (None, None, Keeping::Single | Keeping::Replicated) => {
-            "The coordinator no longer knows which node holds the lease, and it grants the next \
-             one at once."
+            "The coordinator no longer knows which node holds the lease, and it can grant the \
+             next one at once."
                 .to_string()
         }
     }
@@ -553,13 +567,10 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
 /// `shows` tells whether the store learns the new token, and looks at it.
 pub(super) fn takeover(who: NodeId, token: u32, shows: bool) -> String {
     let first = match shows {
-        true => "It first shows the token to the store and loads the current price.",
-        false => "It first loads the current price from the store.",
+        true => "It sends the token to the store and asks for the current price.",
+        false => "It asks the store for the current price.",
     };
-    format!(
-        "{} now holds the lease, with token {token}. {first} Then it can set a new one.",
-        node(who)
-    )
+    format!("{} now holds the lease, with token {token}. {first}", node(who))
 }
 
 /// A node with its token.
@@ -567,8 +578,8 @@ pub(super) type Holder = (NodeId, u32);
 
 pub(super) fn two_holders((one, a): Holder, (other, b): Holder) -> String {
     format!(
-        "{} holds the lease with token {a}, and {} holds it with token {b}. Both can set the price \
-         now, and neither knows of the other.",
+        "{} holds the lease with token {a}, and {} holds it with token {b}. Each acts as the only \
+         holder, because neither knows of the other.",
         node(one),
         node(other)
     )
@@ -606,15 +617,16 @@ pub(super) fn late_write_rejected((who, token, to): Write, highest: u32) -> Stri
     )
 }
 
+/// `ignores` is how the store treats tokens, if a higher one has reached it.
 pub(super) fn late_write_accepted(
     (who, token, to): Write,
     (holder, later): Holder,
-    looks_at: LooksAt,
+    ignores: Option<LooksAt>,
 ) -> String {
-    let why = match looks_at {
-        LooksAt::Tokens | LooksAt::Equals => "has not seen that token yet",
-        LooksAt::AcceptsAll => "accepts lower tokens",
-        LooksAt::Nothing => "does not look at tokens",
+    let why = match ignores {
+        None | Some(LooksAt::Tokens | LooksAt::Equals) => "has not seen that token yet",
+        Some(LooksAt::AcceptsAll) => "accepts lower tokens",
+        Some(LooksAt::Nothing) => "does not look at tokens",
     };
     format!(
         "{} sets {} with token {token}, although {} has got the lease with token {later}. The \
@@ -823,7 +835,7 @@ impl fmt::Display for Why {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Why::Held(who) => write!(f, "{} holds the lease", node(*who)),
-            Why::Over => f.write_str("that lease has expired"),
+            Why::Over => f.write_str("that lease is no longer valid"),
             Why::Waiting => f.write_str("a lease from before the crash may still be valid"),
         }
     }
@@ -850,7 +862,7 @@ impl fmt::Display for Note {
                 write!(f, "Its lease, token {token}, is renewed: {left} left on its own clock.")
             }
             Note::TooLate { .. } => f.write_str(
-                "The grant is too late: counted from the request, the lease has already expired.",
+                "The grant is too late: by its own clock, the lease has already expired.",
             ),
             Note::Lost { token, why } => write!(f, "It stops using token {token}, because {why}."),
             Note::Denied { why: Why::Held(who) } => {
@@ -883,7 +895,7 @@ impl fmt::Display for Note {
             }
             Note::Checked { price: to, token, .. } => write!(
                 f,
-                "Its lease, token {token}, is still valid, so it starts to set the price to {}.",
+                "It holds the lease, token {token}, so it starts to set the price to {}.",
                 price(*to)
             ),
             Note::Unchecked { price: to, .. } => write!(
@@ -896,7 +908,7 @@ impl fmt::Display for Note {
             }
             Note::NothingToRelease => f.write_str("It has no lease to give back."),
             Note::Finishes => {
-                f.write_str("It finishes its update first, then it gives the lease back.")
+                f.write_str("It waits for its update to finish before it gives the lease back.")
             }
             Note::Dropped { price: to, .. } => write!(
                 f,
@@ -925,7 +937,7 @@ impl fmt::Display for Note {
                 price(*to)
             ),
             Note::Fenced { token } => {
-                write!(f, "From now on it rejects tokens lower than {token}.")
+                write!(f, "It remembers {token} as the highest token it has seen.")
             }
             Note::Updated { price: to, .. } => {
                 write!(f, "The store has accepted its price of {}.", price(*to))
@@ -942,7 +954,7 @@ impl fmt::Display for Note {
                 write!(f, "It buys {SHARES} shares at {}, shown by {}.", price(*paid), node(*at))
             }
             Note::Unanswered { .. } => f.write_str("It gets no answer, so it does not trade."),
-            Note::Fails => f.write_str("It is about to crash."),
+            Note::Fails => f.write_str("It reports a fatal error."),
         }
     }
 }

@@ -288,7 +288,8 @@ fn known(now: &Now) -> Option<String> {
 // What goes wrong.
 
 fn split(now: &Now) -> Option<String> {
-    matches!(fault(now), Some(Fault::Cut(_))).then(|| text::SPLIT.to_string())
+    matches!(fault(now), Some(Fault::Cut(pairs)) if !pairs.is_empty())
+        .then(|| text::SPLIT.to_string())
 }
 
 fn restart(now: &Now) -> Option<String> {

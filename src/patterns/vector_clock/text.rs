@@ -400,15 +400,17 @@ pub(super) fn everywhere(version: &PostClock, shown: &[i128], right: i128, merge
     if shown.iter().all(|one| *one == right) {
         let why = match merge {
             Merge::SetOfUsers => "Each user who likes the post counts once",
-            _ => "No click is lost, and none counts twice",
+            Merge::PerSlotMax => "No click is lost, and none counts twice",
+            Merge::LastWriterWins | Merge::Add => "In this run, that is the right number",
         };
         return format!("{everybody} are at version {version} and show {}. {why}.", likes(right));
     }
-    let shown: Vec<String> = shown.iter().map(i128::to_string).collect();
+    let distinct = shown.iter().enumerate().filter(|(at, one)| !shown[..*at].contains(one));
+    let shown: Vec<String> = distinct.map(|(_, one)| one.to_string()).collect();
     format!(
-        "{everybody} are at version {version}, so there is nothing left to exchange. But they show \
+        "{everybody} are at version {version}, so each has heard of every like. But they show \
          {}, and {} would be right.",
-        shown.join(" and "),
+        listed(&shown),
         likes(right)
     )
 }
@@ -425,14 +427,15 @@ pub(super) fn known(who: NodeId, Comparison { found, mine, theirs, .. }: &Compar
     let why = match found {
         Found::Same if mine == theirs => format!("Both copies are at {mine}"),
         Found::Same => format!("{theirs} and {mine} have the same sum"),
+        _ if theirs.relation(mine).is_none() => format!("{theirs} has a smaller sum than {mine}"),
         _ => format!("{theirs} is older than {mine}"),
     };
     format!("{why}, so {} finds nothing new and keeps its likes as they are.", server(who))
 }
 
 pub(super) const SPLIT: &str = "\
-Some servers cannot reach each other. Each goes on counting likes, because a like needs no other \
-server.";
+Some servers cannot reach each other. A running server can still count likes, because a like \
+needs no other server.";
 
 /// `is_new` tells whether the entry is another one than before.
 pub(super) fn restart(
@@ -481,7 +484,7 @@ pub(super) fn twice(who: NodeId, shown: i128, given: i128) -> String {
 
 pub(super) fn comment(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
     format!(
-        "User {author} writes “{text}” on {}. The comment goes to the neighbours at once, with a \
+        "User {author} writes “{text}” on {}. The server sends it to its neighbours, with a \
          vector of the comments that were shown there.",
         server(who)
     )
@@ -521,7 +524,7 @@ pub(super) fn comes(who: NodeId, comment: &Comment, reply: &Comment) -> String {
 // Questions. The order of the answers counts: `story.rs` knows the right one by its place.
 
 pub(super) const WHICH_IS_NEWER: Asked = (
-    "One server now sends its version to the other. Which version is newer?",
+    "When one server sends its version to the other, which version is newer?",
     &["The receiver's", "The sender's", "Neither", "They are the same"],
 );
 
@@ -627,7 +630,7 @@ pub fn dotted(dot: Dot<Slot>) -> String {
 /// "S1.1 and S3.2": comments that are missing.
 fn lacking(dots: &[Dot<Slot>]) -> String {
     let all: Vec<String> = dots.iter().copied().map(dotted).collect();
-    all.join(" and ")
+    listed(&all)
 }
 
 // Events.
@@ -700,6 +703,15 @@ impl fmt::Display for Comparison {
                  nothing."
             )?,
             Found::Same => write!(f, "Both copies are at {mine}, so there is nothing new.")?,
+            Found::Older if theirs.relation(mine).is_none() => {
+                write!(f, "{theirs} has a smaller sum than its own {mine}, so it ignores it.")?;
+            }
+            Found::Newer if theirs.relation(mine).is_none() => {
+                write!(
+                    f,
+                    "{theirs} has a larger sum than its own {mine}, so it now shows {count}."
+                )?;
+            }
             Found::Older => {
                 write!(f, "{theirs} is older than its own {mine}, so there is nothing new.")?;
             }
@@ -747,12 +759,11 @@ impl fmt::Display for Note {
                 "It shows {} although the comment it answers has not arrived.",
                 named(comment)
             ),
-            Note::HeldBack { comment, lacks } => write!(
-                f,
-                "It holds back {} until the earlier comment {} arrives.",
-                named(comment),
-                lacking(lacks)
-            ),
+            Note::HeldBack { comment, lacks } => {
+                let earlier = if lacks.len() == 1 { "comment" } else { "comments" };
+                let (comment, lacks) = (named(comment), lacking(lacks));
+                write!(f, "It holds back {comment} and waits for the earlier {earlier} {lacks}.")
+            }
             Note::Booted { slot, clock, disk: Disk::Kept } => {
                 write!(f, "Its disk still has version {clock}, so it goes on in entry {slot}.")
             }
@@ -867,7 +878,7 @@ pub(super) mod broken {
 
     pub fn never_counted(who: NodeId, known: u64, slot: Slot, most: u64) -> String {
         let who = server(who);
-        format!("{who} knows of {known} in entry {slot}, where only {most} were counted")
+        format!("{who} knows of {known} in entry {slot}, where the count reached only {most}")
     }
 
     /// A server and how far it knows an entry.
@@ -931,7 +942,8 @@ pub(super) mod broken {
     }
 
     pub fn exact(who: NodeId, shown: i128, due: i128) -> String {
-        format!("{} shows {}, but {due} were acknowledged", server(who), likes(shown))
+        let were = if due == 1 { "was" } else { "were" };
+        format!("{} shows {}, but {due} {were} acknowledged", server(who), likes(shown))
     }
 
     /// Two copies that are merged in both orders.

@@ -21,7 +21,9 @@ const FACTS: &[Fact] = &[
         let written = ["comments", "replies"].map(|fact| announced(trace, fact).next());
         written.into_iter().flatten().min()
     }),
-    ("split", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Cut(_)))),
+    ("split", |trace| {
+        stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
+    }),
     ("restart", |trace| announced(trace, "restarts").next()),
 ];
 

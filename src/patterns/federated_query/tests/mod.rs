@@ -1,6 +1,7 @@
 //! What is claimed of federated queries, seen happening.
 
 mod algorithm;
+mod captions;
 mod claims;
 mod story;
 

@@ -119,8 +119,8 @@ impl fmt::Display for Note {
                 write!(f, "Query {number} needs {needs}.")?;
                 match pruned.len() {
                     0 => Ok(()),
-                    1 => f.write_str(" 1 other has none of the rows."),
-                    count => write!(f, " {count} others have none of the rows."),
+                    1 => f.write_str(" The catalog rules out 1 other."),
+                    count => write!(f, " The catalog rules out {count} others."),
                 }
             }
             Note::Sent { id, why, .. } => match why {
@@ -158,11 +158,17 @@ impl fmt::Display for Note {
             }
             Note::Ticked { version, .. } => write!(f, "It has new prices, update {version}."),
             Note::Sells { shares, symbol, seen } => {
-                write!(f, "It sells {shares} shares of {symbol}, expecting {} each.", money(*seen))
+                let shares = many(shares.unsigned_abs(), "share");
+                write!(f, "It sells {shares} of {symbol}, expecting {} each.", money(*seen))
             }
             Note::Sold { shares, symbol, seen, paid, .. } => {
                 let off = (seen - paid) * shares;
-                write!(f, "{shares} shares of {symbol} are sold at {} each", money(*paid))?;
+                match shares {
+                    1 => write!(f, "1 share of {symbol} is sold at {}", money(*paid))?,
+                    _ => {
+                        write!(f, "{shares} shares of {symbol} are sold at {} each", money(*paid))?
+                    }
+                }
                 match off {
                     0 => f.write_str(", as expected."),
                     1.. => write!(f, ", {} less in all than expected.", money(off)),
@@ -177,7 +183,7 @@ impl fmt::Display for Note {
             }
             Note::Enough { most } => write!(
                 f,
-                "With this many rows a run is limited to {most} queries, so this one is not sent."
+                "With this many rows the limit for queries is {most}, so this one is not sent."
             ),
             Note::LastCopy => f.write_str(
                 "The limit for copied rows is reached, so this copy is not updated any more.",

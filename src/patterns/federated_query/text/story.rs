@@ -62,6 +62,11 @@ pub fn asks(question: &Question) -> String {
         Question::OverLimit { risk } => {
             format!("which clients with the risk profile “{risk}” hold more than their limit")
         }
+        Question::Movers { limit: 1, .. } => "which price moved most".to_string(),
+        Question::Largest { limit: 1 } => "which position is the largest".to_string(),
+        Question::Crowded { limit: 1 } => {
+            "which share is held most often, and what is the average holding".to_string()
+        }
         Question::Movers { limit, .. } => format!("which {limit} prices moved most"),
         Question::Largest { limit } => format!("which {limit} positions are the largest"),
         Question::Crowded { limit } => {
@@ -144,7 +149,10 @@ pub fn split(Splits { count, asked, left_out, pushes, catalog }: &Splits<'_>) ->
         1 => "1 sub-query".to_string(),
         count => format!("{count} sub-queries"),
     };
-    let mut text = format!("The query becomes {count}, for {}.", listed(asked));
+    let mut text = match asked {
+        [] => "The query needs no sub-query.".to_string(),
+        _ => format!("The query becomes {count}, for {}.", listed(asked)),
+    };
     if !pushes {
         text += " Without pushdown, sources send whole tables unless asked for certain keys.";
     }
@@ -256,11 +264,12 @@ pub fn doubled(who: &str) -> String {
 pub fn missing(source: &str, says_so: bool) -> String {
     match says_so {
         true => format!(
-            "The engine gets no rows from {source}. The result will lack them, and it will say so."
+            "The engine gets no rows from {source}, so it goes on without them and marks that \
+             source as missing."
         ),
         false => format!(
-            "The engine gets no rows from {source}. The result will lack them without saying so, \
-             because that rule is off."
+            "The engine gets no rows from {source}, so it goes on without them. The rule that \
+             marks a missing source is off."
         ),
     }
 }
@@ -417,8 +426,9 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: boo
 /// `exchange` is the node that executes the order.
 pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
     format!(
-        "The manager trusts the result and sells {shares} shares of {symbol}, expecting {} each. \
-         The order goes to the exchange, which is {exchange}.",
+        "The manager trusts the result and sells {} of {symbol}, expecting {} each. The order \
+         goes to the exchange, which is {exchange}.",
+        many(shares.unsigned_abs(), "share"),
         money(price)
     )
 }

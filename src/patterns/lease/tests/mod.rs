@@ -19,6 +19,7 @@ macro_rules! first {
 }
 
 mod algorithm;
+mod captions;
 mod claims;
 mod drift;
 mod failures;

@@ -3,6 +3,7 @@
 
 mod algorithm;
 #[cfg(not(target_arch = "wasm32"))]
+mod captions;
 mod data;
 mod failures;
 mod story;

@@ -1,0 +1,16 @@
+//! Captions that were false in particular runs.
+
+use super::{run, told};
+
+fn part(query: &str, id: &str) -> String {
+    let trace = run(query);
+    let found = told(&trace).into_iter().find(|(name, _)| *name == id);
+    found.unwrap_or_else(|| panic!("“{id}” is not told in {query}")).1.to_string()
+}
+
+#[test]
+fn a_freshness_bound_is_recommended_only_if_replicas_would_enforce_it() {
+    assert!(part("latency=constant", "pays").contains("freshness bound"));
+    let unenforced = "latency=constant&freshness=3s&off=reject-old";
+    assert!(!part(unenforced, "pays").contains("freshness bound"));
+}

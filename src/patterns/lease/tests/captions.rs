@@ -1,0 +1,41 @@
+//! Captions do not rely on a rule that is off, and blame one only if it would have helped.
+
+use super::run;
+use crate::patterns::testing::support::agreement::texts;
+
+#[track_caller]
+fn told(query: &str, id: &str) -> String {
+    let part = run(query).beats.into_iter().find(|part| part.name == id && part.at.is_some());
+    part.unwrap_or_else(|| panic!("“{id}” is not told in {query}")).text
+}
+
+#[test]
+fn a_late_write_that_fencing_would_accept_is_not_blamed_on_the_store() {
+    // Node B takes over, but its token never reaches the store.
+    let unseen = "latency=constant&skip=all&do=0.cut.B-S~1s.update.A.95~1.01s.pause.A~8s.resume.A";
+    let seen = unseen.replace("0.cut.B-S~", "");
+    for off in ["fencing=off", "off=reject-lower"] {
+        let without = |query: &str| told(&format!("{off}&{query}"), "late-write");
+        assert_eq!(without(unseen), told(unseen, "late-write"), "{off}");
+        assert_ne!(without(&seen), without(unseen), "{off}");
+    }
+}
+
+#[test]
+fn no_text_promises_what_a_rule_that_is_off_would_do() {
+    for (off, promise) in [
+        ("reject-lower", "rejects tokens"),
+        ("one-at-a-time", "waits for 5"),
+        ("check-first", "may change it"),
+    ] {
+        for text in texts(&run(&format!("off={off}"))) {
+            assert!(!text.contains(promise), "{off}: {text}");
+        }
+    }
+}
+
+#[test]
+fn an_expiry_names_only_the_nodes_that_are_notified() {
+    assert!(told("skip=all&do=1s.crash.A", "expiry").contains("notifies Node B"));
+    assert!(!told("skip=all&do=0.crash.B~1s.crash.A", "expiry").contains("asked"));
+}

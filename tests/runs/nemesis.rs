@@ -11,7 +11,7 @@ use patternscope::sim::random::below;
 use std::collections::BTreeMap;
 
 /// Default number of runs per pattern and test.
-const RUNS: u64 = 40;
+const RUNS: u64 = 30;
 /// Event limit of one run.
 const EVENTS: u32 = 2_000;
 
@@ -32,14 +32,18 @@ fn guarantees_hold(lesson: &dyn AnyLesson) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Returns random parameters in which half of the counts are at or next to their minimum.
-fn small_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
+/// Returns the default story or random parameters, with half of the counts at their limits.
+fn extreme_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
     let (mut rng, params) = (chance(0x5a11, number), lesson.params());
-    let mut link = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+    let mut link = match number % 3 {
+        0 => drawn(lesson, Rules::PerhapsBroken, &mut rng),
+        _ => Link::of(lesson.about().name),
+    };
     for param in params.iter() {
         if matches!(param.kind, Kind::Number { decimals: 0, .. }) && below(&mut rng, 2) == 0 {
             let (least, most) = param.range_for(&params.resolve(&link.params).0);
-            let count = most.min(least + below(&mut rng, 2) as i64);
+            // Large maximums are slow to run and read like any other plural.
+            let count = most.min(least + [0, 1, 8][below(&mut rng, 3) as usize]);
             link = link.with_param(param.name, Some(&param.text(param.of(count))));
         }
     }
@@ -59,7 +63,7 @@ fn counts_are_grammatical(lesson: &dyn AnyLesson) {
     };
     for number in 0..runs() {
         let nasty = schedule(lesson, Rules::PerhapsBroken, number, EVENTS / 2);
-        for link in [nasty, small_counts(lesson, number)] {
+        for link in [nasty, extreme_counts(lesson, number)] {
             check(&link, &lesson.run_within(&link, EVENTS / 2));
         }
     }

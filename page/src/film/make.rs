@@ -32,6 +32,16 @@ pub enum Format {
     Video,
 }
 
+impl Format {
+    /// Returns the message shown when a film in this format could not be made.
+    fn failure(self) -> &'static str {
+        match self {
+            Format::Gif => "The browser could not make the GIF. Try again, or choose fewer events.",
+            Format::Video => "The browser could not record the video. Try again, or choose GIF.",
+        }
+    }
+}
+
 /// The film that somebody wants.
 #[derive(Clone, PartialEq)]
 pub struct Order {
@@ -101,7 +111,8 @@ pub fn make(order: Order, told: Callback<News>) -> Making {
         let saved = match made {
             Ok(None) => return,
             Ok(Some(film)) => download(&name, &film).map(|()| film.size()),
-            Err(error) => Err(error),
+            Err(_) if stopped.get() => return,
+            Err(_) => return told.emit(News::Over(order.format.failure().to_string())),
         };
         let size =
             saved.as_ref().map_or(String::new(), |size| format!(" It has {}.", bytes(*size)));
@@ -126,8 +137,10 @@ pub fn still(session: &Rc<Session>, told: Callback<String>) {
             let below = if said.text == happened { String::new() } else { happened };
             let said = Caption { below, ..said };
             studio.draw(shot, &said).await?;
-            let drawn = Promise::new(&mut |done, _| {
-                let _ = studio.canvas.to_blob(&done);
+            let drawn = Promise::new(&mut |done, failed| {
+                if let Err(error) = studio.canvas.to_blob(&done) {
+                    let _ = failed.call1(&JsValue::NULL, &error);
+                }
             });
             let picture = JsFuture::from(drawn).await?.dyn_into::<Blob>()?;
             download(&name, &picture)

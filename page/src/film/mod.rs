@@ -6,6 +6,7 @@ mod lines;
 mod make;
 mod picture;
 mod plan;
+mod recording;
 mod reel;
 mod video;
 

@@ -3,11 +3,10 @@
 use super::make::{Order, Stopped, pause, visible};
 use super::picture::Studio;
 use super::plan::Plan;
-use js_sys::{Array, Date, Promise};
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, BlobEvent, BlobPropertyBag, MediaRecorder, MediaRecorderOptions};
+use super::recording::Recording;
+use js_sys::Date;
+use wasm_bindgen::JsValue;
+use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};
 
 /// What presentations open comes first.
 const KINDS: [&str; 4] =
@@ -39,7 +38,8 @@ pub fn most(order: &Order, ms: u32) -> usize {
     (bits(order) / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
 
-/// Plays the film once; `None` when it was stopped.
+/// Plays the film once and records it. Returns `None` if the user stopped it, and an error if the
+/// recording failed or is empty.
 pub async fn record(
     order: &Order,
     plan: &Plan,
@@ -54,15 +54,7 @@ pub async fn record(
     let stream = studio.canvas.capture_stream()?;
     let recorder =
         MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options)?;
-    let parts = Array::new();
-    let keep = {
-        let parts = parts.clone();
-        Closure::<dyn FnMut(BlobEvent)>::new(move |event: BlobEvent| {
-            parts.push(&event.data().into());
-        })
-    };
-    recorder.set_ondataavailable(Some(keep.as_ref().unchecked_ref()));
-    let over = Promise::new(&mut |done, _| recorder.set_onstop(Some(&done)));
+    let recording = Recording::of(&recorder);
     let whole = f64::from(plan.ms().max(1));
     let mut played = 0.0;
     let mut due = 0.0;
@@ -82,6 +74,7 @@ pub async fn record(
         }
         due += f64::from(shot.ms);
         while !stopped.get() {
+            recording.check()?;
             let left = due - Date::now();
             if !visible() {
                 // Browsers let hidden pages sleep: the film waits.
@@ -98,18 +91,12 @@ pub async fn record(
             pause(left.min(AGAIN_MS)).await;
             studio.again()?;
         }
+        if stopped.get() {
+            return Ok(None);
+        }
         played += f64::from(shot.ms);
         told(played / whole);
-        if stopped.get() {
-            break;
-        }
     }
-    recorder.stop()?;
-    JsFuture::from(over).await?;
-    if stopped.get() {
-        return Ok(None);
-    }
-    let options = BlobPropertyBag::new();
-    options.set_type(kind.split(';').next().unwrap_or(kind));
-    Blob::new_with_blob_sequence_and_options(&parts, &options).map(Some)
+    let file = recording.finish(kind.split(';').next().unwrap_or(kind)).await;
+    if stopped.get() { Ok(None) } else { file.map(Some) }
 }

@@ -28,7 +28,7 @@ patternscope --check NAME <pattern>
 patternscope --grade <exercise> FILE
 patternscope --algorithm <pattern or link>
 patternscope --serve [PORT or ADDRESS]
-patternscope --pages FOLDER
+patternscope --pages FOLDER [URL]
 
   <link>          the whole link as one argument, with or without #/, such as
                   'quorum?n=5&r=2&w=2&do=12ms.crash.E'; an address that was pasted from a mail or
@@ -57,7 +57,8 @@ patternscope --pages FOLDER
                   them, from the file or from standard input for -; prints CSV for a spreadsheet
   --serve         serves the page that is beside this program or in dist, to this machine only
                   unless an address such as 0.0.0.0:8080 says otherwise
-  --pages FOLDER  writes what can be read without an engine into the folder of a built page
+  --pages FOLDER  writes what can be read without an engine into the folder of a built page;
+                  with the URL of the site, also a sitemap and absolute og: tags
 
 What a link asks for and cannot be is complained about, and a default is used instead: the
 complaints are part of the text and of the document; with --seeds they go to standard error.";
@@ -99,7 +100,7 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "--help" | "-h" => return writeln!(out, "{USAGE}").map_err(|e| e.to_string()),
-            "--pages" => return pages(args.next()),
+            "--pages" => return pages(args.next(), args.next()),
             "--grade" => {
                 let [exercise, file] = [args.next(), args.next()];
                 return grade::grade(&catalog(), exercise.as_deref(), file.as_deref(), out);
@@ -141,9 +142,9 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
     print(lesson, &link, form, out).map_err(|e| e.to_string())
 }
 
-fn pages(folder: Option<String>) -> Result<(), String> {
+fn pages(folder: Option<String>, url: Option<String>) -> Result<(), String> {
     let folder = folder.ok_or("--pages needs the folder of a built page, such as dist")?;
-    site::write(Path::new(&folder))
+    site::write(Path::new(&folder), url.as_deref())
 }
 
 fn seeds(text: Option<String>) -> Result<Range<u64>, String> {

@@ -1,5 +1,5 @@
 // Keeps the files of one build, answers from them, and leaves everything else alone.
-// xtask/src/seal.rs writes the first lines: VERSION, and FILES with "./" for the page itself.
+// xtask/src/seal.rs writes the first lines: VERSION and FILES.
 
 const SCOPE = registration.scope;
 const OURS = `patternscope ${SCOPE} `;
@@ -15,14 +15,20 @@ addEventListener('fetch', (event) => {
 });
 
 async function keep() {
-  const cache = await caches.open(CACHE);
-  await cache.addAll(FILES.map((name) => new Request(name, { cache: 'no-cache' })));
+  const responses = await Promise.all(FILES.map(download));
   // A host in the middle of an upload mixes two builds; the browser will try again later.
-  const page = await (await cache.match('./')).text();
-  if (!page.includes(VERSION)) {
-    await caches.delete(CACHE);
-    throw new Error('The host has not yet all files of this version.');
-  }
+  const page = await responses[FILES.indexOf('index.html')].clone().text();
+  if (!page.includes(VERSION)) throw new Error('The host has not yet all files of this version.');
+  const cache = await caches.open(CACHE);
+  await Promise.all(FILES.map((name, at) => cache.put(name, responses[at])));
+}
+
+// Returns a copy of the response. Some hosts redirect x.html to x, and browsers reject a redirected
+// response as the answer to a navigation.
+async function download(name) {
+  const response = await fetch(name, { cache: 'no-cache' });
+  if (!response.ok) throw new Error(`The host answered ${response.status} for ${name}.`);
+  return new Response(await response.blob(), { headers: response.headers });
 }
 
 async function forget() {
@@ -34,8 +40,8 @@ async function forget() {
 function nameOf(url) {
   if (!url.startsWith(SCOPE)) return null;
   const path = url.slice(SCOPE.length).split(/[?#]/, 1)[0];
-  const name = path === '' || path === 'index.html' ? './' : path;
-  return FILES.includes(name) ? name : null;
+  // After such a redirect, the address bar and bookmarks have the name without ".html".
+  return [path || 'index.html', `${path}.html`].find((name) => FILES.includes(name));
 }
 
 async function answer(name, request) {

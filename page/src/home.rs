@@ -25,11 +25,16 @@ use yew::prelude::*;
 thread_local! {
     /// The pictures of patterns, by their names.
     static PICTURES: RefCell<Vec<(&'static str, Rc<str>)>> = const { RefCell::new(Vec::new()) };
+    /// Markup of the links to the static documents. Empty in a development build, which has none.
+    static DOCUMENTS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Keeps the pictures that came with the page, before it is replaced.
-pub fn keep_pictures() {
+/// Keeps the pictures and document links of the static home page, before it is replaced.
+pub fn keep_static_parts() {
     let Some(document) = window().document() else { return };
+    if let Ok(Some(links)) = document.query_selector("#home .documents") {
+        DOCUMENTS.set(links.outer_html());
+    }
     for Entry { pattern, .. } in entries() {
         let css = format!("#home [data-picture={pattern}]");
         let drawn = document.query_selector(&css).ok().flatten().map(|it| it.inner_html());
@@ -111,7 +116,9 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
     }
     let shown =
         home(catalog, standing, |name| drawn(name).map_or_else(String::new, |it| it.to_string()));
-    html! { <main class="home">{ raw(shown.into_string()) }</main> }
+    let mut markup = shown.into_string();
+    DOCUMENTS.with_borrow(|links| markup.push_str(links));
+    html! { <main class="home">{ raw(markup) }</main> }
 }
 
 /// Markup that was escaped where it was made.

@@ -64,7 +64,7 @@ pub fn begin() {
 pub fn mount() {
     panic::watch();
     keys::watch_focus();
-    home::keep_pictures();
+    home::keep_static_parts();
     arrival::when_here(|catalog| {
         let catalog = Rc::new(catalog);
         yew::Renderer::<App>::with_props(Begin { catalog }).render();

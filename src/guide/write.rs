@@ -4,6 +4,10 @@ use super::document;
 use super::read::{Item, Section};
 use maud::{Markup, html};
 
+/// Address of the lab, relative to a document. It names the file because some hosts have no folder
+/// indexes.
+pub(crate) const LAB: &str = "./index.html";
+
 /// Where links of a page lead: it is a part of the lab, or a document in a folder beside it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Place {
@@ -19,7 +23,7 @@ impl Place {
         let link = crate::lesson::Link::parse(link).address();
         match self {
             Place::Lab => format!("#{link}"),
-            Place::Document => format!("./#{link}"),
+            Place::Document => format!("{LAB}#{link}"),
         }
     }
 

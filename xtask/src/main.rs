@@ -24,7 +24,8 @@ Usage: cargo xtask <command>
 
 Commands:
   serve [--port N] [--open]   Serve the page, rebuilding it at each edit (port 8080)
-  build                       Build the release page into dist/, for any static host
+  build [--site-url URL]      Build the release page into dist/, for any static host; with its
+                              public URL, also write a sitemap and absolute og: tags
   package                     Make one archive of the page and the native command that serves it
   test [step ...]             Run all checks, or only the steps named
   bench                       Print speeds, native and in the browser, and sizes, with the aims
@@ -45,6 +46,7 @@ Environment:
   FIREFOX, GECKODRIVER   The same
   BENCH_MINUTES          How long `bench` plays to see whether memory grows (5)
   AXE                    The script axe.min.js of axe-core, instead of the one that npm installs
+  PATTERNSCOPE_SITE_URL  The default for `--site-url`
   XDG_CACHE_HOME         Where tools are kept (default ~/.cache, in the folder patternscope)
 ";
 
@@ -72,8 +74,11 @@ fn run(args: Vec<String>) -> Result {
             page::serve(&mut Toolbox::open()?, &options)
         }
         "build" => {
-            no_more("build", rest)?;
-            page::build(&mut Toolbox::open()?)
+            let mut toolbox = Toolbox::open()?;
+            if let Some(url) = site_url(rest)? {
+                toolbox.shell.set(seal::SITE_URL, url);
+            }
+            page::build(&mut toolbox)
         }
         "package" => {
             no_more("package", rest)?;
@@ -106,6 +111,21 @@ fn no_more(command: &str, rest: &[String]) -> Result {
     }
 }
 
+/// Parses the arguments of `build`. The native command validates the URL fully, but only at the end
+/// of the build, so the common mistake is caught here.
+fn site_url(rest: &[String]) -> Result<Option<&str>> {
+    let is_url = |url: &str| url.starts_with("https://") || url.starts_with("http://");
+    match rest {
+        [flag, url, more @ ..] if flag == "--site-url" && is_url(url) => {
+            no_more("build", more).map(|()| Some(url.as_str()))
+        }
+        [flag, ..] if flag == "--site-url" => {
+            Err("`--site-url` needs an address such as https://example.org/lab/.".to_owned())
+        }
+        _ => no_more("build", rest).map(|()| None),
+    }
+}
+
 /// Relative to where the user typed the command, not to the workspace.
 fn screenshot_folder(rest: &[String]) -> Result<Option<PathBuf>> {
     match rest {
@@ -114,5 +134,21 @@ fn screenshot_folder(rest: &[String]) -> Result<Option<PathBuf>> {
             .map(Some)
             .map_err(|error| format!("`{folder}` cannot be a folder: {error}.")),
         [word] | [_, word, ..] => no_more("screenshots", std::slice::from_ref(word)).map(|()| None),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn build_takes_an_optional_site_url() {
+        let parse = |line: &str| {
+            let words: Vec<_> = line.split_whitespace().map(str::to_owned).collect();
+            super::site_url(&words).map(|url| url.map(str::to_owned))
+        };
+        assert_eq!(parse(""), Ok(None));
+        assert_eq!(parse("--site-url https://a.org/b"), Ok(Some("https://a.org/b".to_owned())));
+        for line in ["--site-url", "--site-url a.org", "--site-url https://a.org b", "--site"] {
+            assert!(parse(line).is_err(), "{line}");
+        }
     }
 }

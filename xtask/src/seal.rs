@@ -28,6 +28,9 @@ use crate::tools::Toolbox;
 /// program is to be taken apart.
 pub const APART: &str = "PATTERNSCOPE_APART";
 
+/// Environment variable with the public address of the site, for the sitemap and link previews.
+pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
+
 /// What the page may do. Yew writes style attributes; a saved drawing is an image made here.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
@@ -67,7 +70,7 @@ fn write_documents(folder: &Path) -> Result {
     }
     let toolbox = Toolbox::open()?;
     let mut command = toolbox.shell.cargo("run --quiet --package patternscope -- --pages");
-    shell::run(command.arg(folder))
+    shell::run(command.arg(folder).args(env::var_os(SITE_URL).filter(|url| !url.is_empty())))
 }
 
 fn trunk_says(variable: &str) -> Result<PathBuf> {
@@ -233,12 +236,7 @@ fn replace_one(text: &str, from: &str, to: &str) -> Result<String> {
 }
 
 fn sealed_worker(worker: &str, version: &str, files: &[File]) -> String {
-    // Some hosts answer index.html with a redirection to its folder, which cannot be kept.
-    let name = |file: &File| match file.name.as_str() {
-        "index.html" => "./".to_owned(),
-        name => name.to_owned(),
-    };
-    let names = files.iter().map(name).collect::<Vec<_>>();
+    let names: Vec<_> = files.iter().map(|file| &file.name).collect();
     format!("const VERSION = {};\nconst FILES = {};\n{worker}", json!(version), json!(names))
 }
 
@@ -362,7 +360,8 @@ mod tests {
     fn the_worker_knows_its_version_and_its_files() {
         let files = [file("a/b.png", b""), file("index.html", b"")];
         let worker = sealed_worker("rest", "v1", &files);
-        assert_eq!(worker, "const VERSION = \"v1\";\nconst FILES = [\"a/b.png\",\"./\"];\nrest");
+        let files = r#"const FILES = ["a/b.png","index.html"];"#;
+        assert_eq!(worker, format!("const VERSION = \"v1\";\n{files}\nrest"));
     }
 
     #[test]

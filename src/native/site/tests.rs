@@ -1,0 +1,127 @@
+//! Tests of the files that `--pages` writes.
+
+use super::*;
+use std::path::PathBuf;
+
+const INDEX: &str = "<head><meta name=\"description\" content=\"Run &amp; learn\">\
+    <title>patternscope</title><link rel=\"stylesheet\" href=\"./style-1.css\"></head>\
+    <main class=\"arrival\">…</main>";
+
+/// A temporary folder with a built page.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn with_pages(name: &str, url: Option<&str>) -> Folder {
+        let name = format!("patternscope-pages-{name}-{}", std::process::id());
+        let folder = Folder(std::env::temp_dir().join(name));
+        fs::create_dir_all(&folder.0).expect("a folder");
+        fs::write(folder.0.join("index.html"), INDEX).expect("a file");
+        write(&folder.0, url).expect("written");
+        folder
+    }
+
+    fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.0.join(file)).expect(file)
+    }
+
+    fn documents(&self) -> Vec<String> {
+        let entries = fs::read_dir(&self.0).expect("a folder").flatten();
+        let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
+        let names: Vec<_> =
+            names.filter(|name| name.ends_with(".html") && name != "index.html").collect();
+        assert_eq!(names.len(), super::entries().len() + Page::all().len());
+        names
+    }
+
+    /// Returns the values of an Open Graph property in the head of `file`.
+    fn property(&self, file: &str, name: &str) -> Vec<String> {
+        let page = self.read(file);
+        let (head, _) = page.split_once("</head>").expect("a head");
+        let tags = head.split('<').filter(|tag| attribute(tag, "property") == Some(name));
+        tags.filter_map(|tag| attribute(tag, "content")).map(str::to_string).collect()
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.0);
+    }
+}
+
+#[test]
+fn a_built_page_gets_its_documents() {
+    let folder = Folder::with_pages("documents", None);
+    let home = folder.read("index.html");
+    assert!(home.contains("id=\"home\"") && home.contains("<main class=\"arrival\">…</main>"));
+    assert_eq!(home.matches("data-picture=").count(), entries().len());
+    let quorum = folder.read("quorum.html");
+    assert!(quorum.contains("href=\"./style-1.css\"") && quorum.contains("index.html#/quorum?at="));
+    assert!(folder.read("glossary.html").contains("<dt>"));
+    assert!(write(&folder.0.join("absent"), None).is_err(), "there is no page");
+}
+
+#[test]
+fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
+    let folder = Folder::with_pages("links", None);
+    let home = folder.read("index.html");
+    for file in folder.documents() {
+        assert!(home.contains(&format!("<a href=\"{file}\">")), "{file}");
+        let page = folder.read(&file);
+        let tags = page.split('<').filter(|tag| tag.starts_with("a ") || tag.starts_with("iframe"));
+        for link in tags.filter_map(|tag| attribute(tag, "href").or(attribute(tag, "src"))) {
+            let target = link.split('#').next().unwrap_or_default();
+            assert!(folder.0.join(target).is_file(), "{file} links to {link}");
+        }
+    }
+}
+
+#[test]
+fn the_home_page_of_a_development_build_links_to_no_document() {
+    let home = home(&catalog(), |_| Standing::New, |_| String::new()).into_string();
+    assert!(!home.contains(".html"));
+}
+
+#[test]
+fn a_site_url_gives_a_sitemap_and_absolute_tags() {
+    let folder = Folder::with_pages("url", Some("https://example.org/r&d"));
+    let (site, sitemap) = ("https://example.org/r&amp;d/", folder.read("sitemap.xml"));
+    let documents = folder.documents();
+    assert_eq!(sitemap.matches("<loc>").count(), documents.len() + 1);
+    let pages = documents.iter().map(|file| (file.as_str(), format!("{site}{file}")));
+    for (file, url) in pages.chain([("index.html", site.to_string())]) {
+        assert!(sitemap.contains(&format!("<url><loc>{url}</loc></url>")), "{file}");
+        assert_eq!(folder.property(file, "og:url"), [url]);
+        assert_eq!(folder.property(file, "og:image"), [format!("{site}preview.png")]);
+    }
+    assert_eq!(folder.property("index.html", "og:description"), ["Run &amp; learn"]);
+    assert!(!folder.0.join("robots.txt").exists());
+}
+
+#[test]
+fn a_site_url_can_be_added_by_a_second_run() {
+    let url = Some("https://example.org");
+    let folder = Folder::with_pages("twice", None);
+    assert!(!folder.0.join("sitemap.xml").exists());
+    assert!(folder.property("index.html", "og:url").is_empty());
+    assert_eq!(folder.property("index.html", "og:image"), ["./preview.png"]);
+    write(&folder.0, url).expect("written");
+    assert!(folder.read("index.html") == Folder::with_pages("once", url).read("index.html"));
+    assert!(folder.read("robots.txt").contains("Sitemap: https://example.org/sitemap.xml\n"));
+}
+
+#[test]
+fn a_site_url_names_a_folder_or_its_index() {
+    for (url, home, document) in [
+        ("https://a.org", "https://a.org/", "https://a.org/x.html"),
+        ("http://a.org:81/b/", "http://a.org:81/b/", "http://a.org:81/b/x.html"),
+        ("https://a.org/b/index.html", "https://a.org/b/index.html", "https://a.org/b/x.html"),
+    ] {
+        let sitemap = SiteUrl::parse(url).expect(url).sitemap(["x.html"].into_iter());
+        for address in [home, document] {
+            assert!(sitemap.contains(&format!("<loc>{address}</loc>")), "{sitemap}");
+        }
+    }
+    for url in ["", "a.org", "/lab/", "https://", "https:///b", "https://a.org/#/", "http://a b"] {
+        assert!(SiteUrl::parse(url).is_err(), "{url}");
+    }
+}

@@ -20,7 +20,7 @@ use fantoccini::error::CmdError;
 use fantoccini::wd::{Capabilities, WebDriverCompatibleCommand};
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use crate::{chromium, firefox};
@@ -123,6 +123,8 @@ impl Driver {
             Browser::Chromium => chromium::complete(&mut capabilities, &self.profile),
             Browser::Firefox => firefox::complete(&mut capabilities),
         }
+        // The default of 30 s is too short for axe-core on a busy machine.
+        capabilities.insert("timeouts".to_owned(), json!({ "script": 180_000 }));
         let mut builder = ClientBuilder::new(HttpConnector::new());
         builder.capabilities(capabilities);
         let url = format!("http://127.0.0.1:{port}");

@@ -4,13 +4,14 @@
 use std::env;
 use std::path::PathBuf;
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use fantoccini::error::CmdError;
 use fantoccini::wd::Capabilities;
 use serde_json::{Value, json};
 
 use crate::driver::{Device, Driver, explain};
+use crate::page::PATIENCE;
 
 /// BiDi is not used, and its fixed port would keep a second driver from starting.
 pub const DRIVER_ARGS: [&str; 2] = ["--allow-system-access", "--websocket-port=0"];
@@ -62,7 +63,8 @@ pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
 fn wait_for_size(driver: &Driver, size: Option<(u32, u32)>) -> Result<(), String> {
     let Some((width, height)) = size else { return Ok(()) };
     let script = "return [innerWidth, innerHeight]";
-    for _ in 0..200 {
+    let deadline = Instant::now() + PATIENCE;
+    while Instant::now() < deadline {
         let now = driver.block_on(driver.client().execute(script, Vec::new())).map_err(explain)?;
         if now == json!([width, height]) {
             return Ok(());

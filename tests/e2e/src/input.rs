@@ -115,7 +115,7 @@ impl Page {
     /// Left, top, width and height in the viewport.
     #[track_caller]
     pub fn rect(&self, css: &str) -> (f64, f64, f64, f64) {
-        self.wait_for(css);
+        self.wait_still(css);
         let sides = self.exec(&format!(
             "const r = document.querySelector({css:?}).getBoundingClientRect();
             return [r.left, r.top, r.width, r.height]"
@@ -136,6 +136,7 @@ impl Page {
 
     #[track_caller]
     fn keys(&self, goal: &str, keys: &[(char, bool)]) {
+        self.wait_idle();
         self.once(goal, async |client| {
             let mut actions = KeyActions::new("keyboard".to_owned());
             for &(value, down) in keys {
@@ -150,6 +151,7 @@ impl Page {
 
     #[track_caller]
     fn mouse(&self, goal: &str, moves: &[PointerAction]) {
+        self.wait_idle();
         self.once(goal, async |client| {
             let start = MouseActions::new("mouse".to_owned());
             let actions = moves.iter().cloned().fold(start, MouseActions::then);

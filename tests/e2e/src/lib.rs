@@ -8,6 +8,7 @@ mod axe;
 mod chromium;
 mod driver;
 mod firefox;
+mod idle;
 mod input;
 mod page;
 mod pool;
@@ -19,7 +20,7 @@ use std::path::PathBuf;
 pub use driver::{Browser, ColorScheme};
 pub use fantoccini::key::Key;
 pub use page::Page;
-pub use server::StaticServer;
+pub use server::{Host, StaticServer};
 
 /// The folder of the built page.
 pub fn dist_folder() -> PathBuf {

@@ -15,14 +15,17 @@ use crate::driver::{Browser, ColorScheme, explain};
 use crate::pool::Lent;
 use crate::server::StaticServer;
 
-/// How long a call waits for what it looks for. Much more than any page should need.
-const PATIENCE: Duration = Duration::from_secs(15);
+/// How long a call waits for what it looks for. Only a failing test waits this long, so the limit
+/// allows for a machine that is many times slower than usual.
+pub(crate) const PATIENCE: Duration = Duration::from_secs(90);
+const DESKTOP: (u32, u32) = (1440, 900);
 const POLL: Duration = Duration::from_millis(40);
 
 /// The page in a browser that it has to itself.
 ///
 /// Calls that name an element by CSS selector take the first that matches and wait for one to
-/// appear. A call that fails panics, naming what it looked for; a test that fails for whatever
+/// appear. Calls that read or act first wait until the page has rendered all earlier input.
+/// A call that fails panics, naming what it looked for; a test that fails for whatever
 /// reason leaves a screenshot in `target/e2e-failures/`.
 pub struct Page {
     driver: Lent,
@@ -30,11 +33,18 @@ pub struct Page {
 }
 
 impl Page {
-    /// Starts a browser and opens a link into the page, such as `#/quorum?at=17`.
+    /// Opens a link into the page, such as `#/quorum?at=17`, in a viewport of 1440 by 900 pixels.
     #[track_caller]
     pub fn open(link: &str) -> Self {
+        Self::open_sized(link, DESKTOP.0, DESKTOP.1)
+    }
+
+    /// Opens a link in a viewport of the given size.
+    #[track_caller]
+    pub fn open_sized(link: &str, width: u32, height: u32) -> Self {
         match Self::start() {
             Ok(page) => {
+                page.set_viewport(width, height);
                 page.visit(link);
                 page
             }
@@ -61,11 +71,17 @@ impl Page {
     /// Loads the page anew at this link, as somebody does who was sent it.
     #[track_caller]
     pub fn visit(&self, link: &str) {
-        let url = self.server.url() + link;
+        self.visit_url(&(self.server.url() + link));
+    }
+
+    /// Loads an absolute address, for tests that run a server of their own.
+    #[track_caller]
+    pub fn visit_url(&self, url: &str) {
         // From another document: a change of the fragment alone would not load anything.
         self.once("leave the page", async |client| client.goto("about:blank").await);
-        self.once(&format!("open `{link}`"), async |client| client.goto(&url).await);
+        self.once(&format!("open `{url}`"), async |client| client.goto(url).await);
         self.pretend_on();
+        self.wait_loaded();
     }
 
     /// From here on every call is about the first frame in the page.
@@ -78,17 +94,20 @@ impl Page {
     pub fn reload(&self) {
         self.once("reload the page", async |client| client.refresh().await);
         self.pretend_on();
+        self.wait_loaded();
     }
 
     /// The browser's back button.
     #[track_caller]
     pub fn back(&self) {
+        self.wait_idle();
         self.once("go back", async |client| client.back().await);
     }
 
     /// The browser's forward button.
     #[track_caller]
     pub fn forward(&self) {
+        self.wait_idle();
         self.once("go forward", async |client| client.forward().await);
     }
 
@@ -101,17 +120,19 @@ impl Page {
 
     #[track_caller]
     pub fn wait_for(&self, css: &str) {
-        self.with_element(&format!("find `{css}`"), css, async |_| Ok(()));
+        self.eventually(&format!("find `{css}`"), async |client| find(client, css).await.map(drop));
     }
 
     #[track_caller]
     pub fn wait_gone(&self, css: &str) {
+        self.wait_idle();
         self.wait_until(&format!("`{css}` gone"), &format!("!document.querySelector({css:?})"));
     }
 
     /// Waits until the element's visible text contains the words.
     #[track_caller]
     pub fn wait_text(&self, css: &str, words: &str) {
+        self.wait_idle();
         let goal = format!("see \"{words}\" in `{css}`");
         self.eventually(&goal, async |client| {
             let text = find(client, css).await?.text().await.map_err(explain)?;
@@ -151,6 +172,7 @@ impl Page {
     /// How many elements match right now.
     #[track_caller]
     pub fn count(&self, css: &str) -> usize {
+        self.wait_idle();
         let goal = format!("count `{css}`");
         self.once(&goal, async |client| client.find_all(Locator::Css(css)).await).len()
     }
@@ -158,6 +180,7 @@ impl Page {
     /// Waits until exactly so many match: what was opened or changed is drawn a moment later.
     #[track_caller]
     pub fn wait_count(&self, css: &str, count: usize) {
+        self.wait_idle();
         let found = format!("document.querySelectorAll({css:?}).length");
         self.wait_until(&format!("{count} of `{css}`"), &format!("{found} == {count}"));
     }
@@ -173,9 +196,9 @@ impl Page {
     #[track_caller]
     pub fn click(&self, css: &str) {
         let goal = format!("click `{css}`");
+        self.wait_still(css);
         // Firefox's driver finds no place to click in a group of an SVG drawing.
         if self.browser() == Browser::Firefox {
-            self.wait_for(css);
             let group = format!("return document.querySelector({css:?}) instanceof SVGGElement");
             if self.exec(&group) == true {
                 return self.click_group(css);
@@ -192,6 +215,7 @@ impl Page {
             "//*[self::button or self::a or self::label or self::summary or @role]\
              [normalize-space()={quote}{text}{quote}]"
         );
+        self.wait_drawn();
         self.eventually(&format!("click the text \"{text}\""), async |client| {
             let element = client.find(Locator::XPath(&path)).await.map_err(explain)?;
             element.click().await.map_err(explain)
@@ -208,6 +232,7 @@ impl Page {
     /// Runs JavaScript in the page and returns what it returns.
     #[track_caller]
     pub fn exec(&self, script: &str) -> Value {
+        self.wait_idle();
         self.once("run JavaScript", async |client| client.execute(script, Vec::new()).await)
     }
 
@@ -231,6 +256,7 @@ impl Page {
         let size = Some((width, height));
         let result = self.driver.pretend(|device| (device.size, device.scale) = (size, zoom));
         succeed(&format!("be {width} by {height} pixels large"), result);
+        self.wait_drawn();
     }
 
     #[track_caller]
@@ -249,12 +275,14 @@ impl Page {
         let features: Vec<_> = features.iter().map(own).collect();
         let result = self.driver.pretend(|device| device.features = features);
         succeed("emulate media features", result);
+        self.wait_drawn();
     }
 
     /// Lays the page out for paper, at the width of the viewport.
     #[track_caller]
     pub fn emulate_print(&self) {
         succeed("emulate paper", self.driver.pretend(|device| device.medium = "print"));
+        self.wait_drawn();
     }
 
     #[track_caller]
@@ -297,6 +325,7 @@ impl Page {
         css: &str,
         act: impl AsyncFn(&Element) -> Result<T, CmdError>,
     ) -> T {
+        self.wait_idle();
         self.eventually(goal, async |client| act(&find(client, css).await?).await.map_err(explain))
     }
 
@@ -312,7 +341,11 @@ impl Page {
 
     /// Tries again until it works: the page draws in its own time, and replaces elements.
     #[track_caller]
-    fn eventually<T>(&self, goal: &str, act: impl AsyncFn(&Client) -> Result<T, String>) -> T {
+    pub(crate) fn eventually<T>(
+        &self,
+        goal: &str,
+        act: impl AsyncFn(&Client) -> Result<T, String>,
+    ) -> T {
         let deadline = Instant::now() + PATIENCE;
         let result = self.driver.block_on(async {
             loop {

@@ -17,6 +17,17 @@ const MOUNT: &str = "/some/where/";
 /// A browser opens connections in advance and may never use them.
 const PATIENCE: Duration = Duration::from_secs(20);
 
+/// How a host maps addresses to files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Host {
+    /// Serves `index.html` for a folder.
+    Plain,
+    /// Redirects `x.html` to `x` and `index.html` to its folder, as Cloudflare Pages does.
+    CleanUrls,
+    /// Serves files by their full names only, as an object store does.
+    NoIndexes,
+}
+
 pub struct StaticServer {
     address: SocketAddr,
     over: Arc<AtomicBool>,
@@ -25,6 +36,11 @@ pub struct StaticServer {
 
 impl StaticServer {
     pub fn start(folder: PathBuf) -> Result<Self, String> {
+        Self::start_as(Host::Plain, folder)
+    }
+
+    /// Serves the folder the way `host` would.
+    pub fn start_as(host: Host, folder: PathBuf) -> Result<Self, String> {
         if !folder.join("index.html").is_file() {
             let folder = folder.display();
             return Err(format!("There is no page in {folder}: run `cargo xtask build` first."));
@@ -41,7 +57,7 @@ impl StaticServer {
                     }
                     let folder = Arc::clone(&folder);
                     // An error means that the browser hung up, which is its right.
-                    thread::spawn(move || stream.and_then(|stream| answer(&stream, &folder)));
+                    thread::spawn(move || stream.and_then(|stream| answer(&stream, host, &folder)));
                 }
             }
         });
@@ -80,7 +96,7 @@ fn listen_anew() -> io::Result<(TcpListener, SocketAddr)> {
 }
 
 /// Reads one request and answers it.
-fn answer(stream: &TcpStream, folder: &Path) -> io::Result<()> {
+fn answer(stream: &TcpStream, host: Host, folder: &Path) -> io::Result<()> {
     stream.set_read_timeout(Some(PATIENCE))?;
     let mut lines = BufReader::new(stream).lines();
     let request = lines.next().unwrap_or_else(|| Ok(String::new()))?;
@@ -91,12 +107,20 @@ fn answer(stream: &TcpStream, folder: &Path) -> io::Result<()> {
     }
     let mut words = request.split(' ');
     let (method, url) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let found = file_of(url, folder).and_then(|path| fs::read(&path).ok().map(|file| (path, file)));
+    let mut stream = stream;
+    if let Some(target) = redirect(url, host) {
+        return write!(
+            stream,
+            "HTTP/1.1 308 Permanent Redirect\r\nLocation: {target}\r\nContent-Length: 0\r\n\
+             Connection: close\r\n\r\n"
+        );
+    }
+    let found =
+        file_of(url, host, folder).and_then(|path| fs::read(&path).ok().map(|file| (path, file)));
     let (status, kind, body) = match &found {
         Some((path, file)) => ("200 OK", mime(path), file.as_slice()),
         None => ("404 Not Found", "text/plain; charset=utf-8", b"not here".as_slice()),
     };
-    let mut stream = stream;
     write!(
         stream,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
@@ -110,9 +134,20 @@ fn answer(stream: &TcpStream, folder: &Path) -> io::Result<()> {
     stream.flush()
 }
 
-fn file_of(url: &str, folder: &Path) -> Option<PathBuf> {
+/// Returns the address to which the host redirects `url`, if it does.
+fn redirect(url: &str, host: Host) -> Option<String> {
+    let (path, query) = url.split_at(url.find('?').unwrap_or(url.len()));
+    let path = path.strip_suffix("index.html").or_else(|| path.strip_suffix(".html"))?;
+    (host == Host::CleanUrls).then(|| format!("{path}{query}"))
+}
+
+fn file_of(url: &str, host: Host, folder: &Path) -> Option<PathBuf> {
     let path = url.split('?').next()?.strip_prefix(MOUNT)?;
-    let path = Path::new(if path.is_empty() { "index.html" } else { path });
+    let path = PathBuf::from(match host {
+        Host::Plain | Host::CleanUrls if path.is_empty() => "index.html".to_owned(),
+        Host::CleanUrls if !path.contains('.') => format!("{path}.html"),
+        _ => path.to_owned(),
+    });
     let stays_inside = path.components().all(|part| matches!(part, Component::Normal(_)));
     let file = folder.join(path);
     (stays_inside && file.is_file()).then_some(file)
@@ -142,11 +177,21 @@ mod tests {
     #[test]
     fn only_files_below_the_mount_are_served() {
         let folder = PathBuf::from("src");
-        let file = |url| file_of(url, &folder);
+        let file = |url| file_of(url, Host::Plain, &folder);
         assert_eq!(file("/some/where/lib.rs?x=1"), Some(folder.join("lib.rs")));
         assert_eq!(file("/lib.rs"), None);
         assert_eq!(file("/some/where/absent.rs"), None);
         assert_eq!(file("/some/where/../Cargo.toml"), None);
         assert_eq!(file("/some/where//etc/hostname"), None);
+    }
+
+    #[test]
+    fn hosts_differ_in_redirects_and_folder_indexes() {
+        assert_eq!(redirect("/a/x.html?b", Host::CleanUrls).as_deref(), Some("/a/x?b"));
+        assert_eq!(redirect("/a/index.html", Host::CleanUrls).as_deref(), Some("/a/"));
+        assert_eq!(redirect("/a/x.html", Host::Plain), None);
+        let root = Path::new("../..");
+        assert_eq!(file_of(MOUNT, Host::Plain, root), Some(root.join("index.html")));
+        assert_eq!(file_of(MOUNT, Host::NoIndexes, root), None);
     }
 }

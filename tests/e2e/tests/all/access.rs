@@ -22,8 +22,7 @@ const PHONE: (u32, u32) = (390, 844);
 /// Every moment in every room there is, with everything unfolded; `check` names what is wrong.
 #[track_caller]
 fn everywhere(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page) -> Vec<String>) {
-    let page = Page::open("#/");
-    page.set_viewport(size.0, size.1);
+    let page = Page::open_sized("#/", size.0, size.1);
     page.set_color_scheme(scheme);
     let mut wrong = Vec::new();
     for (moment, link) in MOMENTS {
@@ -116,8 +115,7 @@ fn everything_is_large_enough_to_hit() {
 #[test]
 fn the_forms_of_a_node_are_large_enough_to_hit() {
     for size in [DESK, PHONE] {
-        let page = Page::open("#/quorum?at=14&select=B");
-        page.set_viewport(size.0, size.1);
+        let page = Page::open_sized("#/quorum?at=14&select=B", size.0, size.1);
         page.wait_for("[data-test=stage] .node");
         page.exec("document.querySelectorAll('.picked details').forEach((one) => one.open = true)");
         page.wait_for(".picked .forms button");
@@ -148,7 +146,6 @@ const HERE: &str = "
 #[track_caller]
 fn tour(link: &str, last_to_come: &str) {
     let page = Page::open(link);
-    page.set_viewport(DESK.0, DESK.1);
     page.wait_for(last_to_come);
     page.exec("for (const one of document.querySelectorAll('details')) one.open = true");
     let stops = page.exec(LOOKS).as_i64().expect("a number");
@@ -186,8 +183,7 @@ fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
 #[test]
 fn the_first_stop_leads_past_the_story_to_the_stage() {
     for size in [DESK, PHONE] {
-        let page = Page::open("#/quorum?at=14");
-        page.set_viewport(size.0, size.1);
+        let page = Page::open_sized("#/quorum?at=14", size.0, size.1);
         page.wait_for("[data-test=stage] .node");
         assert!(page.rect("[data-test=skip]").1 < 0.0, "it is out of the way");
         page.press(Key::Tab);

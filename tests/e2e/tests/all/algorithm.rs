@@ -4,7 +4,6 @@ use e2e::{Key, Page};
 
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=algorithm]");
     page
 }
@@ -99,8 +98,7 @@ fn a_parameter_is_changed_in_its_line() {
 
 #[test]
 fn on_a_phone_the_algorithm_has_a_tab() {
-    let page = Page::open("#/quorum?at=2");
-    page.set_viewport(390, 844);
+    let page = Page::open_sized("#/quorum?at=2", 390, 844);
     page.click("[data-test=tab-code]");
     page.wait_for("[data-test=line-send-write].now");
     let in_sight = "(() => {

@@ -11,7 +11,6 @@ const LEVEL: &str = "[data-test=level-phi]";
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=diagram] .event");
     page
 }

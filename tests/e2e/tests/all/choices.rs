@@ -7,7 +7,6 @@ use crate::panels;
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page
 }
@@ -47,6 +46,7 @@ fn the_values_of_a_parameter_are_compared_and_one_is_gone_to() {
     page.click("[data-test=variant]:nth-child(5) a");
     page.wait_until("the address", "location.hash.startsWith('#/quorum?w=4')");
     page.wait_text("[data-test=variant].here", "4");
+    finished(&page);
     assert_eq!(line(&page, "Write latency, ms"), first, "the same runs");
     page.click("[data-test=last]");
     panels::open(&page, "inspect");
@@ -94,8 +94,7 @@ fn the_comparison_follows_the_experiment_and_the_choice() {
 /// In the narrow column and on a phone, all values of a parameter are seen at once.
 #[test]
 fn nothing_of_the_comparison_is_cut_off() {
-    let page = Page::open("#/quorum?at=26");
-    page.set_viewport(390, 844);
+    let page = Page::open_sized("#/quorum?at=26", 390, 844);
     page.click("[data-test=tab-more]");
     panels::open(&page, "measure");
     page.click("[data-test=variants-run]");
@@ -141,47 +140,50 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
     assert_eq!(page.count("[data-test=many-under]"), 0, "it is without the story already");
 }
 
-fn ways(page: &Page) -> (bool, bool) {
-    let off = |name| page.prop(&format!("[data-test={name}]"), "disabled") == Some("true".into());
-    (!off("undo"), !off("redo"))
+/// Waits until Undo and Redo are enabled or disabled as given.
+#[track_caller]
+fn wait_ways(page: &Page, (undo, redo): (bool, bool)) {
+    for (name, is_enabled) in [("undo", undo), ("redo", redo)] {
+        let state = if is_enabled { "enabled" } else { "disabled" };
+        page.wait_count(&format!("[data-test={name}]:{state}"), 1);
+    }
 }
 
 #[test]
 fn what_was_changed_is_undone_and_redone() {
     let page = Page::open("#/");
-    page.set_viewport(1440, 900);
     page.click("[data-test=entry-quorum]");
     page.wait_for("[data-test=stage] .node");
-    assert_eq!(ways(&page), (false, false), "before this there is no change of this pattern");
+    wait_ways(&page, (false, false)); // before this there is no change of this pattern
     panels::open(&page, "settings");
     page.click("[data-test=crash]");
     page.wait_until("a crash", "location.hash.includes('crash.A')");
-    assert_eq!(ways(&page), (true, false));
+    wait_ways(&page, (true, false));
     page.click("[data-test=mode-experiments]");
     page.click("[data-test=preset]");
     page.wait_until("a preset", "!location.hash.includes('crash.A')");
     let preset = page.link();
-    assert_eq!(ways(&page), (true, false), "a link that was followed is a change, too");
+    wait_ways(&page, (true, false)); // a link that was followed is a change, too
     page.click("[data-test=undo]");
     page.wait_until("the crash again", "location.hash.includes('crash.A')");
-    assert_eq!(ways(&page), (true, true));
+    wait_ways(&page, (true, true));
     page.press_with(Key::Control, 'z');
     page.wait_until("the start", "location.hash == '#/quorum'");
-    assert_eq!(ways(&page), (false, true));
+    wait_ways(&page, (false, true));
     page.press_with(Key::Control, 'z');
     page.click("[data-test=redo]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
     page.click("[data-test=redo]");
     page.wait_until("the preset", &format!("location.hash == {preset:?}"));
-    assert_eq!(ways(&page), (true, false));
+    wait_ways(&page, (true, false));
     page.reload();
     page.wait_for("[data-test=stage] .node");
-    assert_eq!(ways(&page), (true, false), "what was before is known after a reload");
+    wait_ways(&page, (true, false)); // what was before is known after a reload
     page.click("[data-test=brand]");
     page.wait_for("[data-test=catalog]");
     page.back();
     page.wait_for("[data-test=stage] .node");
-    assert_eq!(ways(&page), (true, false), "home is not a change of this pattern");
+    wait_ways(&page, (true, false)); // home is not a change of this pattern
     page.assert_no_console_errors();
 }
 

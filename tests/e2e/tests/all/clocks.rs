@@ -8,7 +8,6 @@ use crate::panels;
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page
 }

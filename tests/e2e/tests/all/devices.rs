@@ -108,39 +108,46 @@ const COUNT: &str = "
         };
     }";
 
-/// Drags the first slider of the form step by step, for as many milliseconds, and waits for a while
-/// in the middle; then what the address is when the hand is lifted, and how often it was written.
-const DRAG: &str = "
+/// Definitions shared by the two scripts of [`drag`].
+const SLIDER: &str = "
     const slider = document.querySelector('[data-test=params] .slider');
     const wait = (ms) => new Promise((done) => setTimeout(done, ms));
-    const say = (kind, name) => slider.dispatchEvent(new kind(name, { bubbles: true }));
-    const [least, most] = [Number(slider.min), Number(slider.max)];
-    return (async () => {
-        say(PointerEvent, 'pointerdown');
-        for (let step = 0; step < 60; step += 1) {
-            slider.value = least + step % (most - least + 1);
+    const say = (kind, name) => slider.dispatchEvent(new kind(name, { bubbles: true }));";
+
+/// Drags the first slider of the form step by step, with a pause in the middle. Returns the address
+/// afterwards, the slider's value, the numbers of pushes and replacements, and the duration in ms.
+fn drag(page: &Page) -> Value {
+    let slide = "const [least, most] = [Number(slider.min), Number(slider.max)];
+        return (async () => {
+            window.began = Date.now();
+            say(PointerEvent, 'pointerdown');
+            for (let step = 0; step < 60; step += 1) {
+                slider.value = least + step % (most - least + 1);
+                say(InputEvent, 'input');
+                await wait(step == 30 ? 1300 : 16);
+            }
+            slider.value = most;
             say(InputEvent, 'input');
-            await wait(step == 30 ? 1300 : 16);
-        }
-        slider.value = most;
-        say(InputEvent, 'input');
-        await wait(60);
-        say(PointerEvent, 'pointerup');
-        await wait(900);
-        return [location.hash, slider.value, written.pushState, written.replaceState];
-    })()";
+        })()";
+    // The page writes the address from a shorter timer, and timers fire in order under any load.
+    let release = "say(PointerEvent, 'pointerup');
+        return wait(900).then(() => [location.hash, slider.value, written.pushState,
+            written.replaceState, Date.now() - began])";
+    page.exec(&format!("{SLIDER}{slide}"));
+    page.exec(&format!("{SLIDER}{release}"))
+}
 
 /// Safari allows 100 entries and changes of them in ten seconds.
 #[test]
 fn a_drag_is_one_entry_and_the_address_is_right_when_the_hand_is_lifted() {
     let page = Page::open("#/failure-detector");
-    page.set_viewport(1440, 900);
     panels::open(&page, "settings");
     page.exec(COUNT);
     let before = page.link();
-    let done = page.exec(DRAG);
+    let done = drag(&page);
     assert_eq!(done[2], 1, "one entry: {done}");
-    assert!(done[3].as_u64().is_some_and(|count| count <= 12), "few changes of it: {done}");
+    let most = 4 + done[4].as_u64().expect("a duration") / 400;
+    assert!(done[3].as_u64().is_some_and(|count| count <= most), "few changes of it: {done}");
     let link = page.link();
     assert_ne!(link, before);
     assert_eq!(done[0], json!(link), "nothing is written later");
@@ -157,7 +164,6 @@ fn a_drag_is_one_entry_and_the_address_is_right_when_the_hand_is_lifted() {
 #[test]
 fn playing_and_stepping_rarely_write_the_address() {
     let page = Page::open("#/failure-detector");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.exec(COUNT);
     let written = "return written.pushState + written.replaceState";
@@ -185,11 +191,10 @@ fn playing_and_stepping_rarely_write_the_address() {
 #[test]
 fn a_history_that_refuses_breaks_nothing() {
     let page = Page::open("#/quorum");
-    page.set_viewport(1440, 900);
     panels::open(&page, "settings");
     page.exec(COUNT);
     page.exec("window.full = true");
-    page.exec(DRAG);
+    drag(&page);
     page.press(Key::Right);
     page.wait_text("[data-test=position]", "event 1 /");
     page.wait_until("a refusal", "written.pushState > 0 && written.replaceState > 0");
@@ -244,7 +249,6 @@ fn a_frame_with_scripts_only_works() {
 #[test]
 fn a_large_picture_is_scaled_and_a_long_text_announced() {
     let page = Page::open("#/failure-detector?detector=swim&members=200");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     // The page's own policy lets nobody fetch what is saved, so it is caught on its way.
     page.exec(
@@ -276,7 +280,6 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
 #[test]
 fn every_answer_is_judged_whatever_comes_next() {
     let page = Page::open("#/vector-clock?at=2");
-    page.set_viewport(1440, 900);
     let answer = || {
         page.wait_for("[data-test=option]");
         page.click("[data-test=option]");

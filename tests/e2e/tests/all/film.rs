@@ -19,7 +19,6 @@ const CATCH: &str = r"
 /// The page with the form open.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.exec(CATCH);
     page.click("[data-test=share]");
@@ -114,6 +113,35 @@ fn a_video_is_one_that_the_browser_plays() {
          video.play()"
     ));
     page.wait_until("it play", "video.videoWidth == 640 && video.currentTime > 0.5");
+}
+
+/// Ways in which a recorder fails, as methods of a subclass of `MediaRecorder`.
+const BROKEN_RECORDERS: [(&str, &str); 5] = [
+    ("no data", "set ondataavailable(_) {}"),
+    (
+        "headers only",
+        "set ondataavailable(keep) {
+            super.ondataavailable = keep && (({ data }) => keep({ data: data.slice(0, 40) })) }",
+    ),
+    ("an error", "start() { super.start(); this.dispatchEvent(new Event('error')) }"),
+    ("an error at the end", "stop() { super.stop(); this.dispatchEvent(new Event('error')) }"),
+    ("an early stop", "start() { super.start(); setTimeout(() => super.stop(), 1) }"),
+];
+
+#[test]
+fn a_failed_or_empty_recording_is_not_saved() {
+    let page = open("#/quorum?at=5");
+    choose(&page, "film-from", 3);
+    choose(&page, "film-to", 4);
+    page.click("[data-test=film-video]");
+    page.exec("window.Recorder = MediaRecorder");
+    for (fault, methods) in BROKEN_RECORDERS {
+        page.exec(&format!("window.MediaRecorder = class extends Recorder {{ {methods} }}"));
+        page.click("[data-test=film-make]");
+        page.wait_text("[data-test=film-status]", "could not record");
+        assert_eq!(page.exec("return saved.length"), 0, "{fault}");
+    }
+    page.assert_no_console_errors();
 }
 
 /// What a part tells of has happened when the story stops there.

@@ -2,19 +2,12 @@
 
 use e2e::Page;
 
-/// The page on a desk.
-fn open(link: &str) -> Page {
-    let page = Page::open(link);
-    page.set_viewport(1440, 900);
-    page
-}
-
 /// Whether the engine or a part of it was loaded.
 const LOADED: &str = "performance.getEntriesByType('resource').some(e => e.name.endsWith('.wasm'))";
 
 #[test]
 fn the_home_page_needs_no_engine() {
-    let page = open("#/");
+    let page = Page::open("#/");
     page.wait_text("[data-test=entry-lease]", "Leases");
     page.wait_count("[data-test=catalog] .living", 8);
     page.wait_least("[data-test=catalog] .living svg", 32); // pictures of real runs
@@ -27,7 +20,7 @@ fn the_home_page_needs_no_engine() {
 
 #[test]
 fn a_story_ends_with_what_was_seen_and_what_comes_next() {
-    let page = open("#/quorum?at=26");
+    let page = Page::open("#/quorum?at=26");
     page.wait_text("[data-test=beat-next]", "What you have seen");
     page.click("[data-test=beat-next]");
     page.wait_for("[data-test=closing]");
@@ -51,7 +44,7 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
 /// Another run has other moments, and is told in its own words.
 #[test]
 fn the_end_of_another_run_tells_of_that_run() {
-    let page = open("#/quorum?r=1&w=1&at=end");
+    let page = Page::open("#/quorum?r=1&w=1&at=end");
     page.wait_for("[data-test=closing]");
     let seen = page.text("[data-test=closing] .seen-parts");
     assert!(!seen.contains("W = 3") && seen.len() > 100, "{seen}");
@@ -59,7 +52,7 @@ fn the_end_of_another_run_tells_of_that_run() {
 
 #[test]
 fn home_knows_how_far_somebody_has_come() {
-    let page = open("#/lease?at=23");
+    let page = Page::open("#/lease?at=23");
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=start]", "Start with"); // Who looks at one thing has not begun.
@@ -82,7 +75,7 @@ fn home_knows_how_far_somebody_has_come() {
 
 #[test]
 fn a_question_is_answered_compared_and_comes_again() {
-    let page = open("#/interview");
+    let page = Page::open("#/interview");
     page.wait_for("[data-test=asked]");
     let first = page.text("[data-test=asked]");
     page.type_keys("[data-test=own-answer]", "<b>I ask the others</b>");
@@ -108,7 +101,7 @@ fn a_question_is_answered_compared_and_comes_again() {
 
 #[test]
 fn a_term_is_explained_where_it_stands() {
-    let page = open("#/lease?at=2");
+    let page = Page::open("#/lease?at=2");
     page.click("[data-test=term]");
     page.wait_text("[data-test=meaning]", "See it happen");
     page.click("[data-test=term]");
@@ -117,7 +110,7 @@ fn a_term_is_explained_where_it_stands() {
 
 #[test]
 fn pages_are_read_in_the_lab_and_as_documents() {
-    let page = open("#/which-pattern");
+    let page = Page::open("#/which-pattern");
     page.wait_text("article h1", "Which pattern when?");
     page.wait_until("its title", "document.title.startsWith('Which pattern')");
     page.visit("quorum.html");

@@ -66,11 +66,41 @@ fn hands_do_what_they_say() {
     // Chromium may scroll before it tells whom the wheel was turned over.
     page.wait_until("the wheel turned", "seen.some((one) => one.startsWith('wheel'))");
     page.wait_until("the page scrolled", "scrollY > 0");
+    page.wait_still("#a");
     page.exec("scrollTo(0, 0); seen.length = 0");
     page.drag_from_to((60.0, 40.0), (300.0, 200.0));
     seen("mousedown a");
     page.wait_until("moves with the button down", "window.moves >= 5");
     page.wait_until("the release", "seen.some((one) => one.startsWith('mouseup'))");
+}
+
+/// Imitates a slow render: the result of a click arrives after many timers without delay.
+#[test]
+fn reads_wait_until_the_page_has_caught_up() {
+    let body = "<button onclick='slice(100)'>go</button><p>before</p><script>
+        const slice = (left) => left > 0
+            ? setTimeout(() => slice(left - 1))
+            : document.querySelector('p').textContent = 'after';
+        </script>";
+    let page = open("slices", body);
+    page.click("button");
+    assert_eq!(page.text("p"), "after");
+}
+
+#[test]
+fn a_click_waits_until_its_target_stands_still() {
+    let body = "<button onclick='window.clickedAt = left' style='position:absolute'>go</button>
+        <script>
+        let left = 0;
+        window.slide = () => {
+            document.querySelector('button').style.left = `${left += 1}px`;
+            if (left < 30) requestAnimationFrame(slide);
+        };
+        </script>";
+    let page = open("sliding", body);
+    page.exec("slide()");
+    page.click("button");
+    assert_eq!(page.exec("return window.clickedAt"), 30);
 }
 
 #[test]

@@ -3,30 +3,17 @@
 
 use e2e::{Key, Page};
 
-use crate::panels;
+use crate::{PLAYING, panels};
 
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=diagram] .event");
     page
 }
 
 fn wait_event(page: &Page, event: u32) {
     page.wait_text("[data-test=position]", &format!("event {event} /"));
-}
-
-/// Where the middle of an element is once it no longer moves.
-fn settled(page: &Page, css: &str) -> (f64, f64) {
-    let (mut place, mut still) = (page.centre(css), 0);
-    while still < 4 {
-        std::thread::sleep(std::time::Duration::from_millis(100));
-        let now = page.centre(css);
-        still = if now == place { still + 1 } else { 0 };
-        place = now;
-    }
-    place
 }
 
 #[test]
@@ -80,7 +67,7 @@ fn a_cut_is_dragged_and_judged() {
     page.click("[data-test=cut]");
     page.wait_text("[data-test=cut-words]", "Consistent");
     // The sender's part of the cut goes back before the sending, the receiver's stays.
-    let from = settled(&page, "[data-test=diagram] [data-grip=c0]");
+    let from = page.centre("[data-test=diagram] [data-grip=c0]");
     let (x, ..) = page.rect("[data-test=diagram] .lane[data-target=n0] .lane-line");
     page.drag_from_to(from, (x + 20.0, from.1));
     page.wait_text("[data-test=cut-words]", "Not consistent");
@@ -122,8 +109,7 @@ fn the_story_is_a_tour_and_lets_go() {
     page.press_with(Key::Shift, Key::Right);
     page.wait_text("[data-test=beat-count]", "of");
     // It plays to the next part; pressed once more it is there at once.
-    page.click("[data-test=beat-next]");
-    page.wait_until("playing", "document.querySelector('[data-test=play]').title == 'Pause'");
+    page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
     page.click("[data-test=beat-next]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=beat-back]");
@@ -134,8 +120,7 @@ fn the_story_is_a_tour_and_lets_go() {
     panels::open(&page, "settings");
     page.click("[data-test=faults] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash')");
-    page.click("[data-test=play]");
-    page.wait_until("playing", "document.querySelector('[data-test=play]').title == 'Pause'");
+    page.wait_during("playing", PLAYING, || page.click("[data-test=play]"));
     page.click("[data-test=back-to-story]");
     page.wait_text("[data-test=beat-text]", &told);
     page.wait_text("[data-test=position]", &event);
@@ -185,8 +170,7 @@ fn a_step_tells_what_it_changed() {
 
 #[test]
 fn a_page_in_a_page_shows_what_matters() {
-    let page = Page::open("#/quorum?at=14&embed=1");
-    page.set_viewport(600, 400);
+    let page = Page::open_sized("#/quorum?at=14&embed=1", 600, 400);
     for part in ["stage", "diagram", "play", "scrub", "whole-page"] {
         page.wait_for(&format!("[data-test={part}]"));
         let (x, y, width, height) = page.rect(&format!("[data-test={part}]"));

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, process};
 
 use e2e::{ColorScheme, Key, Page};
+use serde_json::json;
 
 const LOG: &str = "asks\nalice {\"alice\":1}\nis asked\nbob {\"alice\":1, \"bob\":1}\n\
     <b>forgets</b>\nbob {\"bob\":2}\n";
 
 fn open() -> Page {
     let page = Page::open("#/your-log");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=log-text]");
     page
 }
@@ -25,6 +25,15 @@ fn file(name: &str, text: &str) -> PathBuf {
 
 fn choose(page: &Page, file: &Path) {
     page.type_keys("[data-test=log-file]", &file.to_string_lossy());
+}
+
+/// Returns the CPU time of the page's main thread, which does not grow while other programs run.
+fn cpu_ms(page: &Page) -> f64 {
+    page.cdp("Performance.enable", json!({}));
+    let answer = page.cdp("Performance.getMetrics", json!({}));
+    let mut metrics = answer["metrics"].as_array().into_iter().flatten();
+    let time = metrics.find(|metric| metric["name"] == "ThreadTime").expect("the thread's time");
+    time["value"].as_f64().expect("seconds") * 1_000.0
 }
 
 #[test]
@@ -88,19 +97,19 @@ fn a_log_of_ten_thousand_events_is_searched_without_waiting() {
     page.exec("document.activeElement.blur()");
     page.press(Key::Home);
     page.wait_text("[data-test=log-event]", "Event 0");
-    let took = page.exec(
-        "const begin = performance.now();
-         const key = { key: 'ArrowRight', bubbles: true, cancelable: true };
+    let begin = cpu_ms(&page);
+    page.exec(
+        "const key = { key: 'ArrowRight', bubbles: true, cancelable: true };
          return (async () => {
              for (let at = 0; at < 20; at += 1) {
                  document.body.dispatchEvent(new KeyboardEvent('keydown', key));
                  await new Promise(requestAnimationFrame);
              }
-             return (performance.now() - begin) / 20;
          })()",
     );
-    assert!(took.as_f64().is_some_and(|took| took < 100.0), "a step takes {took} ms");
     page.wait_text("[data-test=log-event]", "Event 20");
+    let took = (cpu_ms(&page) - begin) / 20.0;
+    assert!(took > 0.0 && took < 100.0, "a step takes {took} ms");
     fs::remove_file(path).expect("removed");
     page.assert_no_console_errors();
 }

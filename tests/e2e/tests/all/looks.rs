@@ -3,7 +3,7 @@
 use e2e::Page;
 
 use crate::panels;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// One line for everything that is not where it should be.
 const LOOK: &str = include_str!("looks.js");
@@ -100,7 +100,6 @@ fn nothing_is_lost_at_twice_the_size() {
 #[test]
 fn the_story_and_both_drawings_come_out_on_paper() {
     let page = Page::open("#/quorum?at=14");
-    page.set_viewport(1440, 900);
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
     page.wait_for("[data-test=diagram] .lane");
@@ -138,33 +137,34 @@ fn the_story_and_both_drawings_come_out_on_paper() {
     }
 }
 
-/// Where everything that moves is, right after a step and when it is over.
-const STEP: &str = "
-    const places = () => [...document.querySelectorAll('[data-motion]')]
-        .map((one) => one.getAttribute('transform'));
-    const frame = () => new Promise(requestAnimationFrame);
-    document.querySelector('[data-test=forward]').click();
-    return frame().then(frame).then(async () => {
-        const soon = places();
-        await new Promise((done) => setTimeout(done, 700));
-        return [soon, places(), document.getAnimations().length];
-    });";
+/// Steps forward with the animation clock frozen, then moves that clock past the end of the step.
+/// Returns the positions of everything that moves at both moments.
+fn step(page: &Page) -> [Value; 2] {
+    let places = "const frame = () => new Promise(requestAnimationFrame);
+        return frame().then(frame).then(() => [...document.querySelectorAll('[data-motion]')]
+            .map((one) => one.getAttribute('transform')))";
+    page.wait_for("[data-test=stage] [data-motion]");
+    page.exec(
+        "const request = requestAnimationFrame.bind(window);
+         window.frameTime = 0;
+         window.requestAnimationFrame = (draw) => request(() => draw(frameTime))",
+    );
+    page.click("[data-test=forward]");
+    page.wait_text("[data-test=position]", "event 15 /");
+    [page.exec(places), page.exec(&format!("window.frameTime = 700; {places}"))]
+}
 
 #[test]
 fn a_step_is_at_its_end_at_once_for_who_wants_less_motion() {
     let page = Page::open("#/quorum?at=14");
-    page.set_viewport(1440, 900);
-    page.wait_for("[data-test=stage] [data-motion]");
-    // A busy machine may draw nothing between the beginning and the end of a step.
-    let seen = (0..8).map(|_| page.exec(STEP)).any(|moved| moved[0] != moved[1]);
-    assert!(seen, "as a rule a step is seen");
+    let [first, last] = step(&page);
+    assert_ne!(first, last, "as a rule a step is seen");
     page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
     page.visit("#/quorum?at=14");
-    page.wait_for("[data-test=stage] [data-motion]");
-    let still = page.exec(STEP);
-    assert_eq!(still[0], still[1]);
-    assert_ne!(still[1], json!([]));
-    assert_eq!(still[2], 0, "nothing else is animated");
+    let [first, last] = step(&page);
+    assert_eq!(first, last);
+    assert_ne!(last, json!([]));
+    assert_eq!(page.exec("return document.getAnimations().length"), 0, "nothing else is animated");
 }
 
 /// In a frame of a usual size the stage shows cards, the diagram every lane, and nothing is cut.
@@ -192,8 +192,7 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
 /// The map of the keyboard is within reach on the smallest screen, too.
 #[test]
 fn help_is_reached_on_the_smallest_screen() {
-    let page = Page::open("#/quorum");
-    page.set_viewport(360, 640);
+    let page = Page::open_sized("#/quorum", 360, 640);
     page.click("[data-test=help]");
     page.wait_for("[data-test=keys][open]");
     let (x, _, width, _) = page.rect("[data-test=keys]");

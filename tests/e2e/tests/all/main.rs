@@ -13,6 +13,7 @@ mod exercises;
 mod film;
 mod guide;
 mod harness;
+mod hosts;
 mod instrument;
 mod logs;
 mod looks;
@@ -28,3 +29,6 @@ mod story;
 mod sweeps;
 mod time;
 mod workers;
+
+/// JavaScript condition that holds while a run is playing.
+const PLAYING: &str = "document.querySelector('[data-test=play]').title == 'Pause'";

@@ -5,7 +5,6 @@ use e2e::Page;
 #[test]
 fn they_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
-    page.set_viewport(1440, 900);
     page.click_text("Experiments");
     page.wait_count("[data-test=topic]", 2);
     assert_eq!(page.text("[data-test=topic]"), "Membership changes");
@@ -18,8 +17,8 @@ fn they_have_a_heading_among_the_experiments() {
 
 #[test]
 fn a_small_stage_says_in_full_that_a_node_is_removed() {
-    let page = Page::open("#/raft?latency=constant&skip=all&do=400ms.remove.C.E&at=120");
-    page.set_viewport(1280, 720);
+    let page =
+        Page::open_sized("#/raft?latency=constant&skip=all&do=400ms.remove.C.E&at=120", 1280, 720);
     page.wait_until(
         "the word on a card without its full name",
         "['E', 'removed'].every((word) => [...document.querySelectorAll('[data-test=stage] text')]
@@ -31,7 +30,6 @@ fn a_small_stage_says_in_full_that_a_node_is_removed() {
 #[test]
 fn free_play_can_do_without_the_script() {
     let page = Page::open("#/raft?standby=1&do=900ms.add.C.E");
-    page.set_viewport(1440, 900);
     page.click("[data-test=free-play]");
     page.click("[data-test=skip-script]");
     page.wait_gone("[data-test=skip-script]");
@@ -43,7 +41,6 @@ fn free_play_can_do_without_the_script() {
 #[test]
 fn the_node_to_add_is_at_first_the_one_that_stands_by() {
     let page = Page::open("#/raft?standby=2&skip=all&select=A");
-    page.set_viewport(1440, 900);
     page.click("[data-test=more] summary");
     page.click("[data-test=selected] [data-test=command-add] button");
     page.wait_until("its link", "location.hash.includes('add.A.D')");

@@ -9,7 +9,6 @@ const WRITE: &str = "#/quorum?skip=all&do=6ms.write.A.penicillin";
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page
 }

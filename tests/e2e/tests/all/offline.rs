@@ -67,7 +67,10 @@ impl Site {
         let path = self.folder.join(file);
         let text = fs::read_to_string(&path).expect("text");
         assert!(text.contains(from), "{file} has no `{from}`");
-        fs::write(path, text.replace(from, to)).expect("a file to write");
+        // The browser checks for updates at any time, and must not see a half-written file.
+        let draft = path.with_extension("draft");
+        fs::write(&draft, text.replace(from, to)).expect("a file to write");
+        fs::rename(draft, path).expect("a file to replace");
     }
 
     /// Runs a script of the host before all others.
@@ -82,8 +85,12 @@ impl Site {
         self.folder.join(paths.next().expect("a file of this kind"))
     }
 
-    fn check_for_update(&self) {
-        self.page.exec("document.dispatchEvent(new Event('visibilitychange'))");
+    /// Returns to the tab, which checks for an update, until `expression` is truthy. One event
+    /// would be lost if it came before `offline.js` listens, or during an earlier check.
+    #[track_caller]
+    fn check_for_update_until(&self, goal: &str, expression: &str) {
+        let check = "document.dispatchEvent(new Event('visibilitychange'))";
+        self.page.wait_until(goal, &format!("({expression}) || ({check}, false)"));
     }
 
     fn caches(&self) -> Vec<String> {
@@ -144,10 +151,7 @@ fn exactly_the_files_of_the_build_are_kept() {
          .then(requests => requests.map(request => request.url))",
     );
     let kept = strings(&kept);
-    let name = |url: &String| match url.strip_prefix(&site.url).expect("a file of this host") {
-        "" => "index.html".to_owned(),
-        name => name.to_owned(),
-    };
+    let name = |url: &String| url.strip_prefix(&site.url).expect("a file of this host").to_owned();
     let mut built = names(&site.folder);
     assert!(built.remove("service-worker.js"), "a worker does not keep itself");
     assert_eq!(kept.iter().map(name).collect::<BTreeSet<_>>(), built);
@@ -165,15 +169,17 @@ fn a_newer_version_is_offered_and_never_forced() {
     let site = Site::start();
     site.visit_kept("#/quorum?at=5");
     site.wait_event(5);
+    site.page.wait_for("[data-test=share]");
+    site.page.wait_still("[data-test=stage]");
     let (old, new) = (site.version(), "0123456789abcdef");
     let (place, caches) = (site.page.exec(PLACE), site.caches());
-    site.check_for_update();
+    site.page.exec("return navigator.serviceWorker.ready.then(r => r.update()).then(() => 0)");
+    assert_eq!(site.page.count("[data-test=update]"), 0, "nothing is new yet");
+
     for file in ["index.html", "service-worker.js"] {
         site.change(file, &old, new);
     }
-    assert_eq!(site.page.count("[data-test=update]"), 0, "nothing is new yet");
-
-    site.check_for_update();
+    site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
     site.page.wait_text("[data-test=update]", "A new version is ready.");
     assert_eq!(site.page.exec(PLACE), place, "nothing moves and nothing is loaded");
     site.page.click("[data-test=forward]");
@@ -206,12 +212,13 @@ fn a_version_that_is_half_uploaded_is_not_kept() {
     let site = Site::start();
     site.visit_kept("#/quorum");
     let (old, caches) = (site.version(), site.caches());
-    site.change("service-worker.js", &old, "0123456789abcdef");
-    let end = site.page.exec(
-        "return navigator.serviceWorker.ready.then(ours => ours.update()).then(ours => \
-         new Promise(done => { ours.installing.onstatechange = e => done(e.target.state) }))",
+    site.page.exec(
+        "return navigator.serviceWorker.ready.then(ours => ours.addEventListener('updatefound', \
+         () => { window.next ??= ours.installing }))",
     );
-    assert_eq!(end, json!("redundant"));
+    site.change("service-worker.js", &old, "0123456789abcdef");
+    site.check_for_update_until("the new worker", "window.next");
+    site.page.wait_until("it rejected", "next.state == 'redundant'");
     assert_eq!(site.caches(), caches);
     assert_eq!(site.page.count("[data-test=update]"), 0);
 }

@@ -2,14 +2,7 @@
 
 use e2e::{ColorScheme, Key, Page};
 
-use crate::panels;
-
-/// The page on a desk.
-fn open(link: &str) -> Page {
-    let page = Page::open(link);
-    page.set_viewport(1440, 900);
-    page
-}
+use crate::{PLAYING, panels};
 
 /// The event the transport says it is at.
 fn position(page: &Page) -> u32 {
@@ -24,7 +17,7 @@ fn wait_event(page: &Page, event: u32) {
 
 #[test]
 fn the_home_page_opens_with_a_heading_and_a_clean_console() {
-    let page = open("#/");
+    let page = Page::open("#/");
     page.wait_for("h1");
     assert_ne!(page.text("h1"), "");
     page.assert_no_console_errors();
@@ -32,7 +25,7 @@ fn the_home_page_opens_with_a_heading_and_a_clean_console() {
 
 #[test]
 fn from_home_into_the_story_and_back() {
-    let page = open("");
+    let page = Page::open("");
     page.wait_text("[data-test=entry-quorum] strong", "Quorum");
     page.click("[data-test=entry-quorum]");
     page.wait_text("h1", "Quorum");
@@ -47,7 +40,7 @@ fn from_home_into_the_story_and_back() {
 
 #[test]
 fn an_unknown_pattern_is_said_to_be_unknown() {
-    let page = open("#/no-such-pattern?n=3");
+    let page = Page::open("#/no-such-pattern?n=3");
     page.wait_text("[data-test=complaints]", "no-such-pattern");
     page.wait_for("[data-test=start]");
     assert_eq!(page.link(), "#/no-such-pattern?n=3", "nothing typed is lost");
@@ -55,7 +48,7 @@ fn an_unknown_pattern_is_said_to_be_unknown() {
 
 #[test]
 fn stepping_back_restores_the_exact_state() {
-    let page = open("#/quorum");
+    let page = Page::open("#/quorum");
     panels::open(&page, "inspect");
     page.wait_for("[data-test=card]");
     let mut seen = Vec::new();
@@ -77,7 +70,7 @@ fn stepping_back_restores_the_exact_state() {
 
 #[test]
 fn the_keyboard_steps_plays_and_jumps() {
-    let page = open("#/quorum");
+    let page = Page::open("#/quorum");
     page.wait_for("[data-test=stage] .node");
     page.press(Key::Right);
     wait_event(&page, 1);
@@ -89,8 +82,7 @@ fn the_keyboard_steps_plays_and_jumps() {
     page.wait_until("the end", "document.querySelector('[data-test=forward]').disabled");
     page.press(Key::Home);
     wait_event(&page, 0);
-    page.press(' ');
-    page.wait_until("playing", "document.querySelector('[data-test=play]').title == 'Pause'");
+    page.wait_during("playing", PLAYING, || page.press(' '));
     page.press(' ');
     page.wait_until("a pause", "document.querySelector('[data-test=play]').title == 'Play'");
     page.wait_for("[aria-live=polite]");
@@ -99,12 +91,11 @@ fn the_keyboard_steps_plays_and_jumps() {
 /// Who clicks "Crash" and then presses the space bar wants to see what comes of it.
 #[test]
 fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
-    let page = open("#/lease?at=20");
+    let page = Page::open("#/lease?at=20");
     page.click("[data-test=stage] .node[data-target=n0]");
     page.click("[data-test=selected] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
-    page.press(' ');
-    page.wait_until("playing", "document.querySelector('[data-test=play]').title == 'Pause'");
+    page.wait_during("playing", PLAYING, || page.press(' '));
     assert!(!page.link().contains("restart"), "{}", page.link());
     page.press(' ');
     page.press(Key::Tab);
@@ -115,24 +106,24 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
 
 #[test]
 fn playing_moves_messages_and_stops_at_a_question() {
-    let page = open("#/quorum?at=1");
+    let page = Page::open("#/quorum?at=1");
     page.click("[data-test=play]");
     page.wait_for("[data-test=predict]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=option]");
     page.wait_text("[data-test=predict]", "You said");
-    page.click("[data-test=beat-next]");
     let place =
         "document.querySelector('[data-test=stage] [data-motion]')?.getAttribute('transform')";
     let before = page.exec(&format!("return {place}"));
-    page.wait_until("a message move", &format!("{place} != {before}"));
+    let moved = format!("{place} != {before}");
+    page.wait_during("a message move", &moved, || page.click("[data-test=beat-next]"));
     page.wait_for("[data-test=answer]");
     page.assert_no_console_errors();
 }
 
 #[test]
 fn the_address_follows_and_leads() {
-    let page = open("#/quorum?n=4&at=3");
+    let page = Page::open("#/quorum?n=4&at=3");
     wait_event(&page, 3);
     page.click("[data-test=forward]");
     page.wait_until("the address", "location.hash == '#/quorum?n=4&at=4'");
@@ -148,7 +139,7 @@ fn the_address_follows_and_leads() {
 
 #[test]
 fn a_parameter_is_changed_undone_and_redone() {
-    let page = open("#/quorum?at=5");
+    let page = Page::open("#/quorum?at=5");
     wait_event(&page, 5);
     panels::open(&page, "settings");
     page.exec("document.querySelector('#param-w').value = ''");
@@ -165,7 +156,7 @@ fn a_parameter_is_changed_undone_and_redone() {
 
 #[test]
 fn what_cannot_be_used_is_complained_about_and_kept() {
-    let page = open("#/quorum?n=77&r=abc&flavour=mint&do=12ms.crash.Z&at=soon");
+    let page = Page::open("#/quorum?n=77&r=abc&flavour=mint&do=12ms.crash.Z&at=soon");
     for part in ["n=77", "r=abc", "flavour=mint", "12ms.crash.Z", "at=soon"] {
         page.wait_text("[data-test=complaints]", part);
     }
@@ -177,7 +168,7 @@ fn what_cannot_be_used_is_complained_about_and_kept() {
 
 #[test]
 fn a_crash_by_hand_is_listed_linked_and_taken_back() {
-    let page = open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=2");
+    let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=2");
     wait_event(&page, 2);
     page.click("[data-test=stage] .node[data-target=n2]");
     page.click("[data-test=show-state]");
@@ -196,7 +187,7 @@ fn a_crash_by_hand_is_listed_linked_and_taken_back() {
 
 #[test]
 fn a_command_and_a_partition_are_given_by_form() {
-    let page = open("#/quorum?skip=all&do=6ms.write.A.penicillin");
+    let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin");
     panels::open(&page, "settings");
     page.click("[data-test=command-read] button");
     page.wait_until("the address", "location.hash.includes('.read.A')");
@@ -213,7 +204,7 @@ fn a_command_and_a_partition_are_given_by_form() {
 
 #[test]
 fn a_script_line_is_left_out_and_put_back() {
-    let page = open("#/quorum");
+    let page = Page::open("#/quorum");
     panels::open(&page, "settings");
     page.wait_for("[data-test=act]");
     let before = page.count("[data-test=act]");
@@ -228,7 +219,7 @@ fn a_script_line_is_left_out_and_put_back() {
 #[test]
 fn a_broken_guarantee_is_told_where_it_breaks() {
     let link = "n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off&seed=2";
-    let page = open(&format!("#/quorum?{link}"));
+    let page = Page::open(&format!("#/quorum?{link}"));
     panels::open(&page, "guarantees");
     page.wait_for("[data-test=guarantee]");
     assert_eq!(page.count("[data-test=guarantee].broken"), 0, "not before it happens");
@@ -241,7 +232,7 @@ fn a_broken_guarantee_is_told_where_it_breaks() {
 
 #[test]
 fn a_preset_opens_by_a_click() {
-    let page = open("#/quorum");
+    let page = Page::open("#/quorum");
     page.click("[data-test=mode-experiments]");
     page.wait_for("[data-test=preset]");
     page.wait_least("[data-test=preset]", 13); // eleven claims and two mistakes at least
@@ -253,7 +244,7 @@ fn a_preset_opens_by_a_click() {
 
 #[test]
 fn a_shared_link_is_reproduced_or_told_apart() {
-    let page = open("#/quorum?seed=7&at=4");
+    let page = Page::open("#/quorum?seed=7&at=4");
     page.click("[data-test=share]");
     page.wait_for("[data-test=shared-link]");
     let shared = page.prop("[data-test=shared-link]", "value").unwrap_or_default();
@@ -270,7 +261,7 @@ fn a_shared_link_is_reproduced_or_told_apart() {
 
 #[test]
 fn the_theme_is_remembered() {
-    let page = open("#/quorum");
+    let page = Page::open("#/quorum");
     page.set_color_scheme(ColorScheme::Light);
     let ground = "getComputedStyle(document.body).backgroundColor";
     page.wait_for("[data-test=theme]");
@@ -285,7 +276,7 @@ fn the_theme_is_remembered() {
 
 #[test]
 fn a_message_in_flight_is_held_and_let_go() {
-    let page = open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=1&select=A-B.1");
+    let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=1&select=A-B.1");
     panels::open(&page, "inspect");
     page.wait_for("[data-test=letter]");
     page.click("[data-test=letter-hold]");
@@ -303,7 +294,7 @@ fn a_message_in_flight_is_held_and_let_go() {
 #[test]
 fn many_seeds_are_measured_beside_theory() {
     let link = "n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off";
-    let page = open(&format!("#/quorum?{link}"));
+    let page = Page::open(&format!("#/quorum?{link}"));
     panels::open(&page, "measure");
     page.click("[data-test=many-run]");
     page.wait_text("[data-test=many-table]", "±");

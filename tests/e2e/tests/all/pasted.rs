@@ -9,7 +9,6 @@ use forms::{SHARED, WITHIN};
 /// The link of the table with the digest that this page writes.
 fn shared() -> String {
     let page = Page::open(&format!("#{SHARED}"));
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=share]");
     page.wait_for("[data-test=shared-link]");
@@ -23,7 +22,6 @@ fn shared() -> String {
 fn every_form_of_a_shared_link_shows_its_run() {
     let link = shared();
     let page = Page::open("#/");
-    page.set_viewport(1440, 900);
     for (name, form) in WITHIN {
         // Home in between, so that nothing is left of the form before.
         page.visit("#/");
@@ -42,7 +40,6 @@ fn every_form_of_a_shared_link_shows_its_run() {
 #[test]
 fn the_address_becomes_exact_with_the_first_change() {
     let page = Page::open("#/");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=catalog]");
     page.exec("location.hash = '#/Quorum?N=7&amp;do=12ms.crash.e%7E40ms.restart.e.'");
     page.wait_for("[data-test=stage] .node");

@@ -25,7 +25,6 @@ const CATCH: &str = r#"
 /// The page with the dialog open, and nothing leaving it.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.exec(CATCH);
     page.click("[data-test=share]");

@@ -3,6 +3,8 @@
 
 use e2e::{Key, Page};
 
+use crate::PLAYING;
+
 /// Whether what is told is in sight, and how many titles there are.
 const TOLD: &str = "
     const told = [...document.querySelectorAll('.telling h2')];
@@ -26,7 +28,6 @@ fn part(page: &Page) -> (usize, usize) {
 #[test]
 fn next_skips_no_part_and_shows_each() {
     let page = Page::open("#/state-machine-replication");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=diagram] .lane");
     let (mut now, of) = part(&page);
     assert!(of > 10, "{of} parts are a long story");
@@ -53,16 +54,14 @@ fn next_skips_no_part_and_shows_each() {
 /// On a phone the story is what one sees first, at the part that is told.
 #[test]
 fn the_room_of_the_story_opens_where_it_is_told() {
-    let page = Page::open("#/state-machine-replication?at=250");
-    page.set_viewport(390, 844);
+    let page = Page::open_sized("#/state-machine-replication?at=250", 390, 844);
     page.wait_for("[data-test=beat-text]");
     page.click("[data-test=tab-diagram]");
     page.wait_for("[data-test=diagram] .event");
     page.click("[data-test=tab-story]");
     page.wait_until("the part that is told", &format!("(() => {{ {TOLD} }})()[1]"));
     // The same button, where a thumb is.
-    page.click("[data-test=next-part]");
-    page.wait_until("playing", "document.querySelector('[data-test=play]').title == 'Pause'");
+    page.wait_during("playing", PLAYING, || page.click("[data-test=next-part]"));
     page.assert_no_console_errors();
 }
 
@@ -70,7 +69,6 @@ fn the_room_of_the_story_opens_where_it_is_told() {
 #[test]
 fn the_name_of_what_is_selected_leads_to_its_state() {
     let page = Page::open("#/quorum?at=12");
-    page.set_viewport(1440, 900);
     page.click("[data-test=stage] .node[data-target=n1]");
     page.click("[data-test=show-state]");
     page.wait_text("#inspector-title", "Clinic B");
@@ -85,7 +83,6 @@ fn the_name_of_what_is_selected_leads_to_its_state() {
 #[test]
 fn the_verdict_on_an_answer_outlives_its_question() {
     let page = Page::open("#/vector-clock");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     for event in 0..11 {
         if page.count("[data-test=option]") > 0 {
@@ -106,10 +103,8 @@ fn the_verdict_on_an_answer_outlives_its_question() {
 #[test]
 fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
     let page = Page::open("#/quorum?at=12");
-    page.set_viewport(1440, 900);
     page.click("[data-test=option]:nth-child(2)");
     page.wait_for("[data-test=said]");
-    page.click("[data-test=beat-next]");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=answer]", "An old version (your answer)");
     page.wait_text("[data-test=answer]", "at least 1 clinic is in both groups");
@@ -160,7 +155,6 @@ fn a_lecture_is_large_and_led_by_keys() {
 #[test]
 fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
     let page = Page::open("#/quorum?at=11");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.click("[data-test=lecture] [data-test=option]:nth-child(2)");
@@ -192,7 +186,6 @@ fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
 #[test]
 fn a_lecture_ends_with_what_was_seen() {
     let page = Page::open("#/quorum?at=26");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.wait_text("[data-test=next-stop]", "What you have seen");
@@ -211,7 +204,6 @@ fn a_lecture_ends_with_what_was_seen() {
 #[test]
 fn the_list_of_parts_closes() {
     let page = Page::open("#/quorum?at=20&select=B");
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     let closed = "!document.querySelector('.progress details').open
         && document.activeElement.dataset.test == 'beat-count'";
@@ -231,8 +223,7 @@ fn the_list_of_parts_closes() {
 /// A wiki page may need the story, the algorithm or a chart beside the run.
 #[test]
 fn a_frame_shows_the_part_that_is_asked_for() {
-    let page = Page::open("#/");
-    page.set_viewport(600, 400);
+    let page = Page::open_sized("#/", 600, 400);
     for (link, part) in [
         ("#/quorum?at=12&embed=story", "[data-test=option]"),
         ("#/quorum?at=12&embed=code", "[data-test=algorithm] .line.now"),

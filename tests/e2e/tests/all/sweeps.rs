@@ -8,7 +8,6 @@ use crate::panels;
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     panels::open(&page, "measure");
     page
@@ -48,6 +47,7 @@ fn the_figures_are_a_table_that_a_keyboard_reaches() {
     let page = open("#/two-phase-commit");
     page.exec("document.querySelector('[data-test=sweep-run]').focus()");
     page.press(Key::Enter);
+    page.wait_for("[data-test=plot]");
     page.wait_text("[data-test=sweep-run]", "Measure");
     page.press(Key::Tab);
     let focused = "document.activeElement.textContent";
@@ -94,6 +94,14 @@ fn on_a_phone_every_figure_keeps_to_one_line() {
 #[test]
 fn a_sweep_is_stopped_and_gone_on_with() {
     let page = open("#/version-vector");
+    // Results are withheld after the first plot, so the sweep cannot finish before it is stopped.
+    page.exec(
+        "window.Worker = class extends Worker {
+            set onmessage(hear) {
+                super.onmessage = (news) => document.querySelector('[data-test=plot]') || hear(news)
+            }
+        }",
+    );
     page.click("[data-test=sweep-run]");
     page.wait_for("[data-test=sweep] progress");
     page.wait_for("[data-test=plot]");

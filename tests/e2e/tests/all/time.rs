@@ -8,7 +8,6 @@ use crate::panels;
 /// The page on a desk, with the clock of the selected node at hand.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.click("[data-test=selected] [data-test=more] summary");
     page.wait_for("[data-test=dial]");
     page
@@ -91,7 +90,6 @@ fn every_pattern_has_dials_and_a_set_clock_has_ticks() {
 fn ticks_and_windows_are_drawn_where_time_matters() {
     let slow = "#/lease?skew=-40%25&latency=constant&skip=all&do=1s.cut.A-L";
     let page = Page::open(&format!("{slow}&at=4"));
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=diagram] .local-ticks");
     page.wait_for("[data-test=diagram] .bar-until");
     page.wait_for("[data-test=diagram] .local-time");
@@ -113,7 +111,6 @@ fn what_a_price_costs_who_trades_too_late() {
         "#/lease?skew=-40%25&latency=constant&skip=all&\
          do=1s.cut.A-L~5.15s.update.B.97~5.35s.read.T1.A&at=999",
     );
-    page.set_viewport(1440, 900);
     let lines = "[...document.querySelectorAll('[data-test=stage] .node-line')]
         .map((it) => it.textContent).join('|')";
     page.wait_until("the loss", &format!("({lines}).includes('stale: off by $300')"));

@@ -7,7 +7,6 @@ use crate::panels;
 /// The panel that measures and proves, after `script` has changed the browser.
 fn open(link: &str, script: &str) -> Page {
     let page = Page::open(link);
-    page.set_viewport(1440, 900);
     page.wait_for("[data-test=stage] .node");
     page.exec(script);
     panels::open(&page, "measure");
@@ -16,11 +15,12 @@ fn open(link: &str, script: &str) -> Page {
 
 /// Asks for one of everything at the same time, and waits for all answers.
 fn ask(page: &Page) -> [String; 3] {
-    // From the bottom up: an answer that comes moves every button below it.
-    page.click("[data-test=check]:nth-child(2) [data-test=check-run]");
-    page.click("[data-test=check]:nth-child(1) [data-test=check-run]");
-    page.click("[data-test=sweep-run]");
-    page.click("[data-test=variants-run]");
+    // In one script, because `Page::click` would wait for work that runs in the page.
+    page.exec(
+        "const check = (at) => `[data-test=check]:nth-child(${at}) [data-test=check-run]`;
+         const others = ['[data-test=sweep-run]', '[data-test=variants-run]'];
+         for (const css of [check(2), check(1), ...others]) document.querySelector(css).click()",
+    );
     page.wait_for("[data-test=check]:nth-child(1) .verdict");
     page.wait_for("[data-test=check]:nth-child(2) .verdict");
     page.wait_for("[data-test=variants-table][aria-busy=false]");

@@ -1,0 +1,75 @@
+//! Waits for the page to catch up with its input, so that tests do not depend on machine speed.
+
+use serde_json::{Value, json};
+
+use crate::driver::explain;
+use crate::page::Page;
+
+const IDLE: &str = include_str!("idle.js");
+
+/// Frames until a change of size is drawn: one to observe it, and one to lay out the result.
+const FRAMES: u32 = 2;
+
+/// Whether the lab has started, has reported a failure, or stays on the static home page. Pages
+/// other than the lab are always loaded.
+const LOADED: &str = r"(() => {
+    const find = (css) => document.querySelector(css);
+    if (!window.patternscope || find('.arrival.failed, .breakdown')) return true;
+    if (!find('.arrival')) return /[?&]embed=/.test(location.hash) || patternscope.has('later');
+    return find('#home')?.checkVisibility() && !localStorage.getItem('patternscope-progress');
+})()";
+
+impl Page {
+    /// Waits until the page has rendered all input so far and has loaded the parts it shows. Work
+    /// in a worker and playback are not waited for.
+    #[track_caller]
+    pub(crate) fn wait_idle(&self) {
+        self.wait_quiet(0, None);
+    }
+
+    /// Waits until the page is idle and has adapted to its size.
+    #[track_caller]
+    pub(crate) fn wait_drawn(&self) {
+        self.wait_quiet(FRAMES, None);
+    }
+
+    /// Waits until the element exists and has stopped moving, so that a pointer can hit it.
+    #[track_caller]
+    pub fn wait_still(&self, css: &str) {
+        self.wait_for(css);
+        self.wait_quiet(FRAMES, Some(css));
+    }
+
+    /// Waits until a newly opened document accepts input.
+    #[track_caller]
+    pub(crate) fn wait_loaded(&self) {
+        self.wait_until("the page loaded", LOADED);
+        self.wait_drawn();
+    }
+
+    /// Runs `action` and waits until a JavaScript expression about the document has been truthy.
+    /// Unlike polling, this cannot miss a state that passes quickly.
+    #[track_caller]
+    pub fn wait_during(&self, goal: &str, expression: &str, action: impl FnOnce()) {
+        self.exec(&format!(
+            "window.e2eSeen = false;
+             const observer = new MutationObserver(() => {{
+                 if ({expression}) {{ window.e2eSeen = true; observer.disconnect(); }}
+             }});
+             observer.observe(document,
+                 {{ subtree: true, childList: true, attributes: true, characterData: true }})"
+        ));
+        action();
+        self.wait_until(goal, "window.e2eSeen");
+    }
+
+    #[track_caller]
+    fn wait_quiet(&self, frames: u32, css: Option<&str>) {
+        self.eventually("see the page idle", async |client| {
+            match client.execute(IDLE, vec![json!(frames), json!(css)]).await.map_err(explain)? {
+                Value::String(work) => Err(work),
+                _ => Ok(()),
+            }
+        });
+    }
+}

@@ -30,7 +30,13 @@ pub static CHROMIUM: Browser = Browser {
     programs: &[
         Program {
             variable: "CHROME",
-            names: &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"],
+            names: &[
+                "chromium",
+                "chromium-browser",
+                "google-chrome",
+                "google-chrome-stable",
+                "chrome",
+            ],
         },
         Program { variable: "CHROMEDRIVER", names: &["chromedriver"] },
     ],

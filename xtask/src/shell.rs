@@ -2,24 +2,30 @@
 
 use std::env;
 use std::ffi::{OsStr, OsString};
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// Every error of this program is one clear sentence for the person who typed the command.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
+/// Suffixes of programs on Windows. The bare name is not one of them: npm installs a POSIX script
+/// under that name next to each `.cmd` file.
+const WINDOWS_SUFFIXES: &[&str] = &[".exe", ".cmd", ".bat"];
+
 /// What programs run here have in common: the workspace as their folder, a PATH, variables.
 pub struct Shell {
     root: PathBuf,
     path: Vec<PathBuf>,
+    /// Suffixes to try when looking for a program on the PATH.
+    suffixes: &'static [&'static str],
     vars: Vec<(String, OsString)>,
 }
 
 impl Shell {
     pub fn new(root: PathBuf) -> Self {
         let path = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
-        Self { root, path, vars: Vec::new() }
+        let suffixes = if cfg!(windows) { WINDOWS_SUFFIXES } else { &[""] };
+        Self { root, path, suffixes, vars: Vec::new() }
     }
 
     pub fn root(&self) -> &Path {
@@ -42,7 +48,10 @@ impl Shell {
 
     /// The program a bare name stands for.
     pub fn which(&self, name: &str) -> Option<PathBuf> {
-        self.path.iter().map(|folder| folder.join(name)).find(|file| file.is_file())
+        self.path.iter().find_map(|folder| {
+            let mut files = self.suffixes.iter().map(|end| folder.join(format!("{name}{end}")));
+            files.find(|file| file.is_file())
+        })
     }
 
     pub fn command<S: AsRef<OsStr>>(
@@ -50,7 +59,9 @@ impl Shell {
         program: &str,
         args: impl IntoIterator<Item = S>,
     ) -> Command {
-        let mut command = Command::new(program);
+        // `Command` finds a bare name or an `.exe` by itself, but not a `.cmd` file.
+        let with_suffix = self.which(program).filter(|file| !file.ends_with(program));
+        let mut command = Command::new(with_suffix.unwrap_or_else(|| program.into()));
         command.args(args).current_dir(&self.root);
         if let Ok(path) = env::join_paths(&self.path) {
             command.env("PATH", path);
@@ -80,24 +91,6 @@ pub fn run(command: &mut Command) -> Result {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => Err(format!("`{line}` failed ({status}).")),
         Err(error) => Err(format!("`{line}` could not be started: {error}.")),
-    }
-}
-
-/// The same, and `heard` is told every line that it prints.
-pub fn run_and_hear(command: &mut Command, mut heard: impl FnMut(&str)) -> Result {
-    let line = command_line(command);
-    println!("$ {line}");
-    let unstarted = |error| format!("`{line}` could not be started: {error}.");
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(unstarted)?;
-    for text in child.stdout.take().into_iter().flat_map(|out| BufReader::new(out).lines()) {
-        let text = text.map_err(|error| format!("`{line}` cannot be heard: {error}."))?;
-        println!("{text}");
-        heard(&text);
-    }
-    match child.wait() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("`{line}` failed ({status}).")),
-        Err(error) => Err(format!("`{line}` was lost: {error}.")),
     }
 }
 
@@ -134,4 +127,28 @@ pub fn become_program(command: &mut Command) -> Result {
 fn command_line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Shell, WINDOWS_SUFFIXES};
+    use std::fs;
+
+    #[test]
+    fn programs_are_found_and_started_by_their_windows_names() {
+        let folder = std::env::temp_dir().join(format!("suffixes-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        for file in ["npm", "npm.cmd", "trunk.exe", "script"] {
+            fs::write(folder.join(file), "").unwrap();
+        }
+        let path = vec![folder.join("absent"), folder.clone()];
+        let mut shell = Shell { path, suffixes: WINDOWS_SUFFIXES, ..Shell::new(folder.clone()) };
+        assert_eq!(shell.which("trunk"), Some(folder.join("trunk.exe")));
+        assert_eq!(shell.which("script"), None);
+        assert_eq!(shell.command("npm", ["install"]).get_program(), folder.join("npm.cmd"));
+        shell.suffixes = &[""];
+        assert_eq!(shell.which("trunk"), None);
+        assert_eq!(shell.command("npm", ["install"]).get_program(), "npm");
+        fs::remove_dir_all(&folder).unwrap();
+    }
 }

@@ -19,12 +19,18 @@ const NATIVE: &str = "native";
 const PAGE: &str = "page";
 
 /// Cheapest first, so that most mistakes show within seconds.
-static STEPS: [Step; 8] = [
+static STEPS: [Step; 10] = [
     Step {
         name: "fmt",
         does: "check that rustfmt would change nothing",
         tools: &[Tool::Rustfmt],
         run: |toolbox| cargo(toolbox, "fmt --all --check"),
+    },
+    Step {
+        name: "eslint",
+        does: "lint JavaScript, except the files that eslint.config.cjs exempts",
+        tools: &[Tool::Eslint],
+        run: |toolbox| eslint(toolbox),
     },
     Step {
         name: "clippy",
@@ -35,6 +41,15 @@ static STEPS: [Step; 8] = [
             let wasm =
                 "clippy --target wasm32-unknown-unknown --package patternscope --package page";
             cargo(toolbox, &format!("{wasm} --lib --bins --tests -- -D warnings"))
+        },
+    },
+    Step {
+        name: "doc",
+        does: "build the API documentation natively and for wasm32; a warning is an error",
+        tools: &[Tool::WasmTarget],
+        run: |toolbox| {
+            doc(toolbox, "--workspace")?;
+            doc(toolbox, "--target wasm32-unknown-unknown --package page")
         },
     },
     Step {
@@ -83,6 +98,18 @@ fn cargo(toolbox: &Toolbox, words: &str) -> Result {
     shell::run(&mut toolbox.shell.cargo(words))
 }
 
+fn doc(toolbox: &Toolbox, packages: &str) -> Result {
+    let mut command = toolbox.shell.cargo(&format!("doc --no-deps {packages}"));
+    shell::run(command.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+fn eslint(toolbox: &Toolbox) -> Result {
+    // Without npm, the toolbox has already reported that this check is skipped.
+    let Some(modules) = &toolbox.eslint_modules else { return Ok(()) };
+    let mut command = toolbox.shell.command("node", [modules.join("eslint/bin/eslint.js")]);
+    shell::run(command.args(["--max-warnings", "0", "."]).env("NODE_PATH", modules))
+}
+
 /// The runner takes any driver that it knows of, so it must not know of the other one.
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     let words = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
@@ -96,10 +123,12 @@ fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
 
 /// What a browser does in its own way: focus and keys, pointers, history, storage, workers. What is
 /// drawn is the same everywhere, and the digests of the runs are compared by the wasm tests.
-const FIREFOX_TESTS: [&str; 8] = [
+const FIREFOX_TESTS: [&str; 10] = [
     "access::",
     "film::a_video",
+    "film::a_failed",
     "harness::",
+    "hosts::",
     "network::",
     "offline::",
     "page::",
@@ -112,33 +141,12 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     if !dist.join("index.html").is_file() {
         return Err("There is no page in dist/ to test: run `cargo xtask build` first.".to_owned());
     }
-    let tests = |words: &str| {
-        let mut command = toolbox.shell.cargo(words);
-        command.env("E2E_DIST", &dist).env("E2E_BROWSER", browser);
-        command
-    };
-    let mut command = tests("test --package e2e --no-fail-fast");
+    let mut command = toolbox.shell.cargo("test --package e2e --no-fail-fast");
+    command.env("E2E_DIST", &dist).env("E2E_BROWSER", browser);
     if browser == "firefox" {
         command.args(["--test", "all", "--"]).args(FIREFOX_TESTS);
     }
-    let mut failed = Vec::new();
-    let result = shell::run_and_hear(&mut command, |line| failed.extend(failed_test(line)));
-    if result.is_ok() || !(1..=AGAIN_MAX).contains(&failed.len()) {
-        return result;
-    }
-    say(&format!("Once more, alone: {}", failed.join(", ")));
-    let again = ["--exact", "--test-threads", "1"];
-    shell::run(tests("test --package e2e --test all --").args(again).args(failed))
-}
-
-/// A browser on a busy machine is now and then too slow for a test. So few that fail are run once
-/// more, one after the other; what fails twice is broken.
-const AGAIN_MAX: usize = 3;
-
-/// The test that failed, if the line says so.
-fn failed_test(line: &str) -> Option<String> {
-    let name = line.strip_prefix("test ")?.strip_suffix(" ... FAILED")?;
-    Some(name.to_owned())
+    shell::run(&mut command)
 }
 
 /// The steps' lines of `--help`.
@@ -210,7 +218,7 @@ fn run_step(toolbox: &mut Toolbox, step: &Step, rows: &mut Vec<(String, Duration
 
 #[cfg(test)]
 mod tests {
-    use super::{STEPS, choose, failed_test};
+    use super::{STEPS, choose};
 
     fn chosen(line: &str) -> Result<Vec<&'static str>, String> {
         let names: Vec<_> = line.split_whitespace().map(str::to_owned).collect();
@@ -225,14 +233,6 @@ mod tests {
     #[test]
     fn named_steps_keep_the_order_of_the_list() {
         assert_eq!(chosen("e2e fmt"), Ok(vec!["fmt", "e2e"]));
-    }
-
-    #[test]
-    fn a_test_that_failed_is_known_by_its_name() {
-        assert_eq!(failed_test("test page::opens ... FAILED").as_deref(), Some("page::opens"));
-        for line in ["test page::opens ... ok", "test result: FAILED. 1 passed; 1 failed"] {
-            assert_eq!(failed_test(line), None, "{line}");
-        }
     }
 
     #[test]

@@ -14,6 +14,8 @@ const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
 const BINARYEN: u32 = 123;
 const GECKODRIVER: [&str; 2] = ["0.37.1", "0.38"];
 const AXE_CORE: &str = "4.14.1";
+/// ESLint, and the packages that `eslint.config.cjs` loads.
+const ESLINT: [&str; 3] = ["eslint@10.17.0", "@eslint/js@10.0.1", "globals@17.15.1"];
 const WASM: &str = "wasm32-unknown-unknown";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +30,7 @@ pub enum Tool {
     Firefox,
     Geckodriver,
     AxeCore,
+    Eslint,
 }
 
 /// The shell in which the tools asked for so far can be found.
@@ -35,6 +38,8 @@ pub struct Toolbox {
     pub shell: Shell,
     /// False where npm is missing: the page works without wasm-opt and is merely larger.
     pub has_wasm_opt: bool,
+    /// Folder with ESLint and its packages, once they are installed.
+    pub eslint_modules: Option<PathBuf>,
     /// What could not be had and was done without, a sentence each.
     pub without: Vec<&'static str>,
     cache: PathBuf,
@@ -52,6 +57,7 @@ impl Toolbox {
         Ok(Self {
             shell: Shell::new(root.to_owned()),
             has_wasm_opt: true,
+            eslint_modules: None,
             without: Vec::new(),
             cache: cache_folder()?,
             ready: Vec::new(),
@@ -84,6 +90,7 @@ impl Toolbox {
             Tool::Firefox => browser::provide(&mut self.shell, &browser::FIREFOX),
             Tool::Geckodriver => self.geckodriver(),
             Tool::AxeCore => self.axe_core(),
+            Tool::Eslint => self.eslint(),
         }
     }
 
@@ -180,7 +187,7 @@ impl Toolbox {
         }
         let package = format!("binaryen@{BINARYEN}");
         // Offline it is missed as little as where there is no npm.
-        if self.npm_install(&folder, &package).unwrap_or(false) && self.wasm_opt_is_recent() {
+        if self.npm_install(&folder, &[&package]).unwrap_or(false) && self.wasm_opt_is_recent() {
             return Ok(true);
         }
         self.go_without(
@@ -200,7 +207,7 @@ impl Toolbox {
             return Ok(false);
         }
         let missing = !script.is_file();
-        if missing && !self.npm_install(&folder, &format!("axe-core@{AXE_CORE}"))? {
+        if missing && !self.npm_install(&folder, &[&format!("axe-core@{AXE_CORE}")])? {
             self.go_without("There is no npm to get axe-core, so its rules are not checked.");
             self.shell.set(VARIABLE, "none");
             return Ok(false);
@@ -209,15 +216,29 @@ impl Toolbox {
         Ok(missing)
     }
 
+    fn eslint(&mut self) -> Result<bool> {
+        let folder = self.cache.join(ESLINT.join("-").replace(['@', '/'], "-"));
+        let modules = folder.join("node_modules");
+        // npm links the programs last, so an interrupted installation is repeated.
+        let missing = !modules.join(".bin/eslint").is_file();
+        if missing && !self.npm_install(&folder, &ESLINT)? {
+            self.go_without("There is no npm to get ESLint, so JavaScript is not linted.");
+            return Ok(false);
+        }
+        self.eslint_modules = Some(modules);
+        Ok(missing)
+    }
+
     /// False where there is no npm.
-    fn npm_install(&self, folder: &Path, package: &str) -> Result<bool> {
+    fn npm_install(&self, folder: &Path, packages: &[&str]) -> Result<bool> {
         if self.shell.which("npm").is_none() {
             return Ok(false);
         }
+        let package = packages.join(" ");
         say(&format!("npm installs {package}."));
         let words = ["install", "--no-audit", "--no-fund", "--save-exact", "--prefix"];
         let mut command = self.shell.command("npm", words);
-        shell::run(command.arg(folder).arg(package)).map_err(|_| {
+        shell::run(command.arg(folder).args(packages)).map_err(|_| {
             format!("{package} is missing: go online and run `npm install {package}`.")
         })?;
         Ok(true)
@@ -286,10 +307,12 @@ version = \"9.9.9\"
         assert_eq!(version_in_lock(LOCK, "wasm-bindgen-macro"), Some("9.9.9"));
         assert_eq!(version_in_lock(LOCK, "wasm"), None);
     }
+
     #[test]
     fn trunk_itself_asks_for_the_same_versions() {
         let settings = include_str!("../../Trunk.toml");
         let [from, below] = TRUNK;
-        assert!(settings.contains(&format!("\ntrunk-version = \">={from}, <{below}\"\n")));
+        let wanted = format!("trunk-version = \">={from}, <{below}\"");
+        assert!(settings.lines().any(|line| line == wanted));
     }
 }

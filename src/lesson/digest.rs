@@ -5,7 +5,7 @@
 //! part: exactly in runs of up to 64 events, and to a small stretch in longer ones. A character
 //! misses a difference one time in 64, the next one too one time in 4,096, and so on.
 //!
-//! It is made of [`Facts`]. No word that a person reads goes in, so a text can be improved and
+//! It is made of `Facts`. No word that a person reads goes in, so a text can be improved and
 //! every shared link still says the same.
 //!
 //! The first version, `24-kD93xQ…` without a letter, was made of sentences. It still shows that a

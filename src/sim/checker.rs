@@ -2,6 +2,8 @@
 //!
 //! Breadth-first over the same [`World::apply`] the simulation uses. Messages may arrive in any
 //! order and timers go off at any moment, so whatever is proved here holds for every timing.
+//!
+//! [`World::apply`]: super::World::apply
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol, Routine};

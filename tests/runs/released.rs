@@ -1,14 +1,20 @@
-//! Links that people stored open whole in every later version.
+//! Stored links open the same run in every later version.
 //!
-//! `tests/released/` has links of the first released version (commit e1bfe16) with the digests that
-//! they carried then: stories, what-ifs, every choice of every parameter, random experiments. No
-//! line of it is ever changed.
+//! `tests/released/*.txt` holds links of the first release (commit e1bfe16) with the digests that
+//! they carried then: stories, experiments, every choice of every parameter, and random faults.
+//! `158ba08.jsonl` pins their events and verdicts as `patternscope --json` reported them at that
+//! commit. These files never change, and `UPDATE=1` does not rewrite them. If a bug fix changes a
+//! run, add it to [`CORRECTED`] and to the CHANGELOG.
 
-use patternscope::lesson::Link;
-use patternscope::lesson::digest::{Reproduced, compare};
+use patternscope::lesson::digest::{Reproduced, compare, digest};
+use patternscope::lesson::document::{kind_word, standing_word};
+use patternscope::lesson::{Link, Trace};
 use patternscope::patterns::catalog;
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Debug;
 
-const RELEASED: [&str; 8] = [
+const FIRST_RELEASE: [&str; 8] = [
     include_str!("../released/vector-clock.txt"),
     include_str!("../released/two-phase-commit.txt"),
     include_str!("../released/quorum.txt"),
@@ -19,37 +25,191 @@ const RELEASED: [&str; 8] = [
     include_str!("../released/federated-query.txt"),
 ];
 
-/// So many events of each run were digested.
-const EVENTS: u32 = 3_000;
+const PINS: &str = include_str!("../released/158ba08.jsonl");
 
-/// Runs that were wrong and are others now, as the CHANGELOG says, by how their links begin.
-const MENDED: &[&str] = &[
+/// Pinned runs that were wrong at 158ba08: the whole link, and the bug that was fixed.
+const CORRECTED: &[(&str, &str)] = &[];
+
+/// Prefixes of the links whose runs were corrected between e1bfe16 and 158ba08. These runs may be
+/// shorter than their first digests say. They are pinned like all others.
+const CORRECTED_BEFORE_PINNING: &[&str] = &[
     "/two-phase-commit?mistake=vote-early&latency=constant&force=30ms&",
     "/two-phase-commit?mistake=forget-prepared&latency=constant&do=30ms.crash.N2~",
     "/federated-query?query=limits",
     "/federated-query?moment=common",
 ];
 
-#[test]
-fn a_released_link_opens_the_run_that_was_shared() {
-    let catalog = catalog();
-    let (mut same, mut wrong) = (0, Vec::new());
-    for line in RELEASED.iter().flat_map(|file| file.lines()) {
-        let (digest, text) = line.split_once(' ').expect("a digest and a link");
-        let link = Link::parse(text);
-        let lesson = catalog.get(&link.pattern).expect("a pattern of the catalog");
-        let trace = lesson.run_within(&link, EVENTS);
-        assert_eq!(trace.complaints, [], "{text}");
-        let events = digest.split('-').next().and_then(|events| events.parse().ok());
-        match compare(digest, &trace) {
-            Reproduced::Yes => same += 1,
-            // Sentences may have become better, and stories may have grown at their end, but no
-            // less happens than before.
-            Reproduced::Earlier(then) if Some(then) == events && then <= trace.last() + 1 => {}
-            _ if MENDED.iter().any(|mended| text.starts_with(mended)) => {}
-            other => wrong.push(format!("{text}: {other:?}, {} events now", trace.last() + 1)),
+/// The facts of a run. It holds no sentence, so text can be reworded freely.
+#[derive(Clone, Deserialize)]
+struct Pin {
+    link: String,
+    /// Covers the order, times and causes of all events, and the node states after each.
+    digest: String,
+    events: u32,
+    /// Time of the last event.
+    end_us: u64,
+    /// Number of events of each kind.
+    kinds: BTreeMap<String, usize>,
+    /// Number of announcements of each fact.
+    facts: BTreeMap<String, usize>,
+    /// For each guarantee: its verdict, the deciding event, and whether it was promised.
+    verdicts: BTreeMap<String, (String, Option<u32>, bool)>,
+}
+
+impl Pin {
+    fn of(link: &str, trace: &Trace) -> Pin {
+        let notes = trace.records.iter().flat_map(|record| &record.notes);
+        let verdicts = trace.verdicts.iter().filter_map(|verdict| {
+            let (word, event) = standing_word(&verdict.standing);
+            Some((verdict.id?.to_string(), (word.to_string(), event, verdict.promised.is_ok())))
+        });
+        Pin {
+            link: link.to_string(),
+            digest: digest(trace),
+            events: trace.last() + 1,
+            end_us: trace.record(trace.last()).time.0,
+            kinds: counts(trace.records.iter().map(|record| kind_word(record.kind))),
+            facts: counts(notes.map(|note| note.fact).filter(|fact| !fact.is_empty())),
+            verdicts: verdicts.collect(),
         }
     }
-    assert!(wrong.is_empty(), "{} are others:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(same > 0, "a digest of the first version is still understood");
+
+    /// Lists what `now` changes. New facts and new guarantees are not changes.
+    fn differences(&self, now: &Pin) -> Vec<String> {
+        // `compare` also accepts a run that goes on longer, so the digests must be equal.
+        let mut found = vec![
+            difference("digest", &self.digest, &now.digest),
+            difference("events", self.events, now.events),
+            difference("end_us", self.end_us, now.end_us),
+            difference("kinds", &self.kinds, &now.kinds),
+        ];
+        for (fact, count) in &self.facts {
+            found.push(difference(&format!("fact {fact}"), Some(count), now.facts.get(fact)));
+        }
+        for (id, verdict) in &self.verdicts {
+            found.push(difference(&format!("verdict {id}"), Some(verdict), now.verdicts.get(id)));
+        }
+        found.into_iter().flatten().collect()
+    }
+}
+
+fn difference<T: PartialEq + Debug>(name: &str, then: T, now: T) -> Option<String> {
+    (then != now).then(|| format!("{name} was {then:?}, is {now:?}"))
+}
+
+fn counts<'w>(words: impl Iterator<Item = &'w str>) -> BTreeMap<String, usize> {
+    let mut counts = BTreeMap::new();
+    for word in words {
+        *counts.entry(word.to_string()).or_default() += 1;
+    }
+    counts
+}
+
+fn pins() -> Vec<Pin> {
+    PINS.lines().map(|line| serde_json::from_str(line).expect("a pinned run")).collect()
+}
+
+/// The digests and links of the first release.
+fn first_release() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let lines = FIRST_RELEASE.iter().flat_map(|file| file.lines());
+    lines.map(|line| line.split_once(' ').expect("a digest and a link"))
+}
+
+fn run(link: &str) -> Trace {
+    catalog().run(&Link::parse(link)).expect("a pattern of the catalog")
+}
+
+#[derive(Debug, PartialEq)]
+enum Violation {
+    /// The run differs from its pin and is not listed as corrected.
+    Changed(Vec<String>),
+    /// The run is listed as corrected and equals its pin.
+    NoLongerDiffers,
+    /// The page would call the corrected run a different one: see `Lesson::is_corrected`.
+    NotReportedAsEarlier(Reproduced),
+}
+
+fn check(pin: &Pin, trace: &Trace, corrected: &[(&str, &str)]) -> Result<(), Violation> {
+    let differences = pin.differences(&Pin::of(&pin.link, trace));
+    let is_listed = corrected.iter().any(|(link, _)| *link == pin.link);
+    match (is_listed, differences.is_empty()) {
+        (false, true) => Ok(()),
+        (false, false) => Err(Violation::Changed(differences)),
+        (true, true) => Err(Violation::NoLongerDiffers),
+        (true, false) => match compare(&pin.digest, trace) {
+            Reproduced::Earlier(events) if events == pin.events => Ok(()),
+            // Every shared event is intact: the fix changed a verdict or let the run go on.
+            Reproduced::Yes => Ok(()),
+            other => Err(Violation::NotReportedAsEarlier(other)),
+        },
+    }
+}
+
+#[test]
+fn a_released_link_opens_the_run_that_was_shared() {
+    let (mut same, mut wrong) = (0, Vec::new());
+    for pin in pins() {
+        let (link, trace) = (pin.link.as_str(), run(&pin.link));
+        assert_eq!(trace.complaints, [], "{link}");
+        if let Err(violation) = check(&pin, &trace, CORRECTED) {
+            wrong.push(format!("{link}: {violation:?}"));
+        }
+        let may_be_shorter = CORRECTED_BEFORE_PINNING.iter().any(|start| link.starts_with(start));
+        for (first, _) in first_release().filter(|(_, released)| *released == link) {
+            let events = first.split('-').next().and_then(|events| events.parse().ok());
+            match compare(first, &trace) {
+                Reproduced::Yes => same += 1,
+                // The first digests hashed sentences, and many have been reworded.
+                Reproduced::Earlier(then)
+                    if Some(then) == events && (then <= pin.events || may_be_shorter) => {}
+                other => wrong.push(format!("{link}: its digest of e1bfe16 gives {other:?}")),
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} violations:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(same > 0, "a digest of the first release is still understood");
+}
+
+#[test]
+fn every_released_link_is_pinned_and_every_correction_has_a_reason() {
+    let pins = pins();
+    let pinned: BTreeSet<&str> = pins.iter().map(|pin| pin.link.as_str()).collect();
+    assert_eq!(pinned, first_release().map(|(_, link)| link).collect());
+    for (link, reason) in CORRECTED {
+        assert!(pinned.contains(link), "{link} is not a pinned link");
+        assert!(!reason.trim().is_empty(), "{link} has no reason");
+    }
+}
+
+const SAMPLE: &str = "/quorum";
+const SAMPLE_LISTED: &[(&str, &str)] = &[(SAMPLE, "an example")];
+
+#[test]
+fn a_run_that_only_goes_on_longer_is_a_change() {
+    let (catalog, trace) = (catalog(), run(SAMPLE));
+    let lesson = catalog.get("quorum").expect("a pattern of the catalog");
+    let pin = Pin::of(SAMPLE, &lesson.run_within(&Link::parse(SAMPLE), trace.last() / 2));
+    assert_eq!(compare(&pin.digest, &trace), Reproduced::Yes);
+    assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(_))));
+    assert_eq!(check(&pin, &trace, SAMPLE_LISTED), Ok(()));
+}
+
+#[test]
+fn another_verdict_is_a_change() {
+    let trace = run(SAMPLE);
+    let mut pin = Pin::of(SAMPLE, &trace);
+    pin.verdicts.insert("fresh".to_string(), ("broken".to_string(), Some(3), true));
+    assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(all)) if all.len() == 1));
+}
+
+#[test]
+fn a_listed_run_must_differ_and_be_reported_as_earlier() {
+    let trace = run(SAMPLE);
+    let unchanged = Pin::of(SAMPLE, &trace);
+    assert_eq!(check(&unchanged, &trace, &[]), Ok(()));
+    assert_eq!(check(&unchanged, &trace, SAMPLE_LISTED), Err(Violation::NoLongerDiffers));
+    let other = Pin::of(SAMPLE, &run("/quorum?do=1ms.crash.B"));
+    assert!(matches!(check(&other, &trace, &[]), Err(Violation::Changed(_))));
+    let listed = check(&other, &trace, SAMPLE_LISTED);
+    assert!(matches!(listed, Err(Violation::NotReportedAsEarlier(_))), "{listed:?}");
 }

@@ -6,6 +6,7 @@ mod bad_links;
 mod checker;
 mod checks;
 mod command;
+mod compat;
 mod cuts;
 mod denials;
 mod event_clock;

@@ -38,7 +38,8 @@ pub mod monitor;
 pub mod phi;
 pub mod protocol;
 pub mod service;
-mod story;
+#[doc(hidden)]
+pub mod story;
 pub mod suspicion;
 pub mod swim;
 #[cfg(test)]
@@ -765,3 +766,7 @@ pub mod presets {
         super::FailureDetector::presets()
     }
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -29,6 +29,7 @@
 pub mod algorithm;
 mod cards;
 pub mod client;
+mod compat;
 pub mod coordinator;
 pub mod guarantees;
 pub mod history;
@@ -37,7 +38,8 @@ pub mod message;
 mod price;
 pub mod roles;
 pub mod store;
-mod story;
+#[doc(hidden)]
+pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -624,3 +626,7 @@ pub mod words {
         words::dollars(amount)
     }
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -29,7 +29,8 @@ pub mod measures;
 pub mod message;
 pub mod record;
 pub mod replica;
-mod story;
+#[doc(hidden)]
+pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -504,3 +505,7 @@ pub mod presets {
 pub mod theory {
     pub use super::measures::{Wars, miss, wars};
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -49,7 +49,8 @@ pub mod rules;
 mod server;
 mod service;
 pub mod state;
-mod story;
+#[doc(hidden)]
+pub mod story;
 mod stream;
 #[cfg(test)]
 mod tests;
@@ -749,3 +750,7 @@ pub mod theory {
 pub mod words {
     pub use super::text::{letter, node};
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -36,7 +36,8 @@ pub mod participant;
 pub mod record;
 pub mod replicas;
 mod saga;
-mod story;
+#[doc(hidden)]
+pub mod story;
 pub mod termination;
 #[cfg(test)]
 mod tests;
@@ -511,3 +512,7 @@ pub mod protocol {
     pub use super::participant::{Bank, Hold, Since, Stage, Waiting};
     pub use super::termination::Tally;
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -26,7 +26,8 @@ mod measures;
 pub mod message;
 pub mod server;
 pub mod slot;
-mod story;
+#[doc(hidden)]
+pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -441,3 +442,7 @@ pub mod presets {
     /// All of them.
     pub const ALL: &[Preset] = super::PRESETS;
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

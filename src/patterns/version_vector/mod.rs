@@ -30,7 +30,8 @@ mod measures;
 pub mod message;
 pub mod record;
 pub mod resolve;
-mod story;
+#[doc(hidden)]
+pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -538,3 +539,7 @@ pub mod presets {
     /// All of them.
     pub const ALL: &[Preset] = super::PRESETS;
 }
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}

@@ -56,7 +56,8 @@ patternscope --pages FOLDER [URL]
                   'quorum?exercise=lost-write': a CSV export, or one in a line as people paste
                   them, from the file or from standard input for -; prints CSV for a spreadsheet
   --serve         serves the page that is beside this program or in dist, to this machine only
-                  unless an address such as 0.0.0.0:8080 says otherwise
+                  unless an address such as 0.0.0.0:8080 says otherwise; after cargo install, the
+                  first start builds the page into the cache folder
   --pages FOLDER  writes what can be read without an engine into the folder of a built page;
                   with the URL of the site, also a sitemap and absolute og: tags
 

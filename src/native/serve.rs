@@ -1,15 +1,20 @@
-//! `--serve`: the page for a classroom without a network. It is served to this machine only, unless
-//! an address says otherwise.
+//! `--serve`: a web server for the page, for a classroom without internet access. It listens on
+//! loopback unless it is given another address.
 
-use axum::Router;
-use std::env;
-use std::io::Write;
+mod connections;
+mod files;
+mod page;
+mod urls;
+
+use std::io::{self, Write};
 use std::net::SocketAddr;
-use std::path::PathBuf;
-use tokio::net::TcpListener;
-use tower_http::services::ServeDir;
+use tokio::net::TcpSocket;
 
 const HERE: &str = "127.0.0.1:8080";
+
+/// Length of the listen queue, where connections wait without using a file descriptor. The
+/// operating system may shorten it.
+const BACKLOG: u32 = 4_096;
 
 /// Where to listen: `8080`, `0.0.0.0:8080`, or nothing for this machine and the usual port.
 fn address(text: Option<&str>) -> Result<SocketAddr, String> {
@@ -20,30 +25,29 @@ fn address(text: Option<&str>) -> Result<SocketAddr, String> {
     })
 }
 
-/// The folder of the page: beside this program, as in the archive, or as it was built here.
-fn page() -> Result<PathBuf, String> {
-    let program = env::current_exe().ok();
-    let beside = program.as_deref().and_then(|program| program.parent()).map(|it| it.join("page"));
-    let folders = beside.into_iter().chain([PathBuf::from("dist")]);
-    let mut pages = folders.filter(|folder| folder.join("index.html").is_file());
-    pages.next().ok_or_else(|| {
-        "there is no page beside this program and none in dist; `cargo xtask build` makes one"
-            .to_string()
-    })
+fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    // Allows a restart while old connections linger. On Windows it would allow sharing the port.
+    socket.set_reuseaddr(cfg!(unix))?;
+    socket.bind(address)?;
+    Ok(socket)
 }
 
-/// Serves the page until somebody stops it.
+/// Serves the page until the process is stopped.
 pub fn serve(text: Option<&str>, out: &mut impl Write) -> Result<(), String> {
-    let (address, folder) = (address(text)?, page()?);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
-    runtime.map_err(|why| why.to_string())?.block_on(async {
-        let refused = |why: std::io::Error| format!("{address}: {why}");
-        let listener = TcpListener::bind(address).await.map_err(refused)?;
-        let bound = listener.local_addr().map_err(refused)?;
-        let told = writeln!(out, "The page is at http://{bound}. Ctrl+C ends it.");
-        told.and_then(|()| out.flush()).map_err(|why| why.to_string())?;
-        let app = Router::new().fallback_service(ServeDir::new(folder));
-        axum::serve(listener, app).await.map_err(refused)
+    let address = address(text)?;
+    let failed = |why: io::Error| format!("{address}: {why}");
+    // Bind first, so that a port in use is reported before a long build.
+    let socket = bind(address).map_err(failed)?;
+    let folder = page::find_or_build()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(failed)?.block_on(async {
+        let listener = socket.listen(BACKLOG).map_err(failed)?;
+        let urls = urls::announcement(listener.local_addr().map_err(failed)?);
+        let server = connections::Server::new(listener, files::Files::new(&folder))?;
+        let printed = writeln!(out, "{urls}Serving {}", folder.display());
+        printed.and_then(|()| out.flush()).map_err(|why| why.to_string())?;
+        server.run().await
     })
 }
 

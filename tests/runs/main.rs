@@ -15,6 +15,8 @@ mod nemesis;
 mod pasted;
 mod patterns;
 mod released;
+#[cfg(unix)]
+mod serve;
 #[path = "../support/mod.rs"]
 mod support;
 mod sweeps;

@@ -1,0 +1,163 @@
+//! Answers requests with the files of a folder, adding gzip and cache validation.
+//!
+//! Files are read whole and one at a time, so a slow client never keeps a file open. Every request
+//! reads the disk, so a rebuilt page is served at once. Only the compressed form is reused.
+
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use http_body_util::{BodyExt, Full};
+use hyper::body::{Bytes, Incoming};
+use hyper::header::{
+    ACCEPT_ENCODING, ACCEPT_RANGES, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_LENGTH, CONTENT_TYPE,
+    ETAG, HeaderName, HeaderValue, IF_MODIFIED_SINCE, IF_NONE_MATCH, IF_RANGE, RANGE, VARY,
+};
+use hyper::{HeaderMap, Method, Request, Response, StatusCode};
+use std::hash::{DefaultHasher, Hasher};
+use std::io::{self, Write};
+use std::path::Path;
+use tokio::sync::Mutex;
+use tower_http::services::ServeDir;
+
+/// Size of the cached files at which the cache is emptied. A page is far smaller.
+const CACHE_BYTES_MAX: usize = 128 << 20;
+/// Number of bytes read from a file at a time.
+const READ_BYTES: usize = 1 << 20;
+/// Media types that are compressed already.
+const COMPRESSED: [&str; 6] =
+    ["image/png", "image/jpeg", "image/gif", "image/webp", "font/woff", "video/"];
+
+/// The files of a folder.
+pub(super) struct Files {
+    /// The lock is what limits open files to one.
+    reader: Mutex<Reader>,
+}
+
+struct Reader {
+    folder: ServeDir,
+    cache: Vec<Content>,
+}
+
+/// The content of a file. All responses that send it share its memory.
+#[derive(Clone)]
+struct Content {
+    plain: Bytes,
+    /// `None` where gzip does not make it smaller.
+    gzip: Option<Bytes>,
+    hash: u64,
+}
+
+impl Files {
+    pub(super) fn new(folder: &Path) -> Files {
+        let folder = ServeDir::new(folder).with_buf_chunk_size(READ_BYTES);
+        Files { reader: Mutex::new(Reader { folder, cache: Vec::new() }) }
+    }
+
+    pub(super) async fn respond(&self, request: Request<Incoming>) -> Response<Full<Bytes>> {
+        let request = request.map(drop);
+        let path = request.uri().path().to_string();
+        let mut response = self.reader.lock().await.respond(request).await.unwrap_or_else(|why| {
+            let _ = writeln!(io::stderr(), "patternscope: {path}: {why}");
+            let mut response = Response::new(Bytes::new());
+            *response.status_mut() = StatusCode::INTERNAL_SERVER_ERROR;
+            response
+        });
+        // Not only for HTML: scripts such as the service worker keep their names across builds.
+        response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-cache"));
+        response.map(Full::new)
+    }
+}
+
+impl Reader {
+    async fn respond(&mut self, mut request: Request<()>) -> io::Result<Response<Bytes>> {
+        // The headers depend on the content. Hyper leaves out the body of a response to HEAD.
+        if request.method() == Method::HEAD {
+            *request.method_mut() = Method::GET;
+        }
+        // Dates cannot tell an older build from the one that the browser has; the ETag can.
+        if request.headers().contains_key(IF_NONE_MATCH) {
+            request.headers_mut().remove(IF_MODIFIED_SINCE);
+        }
+        // A resumed download may be of another build or encoding, so it gets the whole file.
+        if request.headers().contains_key(IF_RANGE) {
+            request.headers_mut().remove(RANGE);
+        }
+        let asked = request.headers().clone();
+        let (mut head, body) = self.folder.try_call(request).await?.into_parts();
+        let mut body = body.collect().await?.to_bytes();
+        if head.status == StatusCode::OK {
+            let content = self.content(body, &head.headers).await?;
+            body = encode(&content, &asked, &mut head.headers);
+            let etag = format!("\"{:016x}\"", content.hash);
+            // Weak, because both encodings share it.
+            let weak = HeaderValue::try_from(format!("W/{etag}")).map_err(io::Error::other)?;
+            head.headers.insert(ETAG, weak);
+            let matches = |tag: &str| tag == "*" || tag.trim_start_matches("W/") == etag;
+            if list(&asked, IF_NONE_MATCH).any(matches) {
+                head.status = StatusCode::NOT_MODIFIED;
+                head.headers.remove(CONTENT_LENGTH);
+                body = Bytes::new();
+            }
+        }
+        Ok(Response::from_parts(head, body))
+    }
+
+    /// Returns the cached content with these bytes, compressing them if they are new.
+    async fn content(&mut self, plain: Bytes, headers: &HeaderMap) -> io::Result<Content> {
+        if let Some(known) = self.cache.iter().find(|known| known.plain == plain) {
+            return Ok(known.clone());
+        }
+        let is_compressed = list(headers, CONTENT_TYPE)
+            .any(|media| COMPRESSED.iter().any(|prefix| media.starts_with(prefix)));
+        let mut hasher = DefaultHasher::new();
+        hasher.write(&plain);
+        let mut content = Content { plain: plain.clone(), gzip: None, hash: hasher.finish() };
+        if !is_compressed {
+            let packed = tokio::task::spawn_blocking(move || gzip(&plain)).await??;
+            content.gzip = Some(packed).filter(|packed| packed.len() < content.plain.len());
+        }
+        if self.cache.iter().map(|known| known.plain.len()).sum::<usize>() > CACHE_BYTES_MAX {
+            self.cache.clear();
+        }
+        self.cache.push(content.clone());
+        Ok(content)
+    }
+}
+
+fn gzip(plain: &[u8]) -> io::Result<Bytes> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(plain)?;
+    encoder.finish().map(Bytes::from)
+}
+
+/// Returns the body for a client that sent the headers `asked`, and describes it in `headers`.
+fn encode(content: &Content, asked: &HeaderMap, headers: &mut HeaderMap) -> Bytes {
+    let body = match &content.gzip {
+        Some(packed) if accepts_gzip(asked) => {
+            headers.insert(CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            headers.remove(ACCEPT_RANGES);
+            packed
+        }
+        _ => &content.plain,
+    };
+    headers.insert(VARY, ACCEPT_ENCODING.into());
+    headers.insert(CONTENT_LENGTH, body.len().into());
+    body.clone()
+}
+
+/// Whether `Accept-Encoding` gives gzip a weight above 0 (RFC 9110, section 12.5.3).
+fn accepts_gzip(headers: &HeaderMap) -> bool {
+    let weight_of = |wanted: &str| {
+        list(headers, ACCEPT_ENCODING).find_map(|item| {
+            let (coding, weight) = item.split_once(';').unwrap_or((item, "q=1"));
+            let weight = weight.split_once('=').and_then(|(_, q)| q.trim().parse::<f32>().ok());
+            coding.trim().eq_ignore_ascii_case(wanted).then(|| weight.unwrap_or(0.0))
+        })
+    };
+    weight_of("gzip").or_else(|| weight_of("*")).is_some_and(|weight| weight > 0.0)
+}
+
+/// The items of a comma-separated header.
+fn list(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
+    let values = headers.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
+    values.flat_map(|value| value.split(',')).map(str::trim)
+}

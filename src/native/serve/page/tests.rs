@@ -1,0 +1,141 @@
+//! The page cache, with a stand-in for the build. `tests/runs/serve` covers the call to Cargo.
+
+use super::*;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+/// An installation in a temporary folder.
+struct Fixture {
+    root: PathBuf,
+    installation: Installation,
+    builds: AtomicUsize,
+}
+
+impl Fixture {
+    fn new(name: &str) -> Fixture {
+        let root = env::temp_dir().join(format!("patternscope-{name}-{}", std::process::id()));
+        let (sources, cache) = (root.join("checkout"), root.join("cache"));
+        let others = [".cargo/config.toml", ".git/HEAD", "target/old", "src/target/mod.rs"];
+        for name in REQUIRED.iter().chain(&others) {
+            write(&sources.join(name), name);
+        }
+        let installation = Installation { sources, cache, version: 1 };
+        Fixture { root, installation, builds: AtomicUsize::new(0) }
+    }
+
+    /// Starts with a build that copies `index.html` into the page.
+    fn start(&self) -> Result<PathBuf, String> {
+        self.start_with(|sources, target| {
+            self.builds.fetch_add(1, Ordering::Relaxed);
+            write(&target.join("compiled"), "");
+            write(&sources.join("dist/index.html"), &index(sources));
+            Ok(())
+        })
+    }
+
+    fn start_with(
+        &self,
+        build: impl FnOnce(&Path, &Path) -> Result<(), String>,
+    ) -> Result<PathBuf, String> {
+        self.installation.page(|| Ok(()), build)
+    }
+
+    fn builds(&self) -> usize {
+        self.builds.load(Ordering::Relaxed)
+    }
+}
+
+impl Drop for Fixture {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.root);
+    }
+}
+
+fn write(file: &Path, text: &str) {
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    fs::write(file, text).unwrap();
+}
+
+fn index(folder: &Path) -> String {
+    fs::read_to_string(folder.join("index.html")).unwrap()
+}
+
+#[test]
+fn a_built_page_needs_neither_sources_nor_cargo() {
+    let fixture = Fixture::new("cached");
+    let page = fixture.start().unwrap();
+    fs::remove_dir_all(&fixture.installation.sources).unwrap();
+    let again = fixture.installation.page(|| Err("no cargo".into()), |_, _| Err("built".into()));
+    assert_eq!(again, Ok(page));
+}
+
+#[test]
+fn missing_sources_are_named_and_nothing_is_built() {
+    let fixture = Fixture::new("gone");
+    let Installation { sources, cache, .. } = &fixture.installation;
+    fs::remove_dir_all(sources).unwrap();
+    let why = fixture.start().unwrap_err();
+    assert!(why.contains(sources.to_str().unwrap()) && why.contains("cargo install"), "{why}");
+    assert!(fixture.builds() == 0 && !cache.exists());
+}
+
+#[test]
+fn the_build_gets_a_copy_without_history_or_compiled_files() {
+    let fixture = Fixture::new("copy");
+    let Installation { sources, cache, .. } = &fixture.installation;
+    let page = fixture.start_with(|copy, target| {
+        assert!(copy.starts_with(cache) && target.starts_with(cache));
+        assert!(copy.join(".cargo/config.toml").is_file());
+        assert!(copy.join("src/target/mod.rs").is_file());
+        assert!(!copy.join(".git").exists() && !copy.join("target").exists());
+        write(&copy.join("index.html"), "edited");
+        write(&copy.join("dist/index.html"), "built");
+        Ok(())
+    });
+    assert_eq!(index(&page.unwrap()), "built");
+    assert!(index(sources) == "index.html" && !sources.join("dist").exists());
+    assert!(!cache.join("page-build").exists());
+}
+
+#[test]
+fn another_version_builds_its_own_page() {
+    let mut fixture = Fixture::new("versions");
+    let old = fixture.start().unwrap();
+    write(&fixture.installation.sources.join("index.html"), "new");
+    fixture.installation.version = 2;
+    assert_eq!([index(&old), index(&fixture.start().unwrap())], ["index.html", "new"]);
+}
+
+#[test]
+fn a_failed_build_leaves_no_page_and_keeps_what_it_compiled() {
+    let fixture = Fixture::new("failed");
+    let failed = fixture.start_with(|copy, target| {
+        write(&copy.join("dist/index.html"), "half");
+        write(&target.join("compiled"), "");
+        Err("disk full".to_string())
+    });
+    assert!(failed.unwrap_err().contains("disk full"));
+    let without_output = fixture.start_with(|_, target| {
+        assert!(target.join("compiled").is_file());
+        Ok(())
+    });
+    assert!(without_output.is_err(), "the half-built page is not taken");
+    assert_eq!(index(&fixture.start().unwrap()), "index.html");
+}
+
+#[test]
+fn a_second_start_waits_for_the_running_build() {
+    let fixture = Fixture::new("concurrent");
+    thread::scope(|scope| {
+        let mut second = None;
+        let first = fixture.start_with(|copy, _| {
+            second = Some(scope.spawn(|| fixture.start()));
+            // Time for the second start to go wrong, if it does not wait.
+            thread::sleep(Duration::from_millis(200));
+            write(&copy.join("dist/index.html"), "first");
+            Ok(())
+        });
+        assert_eq!(second.unwrap().join().unwrap(), Ok(first.unwrap()));
+    });
+    assert_eq!(fixture.builds(), 0);
+}

@@ -186,7 +186,8 @@ impl fmt::Display for Number {
     }
 }
 
-/// Text in XML; characters that XML does not have become `�`.
+/// Text escaped for XML content or a double-quoted attribute. Characters that XML 1.0 forbids
+/// become `�`.
 pub struct Escaped<'t>(pub &'t str);
 
 impl fmt::Display for Escaped<'_> {
@@ -194,6 +195,8 @@ impl fmt::Display for Escaped<'_> {
         for c in self.0.chars() {
             match c {
                 '<' => f.write_str("&lt;")?,
+                // Content must not contain `]]>`, not even across two pieces of text.
+                '>' => f.write_str("&gt;")?,
                 '&' => f.write_str("&amp;")?,
                 '"' => f.write_str("&quot;")?,
                 '\n' | '\t' => f.write_char(c)?,
@@ -288,9 +291,9 @@ mod tests {
             Shape::path("M0 0", "hit"),
         ];
         let text = svg(&scene, Sheet::Stage, "");
-        assert!(text.contains("<title>&lt;&amp;&quot;>\u{fffd}</title>"), "{text}");
+        assert!(text.contains("<title>&lt;&amp;&quot;&gt;\u{fffd}</title>"), "{text}");
         let shown = "<text x=\"0\" y=\"1.3\" text-anchor=\"middle\" class=\"a&quot;b\">\
-                     &lt;/text></text>";
+                     &lt;/text&gt;</text>";
         assert!(text.contains(shown), "{text}");
         assert!(text.contains("width=\"10\" height=\"5\" viewBox=\"0 0 10 5\""), "{text}");
         assert!(!text.contains("hit"), "{text}");

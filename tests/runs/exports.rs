@@ -6,6 +6,7 @@ use patternscope::lesson::shiviz::shiviz;
 use patternscope::lesson::trace::{Ending, RecordKind};
 use patternscope::lesson::{AnyLesson, Link, Trace};
 use patternscope::patterns::catalog;
+use patternscope::view::scene::{Anchor, Group, Point, Scene, Shape};
 use patternscope::view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 use std::collections::BTreeMap;
 
@@ -305,61 +306,10 @@ fn hostile_words_stay_words() {
 
 const CSS: &str = include_str!("../../static/drawing.css");
 
-/// Reads `text` as XML: elements close in order, attributes are quoted and named once, `&` begins
-/// an entity, no character is one that XML does not have. How many elements there are.
-fn well_formed(text: &str) -> Result<usize, String> {
-    let wrong = |why: &str, at: &str| {
-        let near: String = at.chars().take(60).collect();
-        Err(format!("{why} at: {near}"))
-    };
-    let entities = ["&lt;", "&amp;", "&quot;"];
-    for (at, _) in text.match_indices('&') {
-        if !entities.iter().any(|entity| text[at..].starts_with(entity)) {
-            return wrong("an unknown entity", &text[at..]);
-        }
-    }
-    let odd = |c: char| (c < ' ' && c != '\n' && c != '\t') || matches!(c, '\u{fffe}' | '\u{ffff}');
-    if let Some(at) = text.find(odd) {
-        return wrong("a character that is not XML", &text[at..]);
-    }
-    let (mut open, mut count, mut rest) = (Vec::new(), 0, text);
-    while let Some(at) = rest.find('<') {
-        if open.is_empty() && !rest[..at].trim().is_empty() {
-            return wrong("text outside of the root", rest);
-        }
-        let Some(end) = rest[at..].find('>').map(|end| at + end) else {
-            return wrong("a tag without end", &rest[at..]);
-        };
-        // No attribute here holds a `>`, which a reader that stops at the first one relies on.
-        let tag = &rest[at + 1..end];
-        rest = &rest[end + 1..];
-        if let Some(name) = tag.strip_prefix('/') {
-            if open.pop() != Some(name) {
-                return wrong("another element closes", tag);
-            }
-            continue;
-        }
-        count += 1;
-        let (tag, closed) = tag.strip_suffix('/').map_or((tag, false), |tag| (tag, true));
-        let (name, attributes) = tag.split_once(' ').unwrap_or((tag, ""));
-        let quoted: Vec<&str> = attributes.split('"').collect();
-        let names: Vec<&str> = quoted.iter().step_by(2).map(|name| name.trim()).collect();
-        let (last, names) = names.split_last().expect("split gives one at least");
-        let named = |name: &&str| name.ends_with('=') && !name.contains(' ');
-        let mut once = names.to_vec();
-        once.sort_unstable();
-        once.dedup();
-        if !last.is_empty() || !names.iter().all(named) || once.len() != names.len() {
-            return wrong("attributes", tag);
-        }
-        if !closed {
-            open.push(name);
-        }
-    }
-    match open.pop() {
-        None => Ok(count),
-        Some(name) => wrong("an element without end", name),
-    }
+/// Parses `text` as XML and returns the number of elements.
+fn well_formed(text: &str) -> Result<usize, roxmltree::Error> {
+    let document = roxmltree::Document::parse(text)?;
+    Ok(document.descendants().filter(roxmltree::Node::is_element).count())
 }
 
 #[test]
@@ -394,7 +344,62 @@ fn what_is_not_well_formed_is_seen() {
         ("<a b=\"1\" b=\"2\"></a>", false),
         ("<a>&nbsp;</a>", false),
         ("<a>\u{1}</a>", false),
+        ("<a>\u{ffff}</a>", false),
+        ("<a>]]></a>", false),
     ] {
         assert_eq!(well_formed(text).is_ok(), well, "{text}");
+    }
+}
+
+/// An SVG with `text` in every place that takes a string.
+fn picture_of(text: &str) -> String {
+    let group = Group {
+        class: text.to_string().into(),
+        label: Some(text.to_string()),
+        shapes: vec![
+            Shape::path(text, text.to_string()),
+            Shape::text(Point::default(), Anchor::Start, text, "dragged-time"),
+        ],
+        ..Group::default()
+    };
+    let shapes = vec![Shape::Group(group)];
+    svg(&Scene { label: text.to_string(), shapes, ..Scene::default() }, Sheet::Diagram, CSS)
+}
+
+/// The content of all `title` and `text` elements, as an XML parser reads it.
+fn texts(picture: &str) -> Vec<String> {
+    let document = roxmltree::Document::parse(picture).expect("well-formed XML");
+    let elements = document.descendants();
+    let texts = elements.filter(|node| matches!(node.tag_name().name(), "title" | "text"));
+    texts.map(|node| node.text().unwrap_or_default().to_string()).collect()
+}
+
+#[test]
+fn markup_in_a_text_is_read_back_unchanged() {
+    for text in ["]]>", "a]]]>>b", "<![CDATA[x]]>", "<!-- -- -->", "<?xml ?>", "&#0;&amp;", "'\""] {
+        // Two titles, the text and its halo.
+        assert_eq!(texts(&picture_of(text)), [text; 4]);
+    }
+}
+
+#[test]
+fn exactly_the_characters_that_xml_forbids_are_replaced() {
+    let all = ('\0'..='\u{10010}').chain([char::MAX]);
+    // The production `Char` of XML 1.0, without the carriage return, which parsers rewrite.
+    let is_kept = |c: char| matches!(c, '\t' | '\n' | ' '..='\u{fffd}' | '\u{10000}'..);
+    let expected: String = all.clone().map(|c| if is_kept(c) { c } else { '\u{fffd}' }).collect();
+    let texts = texts(&picture_of(&all.collect::<String>()));
+    assert!(texts == [expected.as_str(); 4], "a character was lost or changed");
+}
+
+#[test]
+fn a_value_from_a_link_cannot_break_a_picture() {
+    let link = Link::parse("quorum?skip=all&do=6ms.write.A.a]]>b");
+    let trace = catalog().run(&link).expect("a pattern of the catalog");
+    let diagram = spacetime(&trace, trace.last(), &SpacetimeOptions::default());
+    let stage = topology(&trace, trace.last(), &TopologyOptions::default());
+    for (scene, sheet) in [(&diagram, Sheet::Diagram), (&stage, Sheet::Stage)] {
+        let texts = texts(&svg(scene, sheet, CSS));
+        assert!(texts.iter().any(|text| text.contains("a]]>b")), "{sheet:?}: {texts:?}");
     }
 }

@@ -28,7 +28,29 @@ const FIRST_RELEASE: [&str; 8] = [
 const PINS: &str = include_str!("../released/158ba08.jsonl");
 
 /// Pinned runs that were wrong at 158ba08: the whole link, and the bug that was fixed.
-const CORRECTED: &[(&str, &str)] = &[];
+const CORRECTED: &[(&str, &str)] = &[
+    (
+        "/failure-detector?detector=swim&do=2s.split.M1,M2,M3,M4.M5,M6,M7,M8~45s.heal~90s.heal&sk\
+         ip=all",
+        MOVED_DEADLINE,
+    ),
+    (
+        "/failure-detector?detector=swim&members=20&period=1.250248s&k=4&gossip=1&periods=1145&la\
+         tency=exponential&delay=681.565ms&workload=probe&loss=12%&dup=0.1%&seed=3959824890559468\
+         &do=6008578us.split.M13.M6,M16~11813715us.restart.M7~14047418us.leave.M8~10531879us.disk\
+         .M16.0",
+        MOVED_DEADLINE,
+    ),
+    (
+        "/failure-detector?detector=swim&members=3&period=33.706517s&k=2&suspicion=3&gossip=8&per\
+         iods=220&delay=190.699ms&workload=empty&loss=14.8%&dup=8.5%&seed=717946430609615&do=7223\
+         62698us.heal~286134527us.leave.M2~1us.clock.M1.%2B1419ms,99.5%~14233823us.restart.M3~598\
+         932043us.deliver.M1-M1.1&skip=all",
+        "SWIM members measured time on a clock that can be set",
+    ),
+];
+
+const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";
 
 /// Prefixes of the links whose runs were corrected between e1bfe16 and 158ba08. These runs may be
 /// shorter than their first digests say. They are pinned like all others.

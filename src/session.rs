@@ -7,6 +7,7 @@
 
 mod action;
 pub mod alternatives;
+pub mod blame;
 mod causality;
 pub mod columns;
 mod exercising;

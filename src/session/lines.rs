@@ -38,15 +38,17 @@ impl Session {
     /// optional lines on at once (`write_back=on`); whichever way it was said, a line that is
     /// switched back leaves the link as it was.
     pub(super) fn switched(&self, id: &str, on: bool) -> Link {
+        self.switched_in(self.link.clone(), id, on)
+    }
+
+    /// The same for `link`, which is this experiment with other lines switched already.
+    pub(super) fn switched_in(&self, mut link: Link, id: &str, on: bool) -> Link {
         let algorithm = &self.trace.algorithm;
-        let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else {
-            return self.link.clone();
-        };
-        let typed = self.link.param("off").unwrap_or_default();
+        let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
+        let typed = link.param("off").unwrap_or_default().to_string();
         let is_named = typed.split(BETWEEN).any(|name| name == id);
         let typed = typed.split(BETWEEN).filter(|name| !name.is_empty() && *name != "none");
         let mut off: Vec<&str> = typed.filter(|name| *name != id).collect();
-        let mut link = self.link.clone();
         // The lines that are switched on by the same parameter.
         let together = || {
             let all = algorithm.lines().filter(|line| {
@@ -64,6 +66,7 @@ impl Session {
             }
             if let Some((name, value)) = rule.on
                 && self.is_default(name)
+                && link.param(name) != Some(value)
             {
                 link = link.with_param(name, Some(value));
                 off.extend(together().filter(|other| *other != id));

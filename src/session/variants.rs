@@ -288,6 +288,13 @@ impl Outcome {
             trace.acts.iter().filter_map(|act| Some((act.source, unused(link, trace, act)?)));
         Outcome { facts, unused: unused.collect() }
     }
+
+    /// Returns how the guarantee of `verdict` stands in this run, if the run has it.
+    pub(super) fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
+        let is_it =
+            |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;
+        self.facts.iter().find(is_it).map(|fact| &fact.cell)
+    }
 }
 
 /// What a word means; nothing for a number.

@@ -7,11 +7,12 @@ use crate::panel::{Panel, go_to};
 use crate::widgets::scroll::show;
 use crate::workers::{self, Job};
 use patternscope::lesson::algorithm::{Line, Rule};
-use patternscope::lesson::trace::{Standing, Verdict};
+use patternscope::lesson::trace::Standing;
 use patternscope::lesson::{Checked, Counterexample, Found, Link, many};
 use patternscope::patterns::catalog;
+use patternscope::session::blame::{Blame, Cause};
 use patternscope::session::jobs::{News, Order};
-use patternscope::session::variants::{Cell, Line as Told, Outcome, Topic, Variants};
+use patternscope::session::variants::{Cell, Line as Told, Outcome, Variants};
 use yew::prelude::*;
 
 /// Figures that a missing line changes are told up to so many.
@@ -25,6 +26,8 @@ pub enum Msg {
     Told(&'static Rule, News, bool),
     /// The run at this place of the comparison says this.
     Made(usize, Outcome),
+    /// The run with this index, in which rules are on again, has this outcome.
+    Tried(usize, Outcome),
 }
 
 /// The remark below the listing.
@@ -33,7 +36,9 @@ pub struct Without {
     link: Link,
     /// The experiment with and without the lines that are off.
     compared: Option<Variants>,
-    /// The runs for that.
+    /// The experiment with each of those lines on again.
+    blame: Blame,
+    /// The runs for both.
     jobs: Vec<Job>,
     /// The search for the shortest run, while there is one.
     search: Option<Job>,
@@ -79,6 +84,10 @@ impl Component for Without {
                     self.has_grown = true;
                 }
             }
+            Msg::Tried(at, outcome) => {
+                self.blame.take(at, outcome);
+                self.has_grown = true;
+            }
         }
         true
     }
@@ -117,20 +126,15 @@ impl Without {
         (self.link, self.search, self.found) = (link, None, None);
         self.has_grown = true;
         let lesson = catalog().get(&self.link.pattern);
+        let session = &ctx.props().session;
+        self.blame = lesson.map(|it| Blame::new(it, session, &off(session))).unwrap_or_default();
         let lesson = lesson.filter(|_| self.link.param("off").is_some());
         self.compared = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
         let made = ctx.link().callback(|(at, outcome)| Msg::Made(at, outcome));
         let jobs = self.compared.as_ref().map(|compared| workers::compare(compared, &made));
         self.jobs = jobs.unwrap_or_default();
-    }
-
-    /// Whether this guarantee breaks with the whole algorithm as well; then no missing line is to
-    /// blame.
-    fn breaks_anyway(&self, verdict: &Verdict) -> bool {
-        let lines = self.compared.as_ref().map(Variants::lines).unwrap_or_default();
-        let of_it = |line: &&Told| line.topic == Topic::Guarantee && line.label == verdict.title;
-        let whole = lines.iter().find(of_it).and_then(|line| line.cells[0].as_ref());
-        whole.is_some_and(|cell| cell.event.is_some())
+        let tried = ctx.link().callback(|(at, outcome)| Msg::Tried(at, outcome));
+        self.jobs.extend(workers::outcomes(self.blame.open(), &tried));
     }
 
     /// What comes of a line that is off.
@@ -139,21 +143,11 @@ impl Without {
         let panel = ctx.props();
         let session = &panel.session;
         let alone = off(session).len() == 1;
-        // Of several missing lines nobody can say which one breaks what another one is for.
-        let concerns = |verdict: &&Verdict| alone || verdict.name == rule.breaks;
-        let broken = |verdict: &&Verdict| matches!(verdict.standing, Standing::Broken(..));
         // The end of the run would give the answer away.
-        let verdicts = session.trace.verdicts.iter().filter(|_| !session.asked());
-        let mut broken = verdicts.filter(concerns).filter(broken);
-        let of_rule = broken.clone().find(|verdict| verdict.name == rule.breaks);
-        let shown = of_rule.or_else(|| broken.next());
-        let without = match alone {
-            _ if shown.is_some_and(|verdict| self.breaks_anyway(verdict)) => {
-                ", and it does so with every rule on, too.".to_string()
-            }
-            true => format!(" without line {}.", line.number),
-            false => " with these rules off.".to_string(),
-        };
+        let blamed = self.blame.shown(line, &session.trace.verdicts).filter(|_| !session.asked());
+        let shown = blamed.map(|(verdict, _)| verdict);
+        let without = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
+        let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
         let example =
             Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
         let is_example = example.same_experiment(&session.link.experiment());
@@ -177,7 +171,7 @@ impl Without {
                 <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
                     { rule.why }</p>
                 <p class="row" hidden={solves}>
-                    if shown.is_none() && !is_example && !session.asked() {
+                    if !is_blamed && !is_example && !session.asked() {
                         <a class="button small" data-test="needs-it" href={href(&example)}>
                             { "See a run that needs it" }</a>
                     }

@@ -67,6 +67,11 @@ pub fn begin(order: Order, told: Told) -> Job {
 /// Has the runs made that a comparison still lacks. `told` gets the place of each and what it
 /// says.
 pub fn compare(variants: &Variants, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
+    outcomes(variants.open(), told)
+}
+
+/// Has these runs made. `told` gets the index and the outcome of each.
+pub fn outcomes(runs: Vec<(usize, Link)>, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
         let told = told.clone();
         let news = Callback::from(move |(news, _)| {
@@ -76,7 +81,7 @@ pub fn compare(variants: &Variants, told: &Callback<(usize, Outcome)>) -> Vec<Jo
         });
         begin(Order::Compare(link), news)
     };
-    variants.open().into_iter().map(job).collect()
+    runs.into_iter().map(job).collect()
 }
 
 /// How many can work at the same time: one for each core but one, which is the page's.

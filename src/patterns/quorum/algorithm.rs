@@ -80,7 +80,7 @@ pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
         say("keep a HINT", "HINT to a stand-in");
     }
     if quorum.keeps_siblings() {
-        say("if it is newer than my copy", "drop what its writer had seen");
+        say("if it is newer than my copy", "drop what its clinic knew of");
         say("show the newest of these copies", "show what no other replaces");
     }
     let asides = Lines::from(Line::CountOnce).with(Line::SendAck.into());

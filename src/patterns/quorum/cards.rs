@@ -1,11 +1,11 @@
 //! What the stage and the inspector show of a clinic.
 
-use super::Quorum;
 use super::coordinator::{Op, Phase};
 use super::guarantees::owed;
 use super::record::{Copy, Version, letter};
 use super::replica::Clinic;
 use super::text::card as words;
+use super::{Line, Quorum};
 use crate::lesson::{Card, Durability, Look, Outline, Row, Tone};
 use crate::sim::{NodeId, Status, World};
 
@@ -57,6 +57,9 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         rows.push(Row::durable(words::ALLERGIES, clinic.copy.value()));
         if let Some(time) = clinic.copy.newest().time {
             rows.push(Row::durable(words::WRITTEN_AT, time));
+        }
+        if !quorum.keeps(Line::SaveFirst) {
+            rows.iter_mut().for_each(|row| row.keep = Durability::Volatile);
         }
         rows.push(Row::durable(words::LAST_GIVEN, clinic.issued));
     }

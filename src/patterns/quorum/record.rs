@@ -61,7 +61,7 @@ pub struct Item {
     pub version: Version,
     /// What the record says.
     pub value: String,
-    /// With siblings: every version its writer had seen, and so replaced. The exact causal
+    /// With siblings: every version its clinic knew of, and so replaced. The exact causal
     /// history; stores in use compress it to a vector.
     pub past: SortedSet<Version>,
 }

@@ -5,15 +5,17 @@
 
 use super::history::Entry;
 use super::message::{Ask, Command, Message, Note};
-use super::record::{OPENING, Version};
-use super::text::{self, Loses};
+use super::record::{Copy, OPENING, Version};
+use super::text::{self, Loses, Miss};
 use super::{Conflict, Line, Quorum, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
 use crate::sim::simulation::Journey;
-use crate::sim::{Fault, Intervention, MessageFault, NodeId, Outcome, Protocol, Span, Time};
+use crate::sim::{
+    Fault, Intervention, MessageFault, NodeId, Outcome, Protocol, Span, Status, Time,
+};
 
 pub(super) type Now<'m> = Moment<'m, Quorum>;
 
@@ -203,15 +205,41 @@ fn repair(now: &Now) -> Option<String> {
 }
 
 fn answer(now: &Now) -> Option<String> {
-    let fresh = fresh(now)?;
-    let (_, _, copy, _) = now.world.history().last_read()?;
-    let by_wrong_clocks = now.protocol.goes_by_clocks() && now.world.history().skewed().is_some();
-    Some(text::answer(now.protocol, copy, !fresh, by_wrong_clocks))
+    fresh(now)?;
+    let history = now.world.history();
+    let (_, entry, copy, newest) = history.last_read()?;
+    let missed = history.missed(copy, entry.began, now.protocol.conflict);
+    let miss = missed.first().map(|version| miss(now, *version, copy, newest));
+    let by_wrong_clocks = now.protocol.goes_by_clocks() && history.skewed().is_some();
+    Some(text::answer(now.protocol, copy, miss, by_wrong_clocks))
+}
+
+/// Returns how the last read missed `version`. It returned `copy`, and its answers had `newest`.
+fn miss(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> Miss {
+    let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
+    let lacking = now.world.history().answers().iter().filter(|(_, had)| !covers(had)).count();
+    let is_hinted = now.flights.iter().any(|flight| {
+        !now.protocol.is_replica(flight.name.from)
+            && matches!(flight.journey, Journey::Arrived(_))
+            && matches!(flight.message, Message::Ack { version: of, .. } if of == version)
+    });
+    if covers(copy) {
+        Miss::Outranked
+    } else if covers(newest) {
+        Miss::Ignored
+    } else if is_hinted {
+        Miss::Hinted(lacking)
+    } else {
+        Miss::NotHeard(lacking)
+    }
 }
 
 fn reads(now: &Now) -> Option<String> {
     let reads = |(_, note): &(NodeId, &Note)| matches!(note, Note::Reading { .. });
     let (who, _) = now.notes().find(reads)?;
+    if now.step.applied.crashed.is_some() {
+        return Some(text::read_crashes(who));
+    }
     let own = now.protocol.is_replica(who).then(|| &now.world.node(who).copy);
     Some(text::read(now.protocol, who, own))
 }
@@ -220,7 +248,8 @@ fn confirmed(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Saved { version, needs, .. } => {
             let lack = now.protocol.replicas().filter(|id| !has(now, *id, *version)).count();
-            let is_late = |id: &NodeId| !has(now, *id, *version) && awaits_write(now, who, *id);
+            let is_late =
+                |id: &NodeId| !has(now, *id, *version) && awaits_write(now, (who, *id), *version);
             let late = now.protocol.replicas().find(is_late);
             Some(text::confirmed(who, *version, *needs, lack, late))
         }
@@ -228,18 +257,29 @@ fn confirmed(now: &Now) -> Option<String> {
     })
 }
 
-/// Whether a write is on its way to a clinic that is up.
-fn awaits_write(now: &Now, from: NodeId, to: NodeId) -> bool {
+/// Whether the write of `version` is on its way to a clinic that is up and not cut off.
+fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bool {
     let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
     now.world.is_up(to)
-        && sent.any(|it| {
-            matches!((&it.message, &it.journey), (Message::Write { .. }, Journey::Due(_)))
+        && now.world.reaches(from, to)
+        && sent.any(|it| match (&it.message, &it.journey) {
+            (Message::Write { copy, .. }, Journey::Due(_)) => copy.newest() == version,
+            _ => false,
         })
+}
+
+/// Returns the copy of a clinic. One that was only in memory is gone while the clinic is down.
+fn copy_at(now: &Now, id: NodeId) -> Copy {
+    let slot = now.world.slot(id);
+    match slot.status == Status::Down && !now.protocol.keeps(Line::SaveFirst) {
+        true => Copy::default(),
+        false => slot.node.copy.clone(),
+    }
 }
 
 /// Whether a clinic has this version, or one that has replaced it.
 fn has(now: &Now, id: NodeId, version: Version) -> bool {
-    now.world.node(id).copy.covers(version, now.protocol.conflict)
+    copy_at(now, id).covers(version, now.protocol.conflict)
 }
 
 /// Whether the read that was answered in this step saw every write confirmed before it began;
@@ -277,7 +317,19 @@ fn at_once(now: &Now) -> Option<String> {
     // What was confirmed before one that came first came first, too.
     let recent = history.confirmed().rev().take_while(|write| !write.precedes(winner));
     let lost = recent.filter(beaten).last()?;
-    Some(text::at_once(wrote(lost)?, wrote(winner)?, have, quorum.n))
+    let read = read_before(now, lost, winner).or_else(|| read_before(now, winner, lost));
+    Some(text::at_once(wrote(lost)?, wrote(winner)?, (have, quorum.n), read))
+}
+
+/// Returns the clinic of `later` and the value of `write`, if a read at that clinic had returned
+/// `write` before `later` began.
+fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId, &'e str)> {
+    let clinic = NodeId(later.version?.clinic - 1);
+    let has_read = now.world.history().reads().into_iter().any(|(op, read, copy, _)| {
+        let is_earlier = read.ended.as_ref().is_some_and(|(place, ..)| *place < later.began);
+        op.at == clinic && is_earlier && Some(copy.newest()) == write.version
+    });
+    has_read.then_some((clinic, write.value.as_str()))
 }
 
 /// A confirmed write that lost to one that had been confirmed before it began.
@@ -293,10 +345,10 @@ fn by_wrong_clocks(now: &Now) -> Option<String> {
 
 fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
-    let copy = |id: NodeId| &now.world.node(id).copy;
+    let copy = |id: NodeId| copy_at(now, id);
     let same = now.protocol.replicas().all(|id| copy(id) == copy(A));
     let new = copy(A).newest() != OPENING;
-    (same && new).then(|| text::converged(now.protocol.n, copy(A)))
+    (same && new).then(|| text::converged(now.protocol.n, &copy(A)))
 }
 
 /// Runs in which the questions have other answers than in the story, at the moment that asks.
@@ -312,7 +364,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 // What questions take for granted, and which answer is right: by its place in `text.rs`.
 
 fn some_are_down(now: &Now) -> bool {
-    now.protocol.replicas().any(|id| !now.world.is_up(id))
+    now.protocol.replicas().any(|id| now.world.slot(id).status == Status::Down)
 }
 
 /// Whether some copies are older than others.
@@ -376,5 +428,5 @@ pub(super) fn tell(now: &Now) -> Option<String> {
         Message::Ack { version, .. } => mine.covers(*version, now.protocol.conflict),
         _ => false,
     };
-    Some(text::own_message(to, message, mine, is_newer))
+    Some(text::own_message(now.protocol, to, message, mine, is_newer))
 }

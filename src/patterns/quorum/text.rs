@@ -5,7 +5,7 @@
 
 use super::message::{Ask, Command, Message, Note, Timer};
 use super::record::{Copy, Version, clinic};
-use super::{Contact, Handoff, Quorum};
+use super::{Contact, Handoff, Line, Quorum};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names::letter;
@@ -25,7 +25,9 @@ the file a moment later. Choose how many clinics must answer, and find out when 
 of date.";
 pub(super) const OMITTED: &str = "\
 There is one record, and the set of clinics is fixed. A copy is on disk when its message arrives: \
-the forced write is part of the message's delay and is not counted among the costs.";
+the forced write is part of the message's delay and is not counted among the costs. With \
+siblings, a write replaces the versions that its clinic knows of, whether or not the doctor has \
+read them. In Dynamo it replaces only what the client has read.";
 
 pub(super) const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Reads and writes succeed while some clinics are down or slow"),
@@ -77,7 +79,7 @@ pub(super) const HANDOFF: &[(&str, &str)] = &[
 
 pub(super) const CONFLICT: &[(&str, &str)] = &[
     ("last-writer-wins", "the version with the latest time"),
-    ("siblings", "both versions, until a doctor who has read both writes again"),
+    ("siblings", "both versions, until a clinic that has both writes a new one"),
 ];
 
 pub(super) const CONTACT: &[(&str, &str)] =
@@ -180,8 +182,8 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "siblings",
         "Two doctors write at once, and both versions are kept",
-        "Neither doctor has seen the other's write, so both versions stay. At 80 ms a doctor who \
-         has read both writes one record that replaces them.",
+        "Neither clinic has the other's version when it writes, so both versions stay. At 80 ms \
+         Clinic D has both, so its write replaces them.",
     ),
     phrase(
         "clock-behind",
@@ -328,7 +330,7 @@ pub(super) fn crash(who: NodeId, loses: Loses) -> String {
              as it was at the start."
         ),
         Loses::Hints => {
-            format!("{who} crashes. It is a stand-in, so the hints that it kept are lost.")
+            format!("{who} crashes. It is a stand-in, so any hints that it kept are lost.")
         }
     }
 }
@@ -372,17 +374,25 @@ pub(super) fn confirmed(
     }
 }
 
+/// "Only 1 of 3 answers came in time", or "No answer came in time". `of` precedes the total.
+fn came_in_time(had: u16, of: &str, needs: u16, what: &str) -> String {
+    match had {
+        0 => format!("No {what} came in time"),
+        _ => format!("Only {had} of {of}{} came in time", many(needs, what)),
+    }
+}
+
 pub(super) fn write_fails(had: u16, needs: u16, sent: bool) -> String {
     match sent {
         true => format!(
-            "Only {had} of W = {} came in time, so the doctor gets an error. The outcome is \
-             unknown: a clinic may have the write, and a later read may find it.",
-            many(needs, "acknowledgement")
+            "{}, so the doctor gets an error. The outcome is unknown: a clinic may have the write, \
+             and a later read may find it.",
+            came_in_time(had, "W = ", needs, "acknowledgement")
         ),
         false => format!(
-            "Only {had} of {} came when the clinic asked for the highest version. The write was \
-             never sent, so it changes nothing.",
-            many(needs, "answer")
+            "{} when the clinic asked for the highest version. The write was never sent, so it \
+             changes nothing.",
+            came_in_time(had, "", needs, "answer")
         ),
     }
 }
@@ -419,66 +429,132 @@ pub(super) fn read(quorum: &Quorum, who: NodeId, own: Option<&Copy>) -> String {
     format!("A doctor opens the record at {}{own} {asks} and {answers}.", clinic(who))
 }
 
+pub(super) fn read_crashes(who: NodeId) -> String {
+    format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(who))
+}
+
+/// The way in which a read has missed a confirmed write.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Miss {
+    /// The read returned an earlier write that has a higher version.
+    Outranked,
+    /// An answer had the write, but the read returned another one.
+    Ignored,
+    /// This many clinics answered without it.
+    NotHeard(usize),
+    /// The same, and a stand-in has acknowledged the write.
+    Hinted(usize),
+}
+
 /// What came of a read that began after a write was confirmed, and why.
 pub(super) fn answer(
     quorum: &Quorum,
     copy: &Copy,
-    missed: bool,
+    miss: Option<Miss>,
     a_clock_was_wrong: bool,
 ) -> String {
-    let Quorum { n, r, w, .. } = *quorum;
-    let sum = r + w;
     let sees = format!("The doctor sees {copy}: “{}”.", copy.value());
+    match miss {
+        None => format!("{sees} {}", up_to_date(quorum, a_clock_was_wrong)),
+        Some(miss) => format!(
+            "{sees} A write that was confirmed before is missing. {}",
+            missed(quorum, miss, a_clock_was_wrong)
+        ),
+    }
+}
+
+fn no_overlap(quorum: &Quorum) -> String {
+    format!(
+        "R + W = {} is not more than N = {}, so the clinics that answer a read need not include \
+         one that has the write.",
+        quorum.r + quorum.w,
+        quorum.n
+    )
+}
+
+/// Gives only a reason that the run shows: a rule that is off need not be the cause.
+fn missed(quorum: &Quorum, miss: Miss, a_clock_was_wrong: bool) -> String {
+    let without =
+        |clinics: usize| format!("{} answered without it.", many(clinics as u64, "clinic"));
+    match miss {
+        Miss::Outranked if a_clock_was_wrong => {
+            "An earlier write has the higher version, because versions go by clocks and a clock \
+             was wrong."
+                .to_string()
+        }
+        Miss::Outranked => "An earlier write has the higher version number.".to_string(),
+        Miss::Ignored => "An answer had it, but the read returned the first answer.".to_string(),
+        Miss::NotHeard(clinics) | Miss::Hinted(clinics) if !quorum.quorums_meet() => {
+            format!("{} {}", without(clinics), no_overlap(quorum))
+        }
+        Miss::Hinted(clinics) => format!(
+            "{} A stand-in has acknowledged the write, and a sloppy quorum counts such hints, \
+             which no read sees.",
+            without(clinics)
+        ),
+        Miss::NotHeard(clinics) => format!(
+            "{} R + W = {} is more than N = {}, but that guarantees nothing while a rule is off.",
+            without(clinics),
+            quorum.r + quorum.w,
+            quorum.n
+        ),
+    }
+}
+
+fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
+    let Quorum { n, r, w, .. } = *quorum;
     if !quorum.quorums_meet() {
-        let why = format!(
-            "R + W = {sum} is not more than N = {n}, so the clinics that answer a read need not \
-             include one that has the write."
-        );
-        return match missed {
-            true => format!("{sees} A write that was confirmed before is missing. {why}"),
-            false => format!(
-                "{sees} That is up to date by luck. {why} To see it go wrong, open the experiment \
+        return format!(
+            "That is up to date, but not guaranteed. {} To see it fail, open the experiment \
              “{}”.",
-                said_of("stale", EXPERIMENTS).title
-            ),
-        };
+            no_overlap(quorum),
+            said_of("stale", EXPERIMENTS).title
+        );
     }
     let reasons = [
         (!quorum.keeps_overlap(), "a rule of the algorithm is off"),
         (quorum.handoff == Handoff::Sloppy, "a sloppy quorum counts hints, which no read sees"),
         (a_clock_was_wrong, "a clock was wrong, and versions go by clocks"),
     ];
-    let reasons = reasons.into_iter().filter(|(is_so, _)| *is_so).map(|(_, reason)| reason);
-    let reasons = reasons.collect::<Vec<_>>().join("; ");
-    match (missed, reasons.is_empty()) {
-        (true, _) => format!(
-            "{sees} A write that was confirmed before is missing, although R + W = {sum} is more \
-             than N = {n}. That can happen here: {reasons}."
-        ),
-        (false, false) => {
-            format!("{sees} That is up to date, but nothing guarantees it here: {reasons}.")
-        }
-        (false, true) => format!(
-            "{sees} That is up to date. The last confirmed write has reached W = {}, and R = {} \
-             answered. {w} + {r} is more than N = {n}, so at least {} is in both groups.",
-            many(w, "clinic"),
-            many(r, "clinic"),
-            many(sum - n, "clinic")
-        ),
+    let reasons: Vec<&str> = reasons.iter().filter(|(is_so, _)| *is_so).map(|it| it.1).collect();
+    if !reasons.is_empty() {
+        return format!(
+            "That is up to date, but nothing guarantees it here: {}.",
+            reasons.join("; ")
+        );
     }
+    let both = r + w - n;
+    format!(
+        "That is up to date. The last confirmed write has reached W = {}, and R = {} answered. \
+         {w} + {r} is more than N = {n}, so at least {} {} in both groups.",
+        many(w, "clinic"),
+        many(r, "clinic"),
+        many(both, "clinic"),
+        if both == 1 { "is" } else { "are" }
+    )
 }
 
 /// A write as it is told: what it says, and its version.
 pub(super) type Wrote<'w> = (&'w str, Version);
 
-pub(super) fn at_once(lost: Wrote<'_>, kept: Wrote<'_>, have: usize, n: u16) -> String {
+/// `read` is a clinic where one of the two values was read before the other one was written.
+pub(super) fn at_once(
+    lost: Wrote<'_>,
+    kept: Wrote<'_>,
+    (have, n): (usize, u16),
+    read: Option<(NodeId, &str)>,
+) -> String {
+    let then = match read {
+        Some((at, value)) => format!("A doctor at {} had read “{value}” before.", clinic(at)),
+        None => "Set Conflict to siblings to keep concurrent versions.".to_string(),
+    };
     format!(
-        "“{}” ({}) was confirmed, but {have} of {} have “{}” ({}) in its place. Neither doctor had \
-         seen the other's write, and a clinic keeps only the newer version. With Conflict set to \
-         siblings it keeps both.",
+        "“{}” ({}) was confirmed, but {have} of {} {} “{}” ({}) in its place. Neither write was \
+         confirmed before the other began, and a clinic keeps only the newer version. {then}",
         lost.0,
         lost.1,
         many(n, "clinic"),
+        if have == 1 { "has" } else { "have" },
         kept.0,
         kept.1
     )
@@ -487,23 +563,19 @@ pub(super) fn at_once(lost: Wrote<'_>, kept: Wrote<'_>, have: usize, n: u16) -> 
 pub(super) fn clocks(last: Wrote<'_>, earlier: Wrote<'_>) -> String {
     format!(
         "“{}” ({}) was written later than “{}” ({}), but the earlier one wins. A clinic keeps the \
-         version with the latest time, and a clock was wrong. With write-back, versions need no \
-         clocks.",
+         version with the latest time, and a clock was wrong. A write that first asks for the \
+         highest version needs no clock.",
         last.0, last.1, earlier.0, earlier.1
     )
 }
 
 /// `reader` is who found the stale copy of `owner`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
-    let (found, sent) = match reader == owner {
-        true => {
-            (format!("{}, where the doctor reads,", clinic(owner)), "It updates its own copy to")
-        }
-        false => (clinic(owner), "It is sent"),
-    };
+    let place = if reader == owner { ", where the doctor reads," } else { "" };
     format!(
-        "The read has found an old copy: {found} still has {had}. {sent} {newest}. This is called \
-         read repair."
+        "The read has found an old copy: {}{place} answered with {had}. So {newest} is sent to \
+         that copy. This is called read repair.",
+        clinic(owner)
     )
 }
 
@@ -572,20 +644,27 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
 }
 
 /// What a clinic does with a message to itself, when its own copy is `mine` by then.
-pub(super) fn own_message(who: NodeId, message: &Message, mine: &Copy, is_newer: bool) -> String {
+pub(super) fn own_message(
+    quorum: &Quorum,
+    who: NodeId,
+    message: &Message,
+    mine: &Copy,
+    is_newer: bool,
+) -> String {
     let who = clinic(who);
     let has = |version: Version| mine.items().iter().any(|item| item.version == version);
     let newer = if is_newer { ", which is newer" } else { "" };
+    let (on, store) = if quorum.keeps(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
     match message {
         Message::Write { copy, .. } | Message::Repair { copy } if !has(copy.newest()) => {
-            format!("{who} gets its own {message}, but its disk has {mine}{newer}.")
+            format!("{who} gets its own {message}, but its {store} has {mine}{newer}.")
         }
-        Message::Write { copy, .. } => format!("{who} writes {copy} to its own disk."),
+        Message::Write { copy, .. } => format!("{who} writes {copy} to its own {store}."),
         Message::Repair { copy } => format!("{who} updates its own copy to {copy}."),
         Message::Ack { version, .. } if !has(*version) => {
-            format!("{who} acknowledges {version}. By now its disk has {mine}{newer}.")
+            format!("{who} acknowledges {version}. By now its {store} has {mine}{newer}.")
         }
-        Message::Ack { version, .. } => format!("{version} is on the disk of {who}."),
+        Message::Ack { version, .. } => format!("{version} is {on} the {store} of {who}."),
         Message::Read { .. } => format!("{who} reads its own copy."),
         Message::Has { copy, .. } if copy != mine => {
             format!("{who} finds {copy} in its own copy, which has changed since.")
@@ -656,9 +735,8 @@ impl fmt::Display for Note {
             ),
             Note::WritingBack { copy, needs, .. } => write!(
                 f,
-                "Before it answers, it makes sure that {} {} {copy}.",
-                many(*needs, "clinic"),
-                if *needs == 1 { "has" } else { "have" }
+                "Before it answers, it writes {copy} back and waits for {}.",
+                many(*needs, "acknowledgement")
             ),
             Note::Saved { version, needs: 0, .. } => {
                 write!(f, "{version} is confirmed before any clinic has acknowledged it.")
@@ -675,24 +753,24 @@ impl fmt::Display for Note {
                 copy.value()
             ),
             Note::Refused { ask, had, needs, sent, .. } => {
-                let came = many(*needs, if *sent { "acknowledgement" } else { "answer" });
+                let what = if *sent { "acknowledgement" } else { "answer" };
                 let fails = match (ask, sent) {
                     (Ask::Read, _) => "the read fails",
                     (Ask::Write, true) => "the write fails. A later read may still find it",
                     (Ask::Write, false) => "the write fails before it is sent",
                 };
-                write!(f, "Only {had} of {came} came in time, so {fails}.")
+                write!(f, "{}, so {fails}.", came_in_time(*had, "", *needs, what))
             }
             Note::Stale { owner, had, newest } => {
-                write!(f, "{} still has {had}, so {newest} is sent to it.", clinic(*owner))
+                write!(f, "{} answered with {had}, so {newest} is sent to it.", clinic(*owner))
             }
             Note::Hinted { owner, version } => write!(
                 f,
-                "It keeps {version} as a hint for {}, which has not acknowledged it.",
+                "It keeps {version} as a hint for {}, whose acknowledgement has not come in time.",
                 clinic(*owner)
             ),
             Note::HandedOver { owner, version } => {
-                write!(f, "{} has {version} now, so the hint is deleted.", clinic(*owner))
+                write!(f, "{} has acknowledged {version}, so the hint is deleted.", clinic(*owner))
             }
         }
     }
@@ -772,7 +850,7 @@ pub(super) mod unless {
     pub const NO_WRITE_BACK: &str =
         "without write-back, one read may see a write that the next read misses";
     pub const NOT_COMPARED: &str =
-        "without anti-entropy, only the copies that a read finds are repaired";
+        "without anti-entropy, a copy that has missed a write may never be repaired";
 
     pub fn clocks_are_right(who: NodeId) -> String {
         format!("{} wrote by a wrong time, and the latest time wins", clinic(who))
@@ -800,7 +878,13 @@ pub(super) mod broken {
     }
 
     pub fn durable(version: Version, holders: usize, w: u16) -> String {
-        format!("the confirmed write {version} is on {holders} of W = {w} clinics")
+        match holders {
+            0 => format!("no clinic has the confirmed write {version}, although W = {w}"),
+            1 => format!("only 1 clinic has the confirmed write {version}, although W = {w}"),
+            _ => format!(
+                "only {holders} clinics have the confirmed write {version}, although W = {w}"
+            ),
+        }
     }
 
     pub fn converged(a: NodeId, mine: &Copy, b: NodeId, theirs: &Copy) -> String {

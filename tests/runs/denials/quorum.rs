@@ -1,5 +1,7 @@
 //! Quorum reads and writes: what a story denies did not happen.
 
+mod captions;
+
 use super::seen::{announced, down, of_kind, stretch};
 use super::{Fact, Table, USUAL, never_denied};
 use patternscope::lesson::Trace;

@@ -2,6 +2,7 @@
 //! Claims that need statistics are asserted over many seeds.
 
 mod algorithm;
+mod captions;
 mod last_write;
 mod story;
 mod versions;
@@ -105,7 +106,7 @@ fn claim_4_stale_reads_happen_as_often_as_theory_says() {
 
 /// Who sets the sliders so that quorums need not meet is told, also when nothing went wrong.
 #[test]
-fn claim_4_a_fresh_read_by_luck_is_called_so() {
+fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let quorum = |n, r, w| {
         let (values, _) =
             Quorum::params().resolve(&Link::parse(&format!("?n={n}&r={r}&w={w}")).params);
@@ -114,14 +115,14 @@ fn claim_4_a_fresh_read_by_luck_is_called_so() {
     let version = Version { time: None, counter: 2, clinic: 1 };
     let new = Copy::of(Item { version, value: "penicillin".to_string(), past: SortedSet::new() });
     let old = Copy::default();
-    assert_eq!(told(&run(""), "answer"), Some(text::answer(&quorum(5, 3, 3), &new, false, false)));
+    assert_eq!(told(&run(""), "answer"), Some(text::answer(&quorum(5, 3, 3), &new, None, false)));
     assert_eq!(
         told(&run("r=1&w=1"), "answer"),
-        Some(text::answer(&quorum(5, 1, 1), &new, false, false))
+        Some(text::answer(&quorum(5, 1, 1), &new, None, false))
     );
     assert_eq!(
         told(&shown("stale"), "answer"),
-        Some(text::answer(&quorum(3, 1, 1), &old, true, false))
+        Some(text::answer(&quorum(3, 1, 1), &old, Some(text::Miss::NotHeard(1)), false))
     );
 }
 

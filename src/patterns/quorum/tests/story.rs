@@ -6,11 +6,12 @@ use crate::lesson::{AnyLesson, Entry, Lesson, Moment, watch};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::quorum::message::{Command, Message, Note, Timer};
 use crate::patterns::quorum::record::{Copy, OPENING, Version};
-use crate::patterns::quorum::text::{self, Loses};
+use crate::patterns::quorum::text::{self, Loses, Miss};
 use crate::patterns::quorum::{Handoff, Line, Quorum};
+use crate::patterns::testing::support::nemesis::schedule;
 use crate::patterns::testing::support::{Rules, chance, disturbed, drawn, link, pick, stories};
 use crate::sim::simulation::Journey;
-use crate::sim::{Event, NodeId, OpId, Protocol, Time};
+use crate::sim::{Event, NodeId, OpId, Protocol, Status, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A write that was sent.
@@ -31,7 +32,15 @@ struct Facts {
     answers: BTreeMap<OpId, Vec<NodeId>>,
     /// Every copy that a clinic answered with.
     had: Vec<(NodeId, NodeId, Copy)>,
+    /// The last answer of each clinic to each request.
+    heard: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
+    /// Versions that a stand-in has acknowledged.
+    hinted: BTreeSet<Version>,
     copies: Vec<Copy>,
+    /// Every answered read: where, what it returned, and at which step.
+    read: Vec<(NodeId, Version, u32)>,
+    /// The step at which each request was made.
+    asked_at: BTreeMap<OpId, u32>,
     true_now: Vec<(&'static str, String)>,
 }
 
@@ -41,6 +50,15 @@ fn count(quorum: &Quorum, all: Option<&Vec<NodeId>>) -> u16 {
     match quorum.keeps(Line::CountOnce) {
         true => all.iter().collect::<BTreeSet<_>>().len() as u16,
         false => all.len() as u16,
+    }
+}
+
+/// The copy that a clinic has, or would have after a restart if it is down.
+fn copy_at(now: &Moment<'_, Quorum>, id: NodeId) -> Copy {
+    let slot = now.world.slot(id);
+    match slot.status {
+        Status::Down => now.protocol.boot(id, Some(&slot.node)).copy,
+        Status::Up | Status::Paused => slot.node.copy.clone(),
     }
 }
 
@@ -92,8 +110,12 @@ impl Facts {
 
     fn command(&mut self, now: &Moment<'_, Quorum>, who: NodeId, command: &Command) {
         let clinic = now.world.node(who);
-        self.asked.insert(OpId { at: who, number: clinic.numbered }, now.step.time);
-        if *command == Command::Read {
+        let op = OpId { at: who, number: clinic.numbered };
+        self.asked.entry(op).or_insert(now.step.time);
+        self.asked_at.entry(op).or_insert(now.step.index);
+        if *command == Command::Read && crashed(now) == Some(who) {
+            self.say("read", text::read_crashes(who));
+        } else if *command == Command::Read {
             let own = now.protocol.is_replica(who).then_some(&clinic.copy);
             self.say("read", text::read(now.protocol, who, own));
         }
@@ -133,39 +155,79 @@ impl Facts {
         // That a read misses a write is judged in `last_write.rs`.
         let history = now.world.history();
         let answered = now.notes().any(|(_, note)| matches!(note, Note::Answered { .. }));
-        if let Some((_, entry, copy, _)) = history.last_read().filter(|_| answered) {
-            let missed = history.missed(copy, entry.began, now.protocol.conflict);
-            let wrong = now.protocol.goes_by_clocks() && history.skewed().is_some();
-            self.say("answer", text::answer(now.protocol, copy, !missed.is_empty(), wrong));
-            // Where nothing is off or wrong, quorums that meet miss nothing.
-            let sound = now.protocol.keeps_overlap() && now.protocol.handoff != Handoff::Sloppy;
-            assert!(missed.is_empty() || !now.protocol.quorums_meet() || !sound || wrong);
-        }
         match now.arrived() {
-            Some((_, _, Message::Ack { op, owner, .. })) => {
+            Some((from, to, Message::Has { op, copy, .. })) => {
+                self.answers.entry(*op).or_default().push(from);
+                self.had.push((to, from, copy.clone()));
+                self.heard.entry(*op).or_default().insert(from, copy.clone());
+            }
+            Some((from, _, Message::Ack { op, owner, version, .. })) => {
                 self.acks.entry(*op).or_default().push(*owner);
+                self.hinted.extend((from != *owner).then_some(*version));
                 if count(now.protocol, self.acks.get(op)) == now.protocol.w {
                     self.confirm(now, *op);
                 }
             }
-            Some((from, to, Message::Has { op, copy, .. })) => {
-                self.answers.entry(*op).or_default().push(from);
-                self.had.push((to, from, copy.clone()));
-            }
             _ => {}
         }
+        if let Some((op, entry, copy, _)) = history.last_read().filter(|_| answered) {
+            self.read.push((op.at, copy.newest(), now.step.index));
+            let missed = history.missed(copy, entry.began, now.protocol.conflict);
+            let wrong = now.protocol.goes_by_clocks() && history.skewed().is_some();
+            let misses = match missed.first() {
+                Some(version) => self.misses(now.protocol, op, copy, *version),
+                None => vec![None],
+            };
+            for miss in misses {
+                self.say("answer", text::answer(now.protocol, copy, miss, wrong));
+            }
+            // Where nothing is off or wrong, quorums that meet miss nothing.
+            let sound = now.protocol.keeps_overlap() && now.protocol.handoff != Handoff::Sloppy;
+            assert!(missed.is_empty() || !now.protocol.quorums_meet() || !sound || wrong);
+        }
+    }
+
+    /// The true accounts of how the read `op`, which returned `copy`, has missed `version`.
+    fn misses(
+        &self,
+        quorum: &Quorum,
+        op: OpId,
+        copy: &Copy,
+        version: Version,
+    ) -> Vec<Option<Miss>> {
+        let covers = |copy: &&Copy| copy.covers(version, quorum.conflict);
+        let heard = &self.heard[&op];
+        let lacking = heard.len() - heard.values().filter(covers).count();
+        let is_explained = !quorum.quorums_meet() || !quorum.keeps_overlap();
+        let all = [
+            (covers(&copy), Miss::Outranked),
+            (lacking < heard.len() && !quorum.keeps(Line::NewestCopy), Miss::Ignored),
+            (!covers(&copy) && self.hinted.contains(&version), Miss::Hinted(lacking)),
+            (!covers(&copy) && is_explained, Miss::NotHeard(lacking)),
+        ];
+        all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, miss)| Some(miss)).collect()
+    }
+
+    /// The clinic of the write `op` and the value of `other`, if a read there returned it before.
+    fn read_before<'w>(&self, op: &OpId, other: &'w Write) -> Option<(NodeId, &'w str)> {
+        let has_read = self.read.iter().any(|(at, version, step)| {
+            (*at, *version) == (op.at, other.version) && *step < self.asked_at[op]
+        });
+        has_read.then_some((op.at, &other.value))
     }
 
     fn confirm(&mut self, now: &Moment<'_, Quorum>, op: OpId) {
         let Some(write) = self.writes.get_mut(&op) else { return };
         write.confirmed = Some(now.step.time);
         let version = write.version;
-        let copy = |id| &now.world.node(id).copy;
-        let lacks = |id: &NodeId| !copy(*id).covers(version, now.protocol.conflict);
+        let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lack = now.protocol.replicas().filter(lacks).count();
         let flying = now.flights.iter().filter(|it| matches!(it.journey, Journey::Due(_)));
         let writes = flying
-            .filter(|it| it.name.from == op.at && matches!(it.message, Message::Write { .. }));
+            .filter(|it| it.name.from == op.at && now.world.reaches(op.at, it.name.to))
+            .filter(
+                |it| matches!(&it.message, Message::Write { copy, .. } if copy.newest() == version),
+            );
         let late = writes
             .map(|it| it.name.to)
             .filter(|to| now.protocol.is_replica(*to) && now.world.is_up(*to) && lacks(to))
@@ -182,22 +244,23 @@ impl Facts {
         let newest: Vec<Version> =
             quorum.replicas().map(|id| now.world.node(id).copy.newest()).collect();
         let mut texts = Vec::new();
-        for lost in self.writes.values().filter(|write| write.confirmed.is_some()) {
-            for kept in self.writes.values().filter(|kept| kept.version != lost.version) {
+        for (loser, lost) in self.writes.iter().filter(|(_, write)| write.confirmed.is_some()) {
+            for (winner, kept) in self.writes.iter().filter(|it| it.1.version != lost.version) {
                 let before = |a: &Write, b: &Write| a.confirmed.is_some_and(|end| end < b.asked);
                 let (gone, stays) = ((&*lost.value, lost.version), (&*kept.value, kept.version));
                 let have = newest.iter().filter(|version| **version == kept.version).count();
                 if !before(lost, kept) && !before(kept, lost) {
-                    texts.push(("at-once", text::at_once(gone, stays, have, quorum.n)));
+                    let read = self.read_before(winner, lost).or(self.read_before(loser, kept));
+                    texts.push(("at-once", text::at_once(gone, stays, (have, quorum.n), read)));
                 }
                 if before(kept, lost) && kept.version > lost.version {
                     texts.push(("clocks", text::clocks(gone, stays)));
                 }
             }
         }
-        let copy = |id| &now.world.node(id).copy;
+        let copy = |id| copy_at(now, id);
         if newest[0] != OPENING && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
-            texts.push(("converged", text::converged(quorum.n, copy(NodeId(0)))));
+            texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
         }
         self.true_now.extend(texts);
     }
@@ -208,7 +271,7 @@ fn what_is_told_is_true() {
     let quorum = Entry::<Quorum>::new();
     let known = stories(&quorum);
     let mut seen = BTreeMap::new();
-    for number in 0..500 {
+    for number in 0..650 {
         let mut rng = chance(0x7411, number);
         let base = match known.get(number as usize) {
             Some(link) => link.clone(),
@@ -217,7 +280,11 @@ fn what_is_told_is_true() {
             }
             None => drawn(&quorum, Rules::PerhapsBroken, &mut rng),
         };
-        let link = disturbed(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng);
+        // The last runs have partitions, pauses and several rules off at once.
+        let link = match number {
+            0..500 => disturbed(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng),
+            _ => schedule(&quorum, Rules::PerhapsBroken, number, 400),
+        };
         let trace = quorum.run(&link);
         let mut facts = Facts::default();
         watch::<Quorum>(&link, |now| {

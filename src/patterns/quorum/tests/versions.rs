@@ -114,7 +114,7 @@ fn what_is_lost_of_two_writes_at_once_is_told() {
         let lost = if kept == "latex" { "penicillin" } else { "latex" };
         let (lost, kept) = ((lost, writer(lost)), (kept, writer(kept)));
         let story = told(&trace, "at-once").expect(query);
-        let all = (have..=usize::from(n)).map(|have| text::at_once(lost, kept, have, n));
+        let all = (have..=usize::from(n)).map(|have| text::at_once(lost, kept, (have, n), None));
         assert!(all.into_iter().any(|text| text == story), "{story}");
         let both = format!("conflict=siblings&{query}");
         assert!(answers(&both)[0].contains(" | "), "the setting that it names keeps both");
@@ -142,7 +142,8 @@ fn events_and_cards_agree() {
                 let copy = &now.world.node(to).copy;
                 assert_eq!(shown.badge, copy.to_string(), "{query}");
                 let says = &trace.record(now.step.index).text;
-                let newer = [true, false].map(|newer| text::own_message(to, message, copy, newer));
+                let newer = [true, false]
+                    .map(|newer| text::own_message(now.protocol, to, message, copy, newer));
                 assert!(newer.contains(says), "{query}: {says}");
                 seen += 1;
             });

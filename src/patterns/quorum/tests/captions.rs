@@ -1,0 +1,57 @@
+//! Captions that used to be false: what a writer had read, why a read is stale, and plurals.
+
+use super::{run, told};
+use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::patterns::quorum::Quorum;
+use crate::patterns::quorum::text;
+use crate::patterns::testing::{badges, rules};
+
+const THREE: &str = "n=3&latency=constant&skip=all";
+
+#[test]
+fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
+    let slow = "read_repair=off&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex";
+    for (read, has_read) in [("~12ms.read.B", true), ("~12ms.read.C", false), ("", false)] {
+        let trace = run(&format!("{THREE}&{slow}{read}~30ms.write.B.iodine"));
+        let text = told(&trace, "at-once").expect("latex is lost");
+        assert_eq!(text.contains("Clinic B had read “latex”"), has_read, "{text}");
+        assert!(!text.contains("seen"), "{text}");
+    }
+}
+
+/// The model has no client context, so no text may say that siblings go by what a doctor has read.
+#[test]
+fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
+    let query = format!(
+        "{THREE}&conflict=siblings&do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
+    );
+    assert_eq!(badges(&run(&query)), ["v3C"; 3], "although no doctor has read anything");
+    let experiment = Entry::<Quorum>::new().experiment("siblings").expect("an experiment");
+    let listing = rules::listing::<Quorum>(&query);
+    for text in [text::CONFLICT[1].1, experiment.watch, &listing] {
+        assert!(!text.contains("has read") && !text.contains("seen"), "{text}");
+    }
+    assert!(Quorum::about().omitted.contains("siblings"));
+}
+
+#[test]
+fn a_stale_read_is_not_blamed_on_a_rule_that_played_no_part() {
+    let clock = "latency=constant&skip=all&do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~\
+                 5ms.write.C.latex~20ms.write.A.iodine~60ms.read.A";
+    let sloppy = "n=3&handoff=sloppy&skip=all&\
+                  do=1ms.split.A,D,E.B,C~5ms.write.A.penicillin~60ms.read.B";
+    for query in [clock, sloppy] {
+        let whole = told(&run(query), "answer").expect("the read is answered");
+        assert!(whole.contains("is missing"), "{whole}");
+        assert_eq!(told(&run(&format!("{query}&off=save-first")), "answer"), Some(whole));
+    }
+}
+
+#[test]
+fn the_overlap_is_counted_in_the_right_number() {
+    for (quorums, overlap) in [("r=2&w=2", "1 clinic is in"), ("r=3&w=2", "2 clinics are in")] {
+        let trace = run(&format!("{THREE}&{quorums}&do=5ms.write.A.latex~40ms.read.B"));
+        let text = told(&trace, "answer").expect("the read is answered");
+        assert!(text.contains(overlap), "{text}");
+    }
+}

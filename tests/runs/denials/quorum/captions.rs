@@ -1,0 +1,116 @@
+//! Quorums under the nemesis: captions are compared with the events and cards of the run.
+//! Set `NEMESIS_RUNS` to search further than CI does.
+
+use super::super::seen::announced;
+use crate::support::agreement::{disagreement, texts};
+use crate::support::nemesis::{with_faults, with_rules_off};
+use crate::support::{chance, disturbed, link, pick};
+use patternscope::lesson::Trace;
+use patternscope::patterns::catalog;
+use patternscope::sim::Status;
+use std::collections::BTreeMap;
+
+const RUNS: u64 = 200;
+const EVENTS: u32 = 300;
+
+/// Settings under which the captions in question come.
+const SETTINGS: &[&str] = &[
+    "n=1",
+    "n=2&r=2&w=1&workload=busy",
+    "n=3&r=3&w=3&workload=busy&clients=3",
+    "n=3&handoff=sloppy",
+    "n=3&off=save-first~wait-for-w",
+    "n=3&off=wait-for-r~wait-for-w&workload=probe&latency=exponential",
+    "n=3&read_repair=off&skip=all&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex~\
+     12ms.read.B~30ms.write.B.iodine",
+    "n=4&conflict=siblings&write_back=on&workload=busy",
+    "r=4&w=4",
+];
+
+/// Words that are true only while a rule is on.
+const NEEDS_RULE: &[(&str, &str)] = &[
+    ("own disk", "save-first"),
+    ("on the disk", "save-first"),
+    ("on its disk", "save-first"),
+    ("in both groups", "wait-for-w"),
+    ("in both groups", "wait-for-r"),
+    ("in both groups", "count-once"),
+    ("keeps only the newer", "keep-newest"),
+    ("a read finds are repaired", "read-repair"),
+];
+
+/// Checks one kind of caption: `None` if the run has none, otherwise whether it is true.
+type Oracle = fn(&Trace) -> Option<bool>;
+
+const ORACLES: &[(&str, Oracle)] = &[
+    ("a writer had read what is said", had_read),
+    ("a question calls only a crashed clinic down", clinic_is_down),
+    ("no text relies on a rule that is off", rules_are_on),
+    ("counts are grammatical", grammar),
+];
+
+#[test]
+fn captions_state_what_happened() {
+    let lesson = catalog().get("quorum").expect("a pattern of this name");
+    let runs = std::env::var("NEMESIS_RUNS").map_or(RUNS, |runs| runs.parse().expect("a number"));
+    let mut checked = BTreeMap::new();
+    let mut wrong = BTreeMap::new();
+    for number in 0..runs {
+        let mut rng = chance(0x9ca9, number);
+        let mut base = link(lesson, pick::<&str>(&mut rng, SETTINGS));
+        base = base.with_param("seed", Some(&number.to_string()));
+        if number % 3 == 0 {
+            base = with_rules_off(lesson, base, &mut rng);
+        }
+        let link = match number % 2 {
+            0 => with_faults(lesson, &base, EVENTS, &mut rng),
+            _ => disturbed(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng),
+        };
+        let trace = lesson.run_within(&link, EVENTS);
+        for (name, oracle) in ORACLES {
+            let Some(is_true) = oracle(&trace) else { continue };
+            *checked.entry(*name).or_insert(0) += 1;
+            if !is_true {
+                wrong.entry(*name).or_insert_with(|| link.to_string());
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(ORACLES.iter().all(|(name, _)| checked.get(name) >= Some(&5)), "{checked:#?}");
+}
+
+/// A read is mentioned exactly if the clinic of one write had returned the other write before.
+fn had_read(trace: &Trace) -> Option<bool> {
+    let text = &trace.beats.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
+    let versions: Vec<&str> =
+        text.split("” (").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect();
+    let says = |at: u32, words: &str| trace.record(at).notes.iter().any(|n| n.text.contains(words));
+    let has_read = |read: &str, written: &str| {
+        let mut writes = announced(trace, "writes");
+        let sent = writes.find(|at| says(*at, &format!("version {written},"))).expect("a write");
+        announced(trace, "answered").any(|at| {
+            at < super::asked(trace, sent)
+                && trace.record(at).node == trace.record(sent).node
+                && says(at, &format!("sees {read}:"))
+        })
+    };
+    let is_so = has_read(versions[0], versions[1]) || has_read(versions[1], versions[0]);
+    Some(text.contains("had read") == is_so && !text.contains("had seen"))
+}
+
+fn clinic_is_down(trace: &Trace) -> Option<bool> {
+    let part = trace.beats.iter().find(|it| it.name == "write" && it.predict.is_some())?;
+    Some(trace.stage().statuses(part.at?).contains(&Status::Down))
+}
+
+fn rules_are_on(trace: &Trace) -> Option<bool> {
+    let algorithm = &trace.algorithm;
+    let is_off = |rule: &str| algorithm.line(rule).is_some_and(|it| algorithm.off.meets(it.line));
+    let barred: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(rule)).collect();
+    barred.first()?;
+    Some(texts(trace).iter().all(|text| barred.iter().all(|(words, _)| !text.contains(words))))
+}
+
+fn grammar(trace: &Trace) -> Option<bool> {
+    Some(texts(trace).iter().all(|text| disagreement(text).is_none() && !text.contains("nly 0 ")))
+}

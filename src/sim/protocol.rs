@@ -80,6 +80,19 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         None
     }
 
+    /// Whether `message`, in flight to `to`, may still restore `property`, which does not hold in
+    /// `world`. A violation is reported only once no such message is left: money that a message
+    /// carries is not missing. Applies to properties that look at the whole world at all times.
+    fn may_restore(
+        &self,
+        _world: &World<Self>,
+        _property: &'static str,
+        _to: NodeId,
+        _message: &Self::Message,
+    ) -> bool {
+        false
+    }
+
     /// What shall hold, and under which parameters it is promised.
     fn properties(&self) -> Vec<Property<Self>>;
 

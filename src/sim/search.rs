@@ -274,6 +274,7 @@ impl<S: Space> Search<S> {
             }
             match ((property.holds)(self.space.protocol(), &world), property.when) {
                 (Ok(()), When::Sometimes) => self.explored.reached.push(property.name),
+                (Err(_), When::Always) if self.may_be_restored(property.name, key) => {}
                 (Err(why), When::Always | When::Finally) => {
                     let path = self.path(id);
                     let property = property.name;
@@ -283,6 +284,17 @@ impl<S: Space> Search<S> {
                 _ => {}
             }
         }
+    }
+
+    /// Whether a message in flight in the state `key` may still restore `property`.
+    fn may_be_restored(&self, property: &'static str, key: &[u32]) -> bool {
+        let state = self.parts.state(key);
+        self.space.moves(&state).iter().any(|way| match way {
+            Move::Event(Event::Deliver { to, message, .. }) => {
+                self.space.protocol().may_restore(&state.world, property, *to, message)
+            }
+            _ => false,
+        })
     }
 
     fn path(&self, mut id: u32) -> Vec<Move<S::Protocol>> {

@@ -7,12 +7,16 @@ use crate::lesson::trace::{Standing, Verdict};
 use crate::sim::protocol::{Property, Scope, When};
 use crate::sim::simulation::End;
 use crate::sim::world::World;
+use std::cell::Cell;
 
 /// The properties of a pattern, each with its verdict so far.
 pub(super) struct Judge<'l, L: Lesson> {
     lesson: &'l L,
     properties: Vec<Property<L>>,
     pub(super) verdicts: Vec<Verdict>,
+    /// Whether a violation has been deferred because of a message in flight. From then on a lost
+    /// message can break a property, although it changes no node.
+    has_deferred: Cell<bool>,
 }
 
 impl<'l, L: Lesson> Judge<'l, L> {
@@ -20,13 +24,13 @@ impl<'l, L: Lesson> Judge<'l, L> {
     pub(super) fn new(lesson: &'l L) -> Self {
         let properties = lesson.properties();
         let verdicts = properties.iter().map(|property| unjudged(lesson, property)).collect();
-        Judge { lesson, properties, verdicts }
+        Judge { lesson, properties, verdicts, has_deferred: Cell::new(false) }
     }
 
     /// The properties that stand otherwise after this event.
     pub(super) fn look(&self, moment: &Moment<'_, L>) -> Vec<(usize, Standing)> {
         let index = moment.step.index;
-        if !moment.step.touched() {
+        if !moment.step.touched() && !self.has_deferred.get() {
             return Vec::new();
         }
         let grew = index == 0 || moment.notes().next().is_some();
@@ -42,6 +46,9 @@ impl<'l, L: Lesson> Judge<'l, L> {
                 continue;
             }
             match ((property.holds)(self.lesson, moment.world), property.when) {
+                (Err(_), When::Always) if may_be_restored(moment, property.name) => {
+                    self.has_deferred.set(true);
+                }
                 (Err(why), When::Always) => all.push((at, Standing::Broken(index, why))),
                 (Ok(()), When::Sometimes) => all.push((at, Standing::Reached(index))),
                 _ => {}
@@ -78,6 +85,14 @@ impl<'l, L: Lesson> Judge<'l, L> {
             }
         }
     }
+}
+
+/// Whether a message in flight may still restore `property`.
+fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
+    let mut in_flight = moment.flights.iter().filter(|flight| flight.journey.is_in_flight());
+    in_flight.any(|flight| {
+        moment.protocol.may_restore(moment.world, property, flight.name.to, &flight.message)
+    })
 }
 
 /// Takes a promise back that does not bind in this run.

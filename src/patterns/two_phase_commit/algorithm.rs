@@ -205,8 +205,6 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
         Mistake::None => Lines::NONE,
         Mistake::VoteEarly => Line::LogThenVote.into(),
         Mistake::DecideAlone => Line::NeverGuess.into(),
-        // This word has never meant anything in three-phase commit.
-        Mistake::SendEarly if lesson.variant == Variant::ThreePhase => Lines::NONE,
         Mistake::SendEarly => Line::CommitPoint.into(),
         Mistake::ForgetPrepared => Line::LockAgain.into(),
         Mistake::NoLocks => Line::Lock.into(),
@@ -234,6 +232,9 @@ const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..CRASH };
 
 /// So they do, and one message arrives twice.
 const TIMEOUTS_TWICE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
+
+/// Timers go off at any moment, and one message is lost.
+const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
 
 /// Two timers go off, at any moment.
 const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::CALM };
@@ -331,7 +332,7 @@ pub(super) static RULES: [Rule; 23] = [
         ..WHY.rule("turn-back", ATOMIC, TURNS_BACK)
     },
     Rule {
-        check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS, MONEY, 5),
+        check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
         ..WHY.rule(
             "repeat-undo",
             MONEY,

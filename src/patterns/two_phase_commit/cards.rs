@@ -85,9 +85,9 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
         Node::Desk(desk) if is_down => {
             let log = desk.log.survivor();
             let open = lesson.unfinished(&log).len();
-            desk_card(&Desk { log, deals: SortedMap::new(), ..desk.clone() }, open)
+            desk_card(lesson, &Desk { log, deals: SortedMap::new(), ..desk.clone() }, open)
         }
-        Node::Desk(desk) => desk_card(desk, desk.deals.len()),
+        Node::Desk(desk) => desk_card(lesson, desk, desk.deals.len()),
         Node::Backup(backup) if is_down => {
             backup_card(&Backup { log: backup.log.survivor(), ..Backup::default() })
         }
@@ -194,12 +194,12 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
 }
 
 /// A coordinator with so many transactions to finish.
-fn desk_card(desk: &Desk, open: usize) -> Card {
+fn desk_card(lesson: &TwoPhaseCommit, desk: &Desk, open: usize) -> Card {
     let mut rows = vec![log_row(&desk.log), Row::durable(words::LAST_NUMBER, desk.numbered)];
     for (tx, deal) in &desk.deals {
         rows.push(Row::volatile(&tx.to_string(), phase(*tx, deal, &desk.log)).tone(Tone::Active));
         for who in deal.changes.keys() {
-            let (says, tone) = standing(deal, *who);
+            let (says, tone) = standing(lesson, deal, *who);
             rows.push(Row::volatile(&words::participant(*tx, *who), says).tone(tone));
         }
     }
@@ -243,19 +243,16 @@ fn phase(tx: Tx, deal: &Deal, log: &Log) -> String {
 }
 
 /// What the coordinator knows of a participant.
-fn standing(deal: &Deal, who: NodeId) -> (&'static str, Tone) {
+fn standing(lesson: &TwoPhaseCommit, deal: &Deal, who: NodeId) -> (&'static str, Tone) {
     let answered = deal.answered.contains(&who);
     match deal.phase {
         Phase::Undoing(_) if answered => (words::UNDONE, Tone::Good),
-        Phase::Undoing(_) if deal.no.contains(&who) => (words::REJECTED, Tone::Bad),
-        Phase::Stepping | Phase::Releasing | Phase::Undoing(_) if deal.yes.contains_key(&who) => {
-            (words::DONE, Tone::Good)
-        }
+        _ if !lesson.votes() && deal.no.contains(&who) => (words::REJECTED, Tone::Bad),
+        _ if !lesson.votes() && deal.yes.contains_key(&who) => (words::DONE, Tone::Good),
         _ if deal.no.contains(&who) => (words::VOTED_NO, Tone::Bad),
         Phase::Telling(_) if answered => (words::KNOWS, Tone::Good),
         Phase::Telling(_) => (words::TOLD, Tone::Warn),
         Phase::Readying if answered => (words::IS_READY, Tone::Good),
-        Phase::Debiting | Phase::Crediting if answered => (words::DONE, Tone::Good),
         _ if deal.yes.contains_key(&who) => (words::VOTED_YES, Tone::Good),
         _ => (words::NO_ANSWER, Tone::Plain),
     }

@@ -8,7 +8,8 @@ use super::history::Deed;
 use super::message::Vote;
 use super::nodes::COORDINATOR;
 use super::participant::{Bank, Since};
-use super::record::{Decision, Record, Task, Tx};
+use super::record::{Changes, Decision, Record, Task, Tx};
+use super::replicas::is_chosen;
 use super::text::{broken, check, open, unless};
 use super::{TwoPhaseCommit, Variant};
 use crate::lesson::{Bounds, Check, Mail, Timers};
@@ -65,7 +66,7 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
         guarantee(UNANIMITY, Always, unanimous).of_history().given(voted),
         guarantee(GROUNDED, Always, grounded).of_history().given(voted),
         guarantee(STABILITY, Always, stable).of_history().given(no_silence_is_trusted),
-        guarantee(MONEY, Always, conserved).given(no_silence_is_trusted),
+        guarantee(MONEY, Always, conserved).given(no_silence_is_trusted).within(all_is_in_accounts),
         guarantee(OVERDRAFT, Always, never_overdrawn),
         guarantee(LOGGED, Always, logged_first).given(voted),
         guarantee(LOCKED, Always, locked_while_undecided).given(voted),
@@ -184,7 +185,8 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
                 None if lesson.variant == Variant::None => {
                     desk.and_then(|desk| desk.deals.get(&tx)?.changes.get(id).copied()).unwrap_or(0)
                 }
-                None => 0,
+                // Without the rule that asks for every vote, it may still wait for the lock.
+                None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
             };
         }
     }
@@ -201,22 +203,28 @@ pub(super) fn on_its_way(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>)
     }
 }
 
-fn under_way(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
+/// Returns the sagas that the coordinator's log has begun and not ended, with their steps.
+pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
     let slot = world.slot(COORDINATOR);
-    let log = match slot.status {
-        Status::Down => slot.node.journal().survivor(),
-        Status::Up | Status::Paused => slot.node.journal().clone(),
+    let records = || {
+        let lines = slot.node.journal().lines();
+        let kept = lines.filter(|(.., is_durable)| *is_durable || slot.status != Status::Down);
+        kept.map(|(_, line, _)| &line.record)
     };
+    let begun = records().filter_map(|record| match record {
+        Record::Begin { tx, changes, .. } => Some((*tx, changes)),
+        _ => None,
+    });
+    begun.filter(|(tx, _)| !records().any(|record| *record == Record::End { tx: *tx })).collect()
+}
+
+fn under_way(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
     let mut all = Vec::new();
-    for record in log.records() {
-        let Record::Begin { tx, changes, .. } = record else { continue };
-        if log.records().any(|record| *record == Record::End { tx: *tx }) {
-            continue;
-        }
-        let done = banks.iter().filter(|(_, bank)| bank.done.get(tx) == Some(&Decision::Commit));
+    for (tx, changes) in open_sagas(world) {
+        let done = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
         let amount = -done.filter_map(|(id, _)| changes.get(id)).sum::<i64>();
         if amount != 0 {
-            all.push((*tx, amount));
+            all.push((tx, amount));
         }
     }
     all
@@ -270,7 +278,8 @@ fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> 
 fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     match on_its_way(lesson, world).first() {
         Some((tx, amount)) => Err(open::on_its_way(*tx, *amount)),
-        None => Ok(()),
+        // Only a message in flight keeps a wrong sum from being reported as a violation.
+        None => conserved(lesson, world).map_err(|_| open::IN_A_MESSAGE.to_string()),
     }
 }
 
@@ -347,11 +356,12 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
 }
 
 /// Whether a transaction is committed, as the figures of a run count it, too. A crash may come
-/// between the record on the coordinator's disk, which decides, and its announcement.
+/// between the record on the coordinator's disk, which decides, and its announcement. With several
+/// coordinators, the records on a majority of their disks decide.
 pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, deed: &Deed) -> bool {
     let desk = world.node(COORDINATOR).desk();
     let logged = || desk.and_then(|desk| desk.decision(tx)) == Some(Decision::Commit);
-    deed.is_committed() || logged()
+    deed.is_committed() || logged() || is_chosen(world, tx)
 }
 
 fn some_commit(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {

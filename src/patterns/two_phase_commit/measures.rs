@@ -5,11 +5,11 @@
 //!          └───────── slowest of n ─────┘
 //! ```
 
-use super::guarantees::{audited, is_committed, opening, view};
+use super::guarantees::{is_committed, opening, view};
 use super::history::{Deed, Stay};
 use super::participant::Stage;
 use super::record::{Decision, Task};
-use super::{Mistake, TwoPhaseCommit, Variant, text};
+use super::{Mistake, TwoPhaseCommit, Variant, text, transit};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::sorted::SortedMap;
@@ -61,7 +61,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         total(&queued),
         longest(&queued),
         Some(open as f64),
-        Some(dollars(audited(lesson, run.world))),
+        Some(dollars(transit::total(lesson, run.world, run.flights))),
         history.audits().last().map(|sum| dollars(*sum)),
         history.lowest().map(dollars),
         Some(dollars(opening(lesson) - balances)),

@@ -25,6 +25,7 @@
 pub mod algorithm;
 mod cards;
 pub mod coordinator;
+mod corrections;
 mod direct;
 pub mod grounds;
 pub mod guarantees;
@@ -34,6 +35,7 @@ pub mod message;
 pub mod nodes;
 pub mod participant;
 pub mod record;
+mod refusal;
 pub mod replicas;
 mod saga;
 #[doc(hidden)]
@@ -42,6 +44,7 @@ pub mod termination;
 #[cfg(test)]
 mod tests;
 mod text;
+mod transit;
 
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
@@ -433,6 +436,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         story::tell(moment)
+    }
+
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        corrections::is_corrected(moment)
     }
 
     /// A transfer is done, one way or the other, when its coordinator may forget it.

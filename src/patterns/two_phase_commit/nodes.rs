@@ -11,9 +11,11 @@ use super::message::{Command, Message, Note, Timer};
 use super::participant::Bank;
 use super::record::{Changes, Log, Task};
 use super::replicas::Backup;
-use super::{TwoPhaseCommit, Variant, guarantees, text};
+use super::{TwoPhaseCommit, Variant, guarantees, text, transit};
 use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time};
+use crate::sim::{
+    Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
+};
 
 /// The coordinator.
 pub const COORDINATOR: NodeId = NodeId(0);
@@ -123,6 +125,21 @@ impl Protocol for TwoPhaseCommit {
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
+    }
+
+    /// A protocol with every rule on must never depend on a single message, so it is judged at
+    /// once.
+    fn may_restore(
+        &self,
+        world: &World<Self>,
+        property: &'static str,
+        to: NodeId,
+        message: &Message,
+    ) -> bool {
+        let can_forget = self.variant == Variant::None || !switched_off(self).is_empty();
+        can_forget
+            && [guarantees::MONEY, guarantees::ATOMIC].contains(&property)
+            && transit::is_only_record(self, world, to, message)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

@@ -4,16 +4,16 @@
 //! `text.rs`.
 
 use super::algorithm::{Line, missed, switched_off};
-use super::guarantees::{audited, is_committed, opening, view};
+use super::guarantees::{is_committed, opening, view};
 use super::history::Deed;
 use super::message::{Command, Message, Note, Vote, Why};
 use super::nodes::COORDINATOR;
 use super::participant::Hold;
 use super::record::{Decision, Record, Task, Tx};
-use super::replicas::story as replicas;
+use super::replicas::{is_chosen, story as replicas};
 use super::saga::story as saga;
-use super::text::{self, Begins, Can, Commits, Point, Waits};
-use super::{TwoPhaseCommit, Variant};
+use super::text::{self, Begins, Can, Commits, Ends, Point, Waits};
+use super::{TwoPhaseCommit, Variant, refusal, transit};
 use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
@@ -62,7 +62,8 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (is_saga && undoes, part("undone", saga::undone)),
         (votes, part("votes", votes_are_in).asking(text::WHEN_COMMITTED, waits_for_disk, decided)),
         (lesson.is_replicated(), part("proposal", replicas::proposal)),
-        (votes, part("commit-point", commit_point)),
+        (lesson.is_replicated(), part("commit-point", replicas::commit_point)),
+        (votes && !lesson.is_replicated(), part("commit-point", commit_point)),
         (votes, part("abort", abort)),
         (has_rules && !switched_off(lesson).is_empty(), part("broken-rule", broken_rule)),
         (true, part("crash", crash).asking(text::WHAT_IN_DOUBT, leaves_doubt, done_in_doubt)),
@@ -96,9 +97,8 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 ];
 
 /// The rules that bind every node to a decision once it is made.
-const BINDING: [Line; 7] = [
+const BINDING: [Line; 6] = [
     Line::AllVotes,
-    Line::CommitPoint,
     Line::ReadLog,
     Line::LogThenVote,
     Line::NeverGuess,
@@ -106,14 +106,13 @@ const BINDING: [Line; 7] = [
     Line::LockAgain,
 ];
 
-fn binds(lesson: &TwoPhaseCommit) -> bool {
-    BINDING.into_iter().all(|line| lesson.keeps(line))
-}
-
-/// The same, where several nodes keep the decision.
-fn binds_coordinators(lesson: &TwoPhaseCommit) -> bool {
-    let rules = [Line::ByMajority, Line::AskMajority];
-    binds(lesson) && rules.into_iter().all(|line| lesson.keeps(line))
+/// Whether every rule is on that makes a decision final under these settings.
+pub(super) fn binds(lesson: &TwoPhaseCommit) -> bool {
+    let deciding: &[Line] = match lesson.is_replicated() {
+        true => &[Line::ByMajority, Line::AskMajority],
+        false => &[Line::CommitPoint],
+    };
+    BINDING.iter().chain(deciding).all(|line| lesson.keeps(*line))
 }
 
 // What has just happened.
@@ -154,15 +153,17 @@ fn accounts(now: &Now) -> Option<String> {
 
 fn order(now: &Now) -> Option<String> {
     let (_, command) = now.command()?;
-    noted(now, |_, note| match note {
-        Note::Begun { task: Task::Transfer, .. } => Some(()),
+    let concerned = noted(now, |_, note| match note {
+        Note::Begun { task: Task::Transfer, changes, .. } => Some(changes.len()),
         _ => None,
     })?;
-    let begins = match (now.protocol.variant, now.step.applied.crashed) {
-        (_, Some(_)) => Begins::Crashes,
-        (Variant::None, None) => Begins::Debits,
-        (Variant::Saga, None) => Begins::Plans,
-        (_, None) => Begins::Asks,
+    let sent = now.step.sent.iter().filter(|id| now.flights[**id as usize].copy_of.is_none());
+    let begins = match now.protocol.variant {
+        _ if now.step.applied.crashed.is_some() && sent.count() < concerned => Begins::Crashes,
+        Variant::None => Begins::Debits,
+        Variant::Saga if now.protocol.keeps(Line::LogThenStep) => Begins::Plans,
+        Variant::Saga => Begins::Hurries,
+        _ => Begins::Asks,
     };
     Some(text::order(command, begins))
 }
@@ -213,8 +214,9 @@ fn prepare(now: &Now) -> Option<String> {
 
 fn yes(now: &Now) -> Option<String> {
     let waits = match now.protocol.variant {
+        Variant::ThreePhase if now.protocol.keeps(Line::NonePrecommitted) => Waits::ForOthers,
+        Variant::ThreePhase => Waits::InDoubt,
         _ if !now.protocol.keeps(Line::NeverGuess) => Waits::NotForLong,
-        Variant::ThreePhase => Waits::ForOthers,
         _ => Waits::ForDecision,
     };
     noted(now, |who, note| match note {
@@ -293,9 +295,6 @@ fn decided(now: &Now) -> Option<usize> {
 
 fn commit_point(now: &Now) -> Option<String> {
     let told = noted(now, |who, note| match note {
-        Note::Verdict { tx, decision: Decision::Commit, .. } if now.protocol.is_replicated() => {
-            Some(text::replicas::commit_point(*tx, binds_coordinators(now.protocol)))
-        }
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
             let desk = now.world.node(COORDINATOR).desk()?;
             let point = match now.protocol.variant {
@@ -331,11 +330,12 @@ fn finished_in_crash(now: &Now) -> Option<Tx> {
 }
 
 /// Who has committed `tx` all the same.
-fn commits(now: &Now, tx: Tx) -> Commits {
+pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
     let Some(deed) = deed(now, tx) else { return Commits::None };
     let mut all = deed.decisions.iter();
     match all.find(|(_, decision)| **decision == Decision::Commit) {
         Some((who, _)) => Commits::Node(*who),
+        None if is_chosen(now.world, tx) => Commits::Majority,
         None if is_committed(now.world, tx, deed) => Commits::Disk,
         None => Commits::None,
     }
@@ -359,9 +359,8 @@ fn abort(now: &Now) -> Option<String> {
 fn no(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
-            let change = deed(now, *tx)?.changes.get(&who)?;
-            let lacks_money = now.world.node(who).bank()?.balance + change < 0;
-            Some(text::no(who, *tx, lacks_money))
+            let has_promised = deed(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
+            Some(text::no(who, *tx, refusal::reason(now, who, *tx), has_promised))
         }
         Note::Denied { tx } => Some(text::debit_rejected(*tx)),
         Note::Verdict { tx, why: Why::Rejected(by), .. } => Some(saga::rejected(now, *tx, *by)),
@@ -388,11 +387,7 @@ fn carried_out(now: &Now) -> Option<String> {
 /// Who has not changed its account yet for a transfer that another node has committed. There are
 /// none unless all of them are bound to commit, and keep their accounts locked until then.
 fn hides(now: &Now, tx: Tx) -> Vec<NodeId> {
-    let is_final = match now.protocol.variant {
-        Variant::ThreePhase => false,
-        _ if now.protocol.is_replicated() => binds_coordinators(now.protocol),
-        _ => binds(now.protocol),
-    };
+    let is_final = now.protocol.variant != Variant::ThreePhase && binds(now.protocol);
     let transfer = deed(now, tx).filter(|deed| is_final && deed.task == Task::Transfer);
     let all = transfer.into_iter().flat_map(|deed| deed.changes.keys());
     let banks: Vec<_> = all.map(|id| (*id, view(now.protocol, now.world, *id))).collect();
@@ -410,12 +405,16 @@ fn end(now: &Now) -> Option<String> {
         Note::Ended { tx, .. } if is_transfer(tx) => Some(*tx),
         _ => None,
     })?;
-    let (sum, opening) = (audited(now.protocol, now.world), opening(now.protocol));
-    if now.protocol.variant == Variant::Saga {
-        return Some(text::saga::end(ended, (sum, opening)));
-    }
-    let knows = now.protocol.variant != Variant::None;
-    Some(text::end(ended, knows, binds(now.protocol), (sum, opening)))
+    let lesson = now.protocol;
+    let ends = match lesson.variant {
+        Variant::Saga => return Some(saga::end(now, ended)),
+        Variant::None => Ends::Answered,
+        _ if lesson.is_replicated() => Ends::Kept,
+        _ if binds(lesson) => Ends::Final,
+        _ => Ends::RuleOff,
+    };
+    let sum = transit::total(lesson, now.world, now.flights);
+    Some(text::end(ended, ends, (sum, opening(lesson))))
 }
 
 fn audit(now: &Now) -> Option<String> {
@@ -449,8 +448,8 @@ fn crash(now: &Now) -> Option<String> {
 /// Whether the coordinator leaves nodes in doubt, and no decision is on its way to them.
 fn leaves_doubt(now: &Now) -> bool {
     let is_told = now.flights.iter().any(|flight| {
-        let ended = matches!(flight.journey, Journey::Arrived(_) | Journey::Lost(..));
-        !ended && matches!(flight.message, Message::Commit { .. } | Message::Abort { .. })
+        flight.journey.is_in_flight()
+            && matches!(flight.message, Message::Commit { .. } | Message::Abort { .. })
     });
     crashed(now) == Some(COORDINATOR) && !is_told && !in_doubt(now).is_empty()
 }

@@ -35,6 +35,13 @@ pub enum Journey {
     Lost(u32, Loss),
 }
 
+impl Journey {
+    /// Whether the message has neither arrived nor been lost.
+    pub(crate) fn is_in_flight(self) -> bool {
+        !matches!(self, Journey::Arrived(_) | Journey::Lost(..))
+    }
+}
+
 /// One message (or one copy of it) on its way through the network.
 #[derive(Clone, Debug)]
 pub struct Envelope<P: Protocol> {

@@ -1,6 +1,8 @@
 //! Two-phase commit: what its logs, messages and votes show.
 
-use super::seen::{announced, arrivals, bar, sent, stretch};
+mod captions;
+
+use super::seen::{announced, arrivals, bar, of_kind, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
 use patternscope::lesson::trace::{Announcement, Message, StretchKind};
 use patternscope::lesson::{Durability, Trace};
@@ -137,8 +139,35 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
     last.filter(|at| log(trace, *at, C).any(is_end)).or_else(told)
 }
 
-/// A node commits, or the coordinator's disk says COMMIT at the end.
+/// The first event after which a majority of several coordinators has COMMIT of one transaction on
+/// disk, under whatever ballots.
+fn majority_has_commit(trace: &Trace) -> Option<u32> {
+    let mut keepers = of_kind(trace, "backup");
+    keepers.push(C);
+    let mut accepted: BTreeMap<NodeId, BTreeSet<String>> = BTreeMap::new();
+    (0..=trace.last()).find(|at| {
+        let Some(node) = trace.record(*at).node.filter(|node| keepers.contains(node)) else {
+            return false;
+        };
+        let durable = log(trace, *at, node).filter(|(_, keep)| *keep == Durability::Durable);
+        let commits = durable.map(|(what, _)| what).filter(|it| it.starts_with("ACCEPTED COMMIT"));
+        accepted.insert(node, commits.collect());
+        let holders = |what: &String| accepted.values().filter(|all| all.contains(what)).count();
+        accepted[&node].iter().any(|what| 2 * holders(what) > keepers.len())
+    })
+}
+
+/// Whether no backup has taken over up to event `at`, so that every acceptance has ballot 0.
+fn has_one_ballot(trace: &Trace, at: u32) -> bool {
+    announced(trace, "takes-over").next().is_none_or(|first| first > at)
+}
+
+/// A node commits, or the coordinator's disk says COMMIT at the end. With several coordinators, a
+/// majority has it on disk.
 fn committed(trace: &Trace) -> Option<u32> {
+    if !of_kind(trace, "backup").is_empty() {
+        return majority_has_commit(trace).filter(|at| has_one_ballot(trace, *at));
+    }
     let told = ["decides-commit", "commits"].map(|fact| announced(trace, fact).next());
     told.into_iter().flatten().min().or_else(|| {
         let mut log = log(trace, trace.last(), C);

@@ -26,7 +26,7 @@ use super::message::Message;
 use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, NodeId};
+use crate::sim::{Context, NodeId, World};
 
 /// A node that keeps the coordinator's decisions, too, and can take over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -70,13 +70,17 @@ impl Log {
 
     /// What was accepted last for `tx`, with its ballot.
     pub fn accepted(&self, tx: Tx) -> Option<(u16, Decision)> {
-        let all = self.records().filter_map(|record| match record {
+        self.proposals(tx).last()
+    }
+
+    /// Every proposal accepted for `tx`, in ascending order of ballots.
+    fn proposals(&self, tx: Tx) -> impl Iterator<Item = (u16, Decision)> {
+        self.records().filter_map(move |record| match record {
             Record::Accepted { tx: of, ballot, decision } if *of == tx => {
                 Some((*ballot, *decision))
             }
             _ => None,
-        });
-        all.last()
+        })
     }
 
     /// The final decision on `tx`, if this node knows it.
@@ -88,6 +92,22 @@ impl Log {
     fn has_durably(&self, wanted: &Record) -> bool {
         self.durable().any(|record| record == wanted)
     }
+}
+
+/// Whether a majority of the coordinators has COMMIT for `tx` on disk under one ballot. In Paxos
+/// terms the value is chosen, whether or not any node knows that.
+pub(super) fn is_chosen(world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
+    let logs = || {
+        let coordinators = world.nodes().filter(|(_, node)| node.bank().is_none());
+        coordinators.map(|(_, node)| node.journal())
+    };
+    let is_commit = |record: &&Record| {
+        matches!(record, Record::Accepted { decision: Decision::Commit, .. }) && record.tx() == tx
+    };
+    let coordinators = logs().count();
+    let has_majority =
+        |record: &Record| 2 * logs().filter(|log| log.has_durably(record)).count() > coordinators;
+    coordinators > 1 && logs().flat_map(Log::durable).filter(is_commit).any(has_majority)
 }
 
 impl TwoPhaseCommit {
@@ -126,7 +146,9 @@ impl TwoPhaseCommit {
     }
 
     fn say_promised(&self, log: &Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
-        let had = log.accepted(tx).filter(|(before, _)| *before < ballot);
+        // A higher ballot may have been accepted while the promise was being written. It must not
+        // hide an earlier proposal, which may be chosen.
+        let had = log.proposals(tx).filter(|(before, _)| *before < ballot).last();
         io.send(self.owner(ballot), Message::Promise { tx, ballot, had });
     }
 

@@ -1,10 +1,13 @@
 //! The parts of the story that only a replicated coordinator has.
 
+use super::is_chosen;
+use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::coordinator::Phase;
 use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
-use crate::patterns::two_phase_commit::story::{Now, noted};
+use crate::patterns::two_phase_commit::story::{Now, binds, commits, noted};
 use crate::patterns::two_phase_commit::text::replicas as text;
+use crate::sim::Event;
 
 /// The coordinator proposes its decision.
 pub(crate) fn proposal(now: &Now) -> Option<String> {
@@ -19,6 +22,16 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
     waits.then(|| text::proposal(tx, now.protocol.coordinators, now.protocol.majority()))
 }
 
+/// The first event after which a majority has COMMIT on disk. A node learns of it only later.
+pub(crate) fn commit_point(now: &Now) -> Option<String> {
+    // A disk may also finish a write when its node crashes.
+    if !matches!(now.step.event, Some(Event::Forced { .. })) && crashed(now).is_none() {
+        return None;
+    }
+    let (tx, _) = now.world.history().deeds().find(|(tx, _)| is_chosen(now.world, *tx))?;
+    Some(text::commit_point(tx, binds(now.protocol)))
+}
+
 pub(crate) fn takes_over(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::TakesOver { tx } => Some(text::takes_over(who, *tx)),
@@ -29,7 +42,7 @@ pub(crate) fn takes_over(now: &Now) -> Option<String> {
 pub(crate) fn found_out(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Verdict { tx, decision, why: Why::Majority } => {
-            Some(text::found_out(who, *tx, *decision))
+            Some(text::found_out(who, *tx, *decision, commits(now, *tx)))
         }
         _ => None,
     })

@@ -1,16 +1,18 @@
 //! The parts of the story that only a saga has.
 
-use crate::patterns::two_phase_commit::guarantees::{on_its_way, view};
+use crate::patterns::two_phase_commit::algorithm::Line;
+use crate::patterns::two_phase_commit::guarantees::{on_its_way, opening, view};
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
 use crate::patterns::two_phase_commit::story::{Now, noted};
-use crate::patterns::two_phase_commit::text::saga as text;
-use crate::sim::NodeId;
+use crate::patterns::two_phase_commit::text::saga::{self as text, Closes};
+use crate::patterns::two_phase_commit::{refusal, transit};
+use crate::sim::{NodeId, Status};
 
 /// The first debit: money has left an account, and nothing is locked.
 pub(crate) fn step(now: &Now) -> Option<String> {
-    let is_alone = !now.world.is_up(COORDINATOR);
+    let is_alone = now.world.slot(COORDINATOR).status == Status::Down;
     noted(now, |who, note| match note {
         Note::Moved { tx, change: change @ ..0, .. } => {
             Some(text::step(who, *tx, -change, is_alone))
@@ -23,39 +25,64 @@ pub(crate) fn step(now: &Now) -> Option<String> {
 pub(crate) fn left_by_crash(now: &Now) -> String {
     let all = on_its_way(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);
-    left.map_or(String::new(), |(tx, amount)| text::on_its_way(*tx, *amount))
+    left.map_or(String::new(), |(tx, amount)| text::on_its_way(*tx, *amount, carried(now, *tx)))
+}
+
+/// Returns the money of `tx` that messages in flight are to add to accounts.
+fn carried(now: &Now, tx: Tx) -> i64 {
+    let all = transit::carried(now.protocol, now.world, now.flights);
+    all.iter().filter(|((of, _), change)| *of == tx && **change > 0).map(|(_, it)| it).sum()
+}
+
+/// The coordinator closes `tx`.
+pub(crate) fn end(now: &Now, tx: Tx) -> String {
+    let is_off =
+        |line: Line| !now.protocol.keeps(line) && now.step.applied.lines.meets(line.into());
+    let closes = if is_off(Line::TurnBack) {
+        Closes::GivingUp
+    } else if is_off(Line::RepeatUndo) {
+        Closes::Unacknowledged
+    } else {
+        Closes::Finished
+    };
+    let sum = transit::total(now.protocol, now.world, now.flights);
+    text::end(tx, closes, (sum, opening(now.protocol)), carried(now, tx))
 }
 
 pub(crate) fn pending(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Pending { tx, amount } => Some(text::pending(who, *tx, *amount)),
+        Note::Pending { tx, amount } => {
+            Some(text::pending(who, *tx, *amount, now.protocol.keeps(Line::TurnBack)))
+        }
         _ => None,
     })
 }
 
 pub(crate) fn complete(now: &Now) -> Option<String> {
     noted(now, |_, note| match note {
-        Note::Verdict { tx, decision: Decision::Commit, .. } => Some(text::complete(*tx)),
+        Note::Verdict { tx, decision: Decision::Commit, .. } => {
+            Some(text::complete(*tx, now.protocol.keeps(Line::Pending)))
+        }
         _ => None,
     })
 }
 
-/// Whether a node has done its step of `tx`.
-fn is_begun(now: &Now, tx: Tx) -> bool {
+/// Number of nodes that have done their step of `tx`.
+fn steps_done(now: &Now, tx: Tx) -> usize {
     let done = |id| view(now.protocol, now.world, id).done.get(&tx) == Some(&Decision::Commit);
-    now.protocol.banks().any(done)
+    now.protocol.banks().filter(|id| done(*id)).count()
 }
 
-/// A node lacks the money for its step.
+/// A node has rejected its step.
 pub(crate) fn rejected(now: &Now, tx: Tx, by: NodeId) -> String {
-    text::rejected(tx, by, is_begun(now, tx))
+    text::rejected(tx, by, refusal::reason(now, by, tx), steps_done(now, tx))
 }
 
 /// A step fails; when the first one is rejected, there is nothing to turn back from.
 pub(crate) fn turn_back(now: &Now) -> Option<String> {
     noted(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            let may_undo = is_begun(now, *tx) || !matches!(why, Why::Rejected(_));
+            let may_undo = steps_done(now, *tx) > 0 || !matches!(why, Why::Rejected(_));
             may_undo.then(|| text::turn_back(*tx, *why))
         }
         _ => None,

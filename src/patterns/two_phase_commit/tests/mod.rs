@@ -2,7 +2,9 @@
 //! Claims that need statistics are asserted over many seeds.
 
 mod algorithm;
+mod captions;
 mod claims;
+mod corrections;
 mod costs;
 mod crashes;
 mod disks;
@@ -14,6 +16,7 @@ mod replicas;
 mod rules;
 mod saga;
 mod story;
+mod transit;
 mod wrong;
 
 use super::TwoPhaseCommit;

@@ -14,6 +14,7 @@ use crate::patterns::two_phase_commit::guarantees::{
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Record};
+use crate::patterns::two_phase_commit::text::saga::Closes;
 use crate::patterns::two_phase_commit::text::{self, broken, card, open, unless};
 use crate::sim::NodeId;
 
@@ -91,7 +92,7 @@ fn a_saga_that_stays_half_done_says_so() {
         assert_eq!(breaks(&trace, RESOLVED), broken::half_done(T1, N1, N2), "{query}");
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
-        let way = text::saga::on_its_way(T1, 1_000);
+        let way = text::saga::on_its_way(T1, 1_000, 0);
         let crash = told(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&way), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
@@ -132,7 +133,7 @@ fn a_compensation_does_not_wait_for_another() {
 #[test]
 fn the_end_is_told_when_a_transfer_ends() {
     let trace = run(link("saga-audit"));
-    assert_eq!(told(&trace, "end"), Some(text::saga::end(T1, (5_000, 5_000))));
+    assert_eq!(told(&trace, "end"), Some(text::saga::end(T1, Closes::Finished, (5_000, 5_000), 0)));
     let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
         .find(|at| trace.record(*at).notes.iter().any(|note| note.fact == "adds-up"));

@@ -18,11 +18,11 @@ pub const LAST_NUMBER: &str = "last number given";
 pub const PREPARING: &str = "PREPARED is being forced";
 pub const PREPARED: &str = "prepared, in doubt";
 pub const VOTED: &str = "voted yes, in doubt";
-pub const READY: &str = "ready to commit: every node voted yes";
+pub const READY: &str = "ready to commit";
 pub const WAS_READY: &str = "was ready to commit, in doubt again";
 
 // How far the coordinator is with it.
-pub const READYING: &str = "every node voted yes; telling them to get ready";
+pub const READYING: &str = "telling the nodes to get ready";
 pub const ASKING: &str = "back after a crash: asks what was decided";
 pub const DEBITING: &str = "debits are being made";
 pub const CREDITING: &str = "credits are being made";

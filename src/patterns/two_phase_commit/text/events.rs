@@ -134,15 +134,16 @@ impl fmt::Display for Why {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Why::AllYes => f.write_str("every node voted yes"),
-            Why::SomeYes { had, of } => write!(f, "{had} yes of {of} votes is enough here"),
+            Why::SomeYes { had, of } => write!(f, "a yes from {had} of {of} nodes is enough here"),
             Why::Refused(who) => write!(f, "{} voted no", node(*who)),
+            Why::TimedOut { had: 0, .. } => f.write_str("no vote came in time"),
             Why::TimedOut { had, of, .. } => {
                 write!(f, "only {had} of {} came in time", many(*of, "vote"))
             }
-            Why::Recovered => f.write_str("the log holds no decision"),
+            Why::Recovered => f.write_str("the log held no decision after the crash"),
             Why::Logged => f.write_str("the log says so"),
             Why::Told(who) => write!(f, "{} says so", node(*who)),
-            Why::OwnWill => f.write_str("it has not voted yes"),
+            Why::OwnWill => f.write_str("it votes no"),
             Why::Terminated => f.write_str("it has taken over the decision"),
             Why::Impatience => f.write_str("it has given up waiting"),
             Why::AllDone => f.write_str("every step is done"),
@@ -161,7 +162,7 @@ pub fn does(tx: Tx, decision: Decision, why: Why) -> String {
     };
     match why {
         Why::Told(who) => format!("{does} {tx}, as {} says", node(who)),
-        Why::OwnWill => format!("{does} {tx}: it has not voted yes, so it is free to do so"),
+        Why::OwnWill => format!("{does} {tx} by itself"),
         why => format!("{does} {tx}, because {why}"),
     }
 }
@@ -192,10 +193,10 @@ impl fmt::Display for Note {
             Note::Voted { tx, vote: Vote::Yes } => write!(f, "It votes yes on {tx}."),
             Note::Voted { tx, vote: Vote::No } => write!(f, "It votes no on {tx}."),
             Note::Verdict { tx, decision: Decision::Commit, why } => {
-                write!(f, "{tx} is committed, because {why}.")
+                write!(f, "It declares {tx} committed, because {why}.")
             }
             Note::Verdict { tx, decision: Decision::Abort, why } => {
-                write!(f, "{tx} is aborted, because {why}.")
+                write!(f, "It declares {tx} aborted, because {why}.")
             }
             Note::Applied { tx, decision, why, balance } => {
                 let is = match decision {
@@ -216,15 +217,12 @@ impl fmt::Display for Note {
             }
             Note::Blocked { tx } => write!(
                 f,
-                "No node it can ask knows the decision on {tx}, so it has to keep waiting."
+                "Every other participant has replied that it is in doubt about {tx}, too."
             ),
             Note::Precommitted { tx } => write!(f, "It is ready to commit {tx}."),
-            Note::TakesOver { tx } => write!(
-                f,
-                "It takes over {tx} from the coordinator and asks the others how far they are."
-            ),
-            Note::Ended { tx, .. } => write!(f, "Every node that was told has acknowledged {tx}."),
-            Note::Recovered { open: 0 } => f.write_str("It finds no unfinished transfer."),
+            Note::TakesOver { tx } => write!(f, "It takes over {tx} from the coordinator."),
+            Note::Ended { tx, .. } => write!(f, "It waits for no further reply and closes {tx}."),
+            Note::Recovered { open: 0 } => f.write_str("It has no transfer to resume."),
             Note::Recovered { open } => {
                 write!(f, "It finds {} in its log.", many(*open, "unfinished transfer"))
             }
@@ -240,7 +238,7 @@ impl fmt::Display for Note {
                 )
             }
             Note::Denied { tx } => {
-                write!(f, "{tx} is rejected: the account does not hold enough money.")
+                write!(f, "{tx} is rejected: the account did not hold enough money.")
             }
             Note::Audited { sum, .. } => {
                 write!(f, "{} is the sum of the balances that it has read.", money(*sum))
@@ -260,7 +258,7 @@ impl fmt::Display for Note {
                 }
             }
             Note::AsksBackups { tx } => {
-                write!(f, "It also asks the other nodes that keep the decision on {tx}.")
+                write!(f, "It also asks every other node that keeps the decision on {tx}.")
             }
             Note::Released { tx } => write!(f, "The money from {tx} can be spent now."),
         }

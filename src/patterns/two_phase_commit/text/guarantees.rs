@@ -37,7 +37,7 @@ pub const GUARANTEES: &[Phrase] = &[
         "The total amount of money stays the same",
         "All balances, and what committed transfers still owe them, add up to the sum at the \
          start. In a saga, money on its way counts, too, if the coordinator's log says where it \
-         belongs.",
+         belongs. Money that a message carries is not missing until that message is lost.",
     ),
     phrase(
         "overdraft",
@@ -58,8 +58,8 @@ pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "progress",
         "A transfer is committed",
-        "COMMIT is on the coordinator's disk, or nodes that took over have decided so. Without a \
-         protocol every change has been made.",
+        "COMMIT is on the coordinator's disk, or on those of a majority of several coordinators, \
+         or nodes that took over have decided so. Without a protocol every change has been made.",
     ),
     phrase(
         "atomic",
@@ -119,8 +119,10 @@ pub mod unless {
 pub mod open {
     use crate::patterns::two_phase_commit::record::{Tx, money};
 
+    pub const IN_A_MESSAGE: &str = "a message that changes a balance has not arrived yet";
+
     pub fn half_done(tx: Tx) -> String {
-        format!("{tx} is half done, and only the coordinator can complete or undo it")
+        format!("{tx} is half done when the run ends")
     }
 
     /// `amount` is below 0 when there is more money than at the start.
@@ -130,7 +132,7 @@ pub mod open {
                 format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
             }
             false => format!(
-                "{} of {tx} is in no account, and only the coordinator's log says where it belongs",
+                "{} of {tx} is in no account, and the coordinator's log says where it belongs",
                 money(amount)
             ),
         }
@@ -228,7 +230,7 @@ pub mod broken {
     }
 
     pub fn audit(sum: i64, opening: i64) -> String {
-        format!("an audit has found {}, but the bank has {}", money(sum), money(opening))
+        format!("an audit has found {}, but the bank began with {}", money(sum), money(opening))
     }
 
     pub fn isolated(Seen { at, tx, by }: &Seen) -> String {

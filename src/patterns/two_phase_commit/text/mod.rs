@@ -549,7 +549,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
     ("aborted", "Transfers aborted"),
     ("messages", "Messages per transaction"),
     ("forced_writes", "Forced writes per transaction"),
-    ("commit_ms", "From the order to the commit point, ms"),
+    ("commit_ms", "Until the coordinator announces COMMIT, ms"),
     ("everywhere_ms", "From the order to commit everywhere, ms"),
     ("in_doubt_ms", "Time in doubt, all nodes, ms"),
     ("longest_doubt_ms", "Longest time in doubt, ms"),

@@ -1,13 +1,14 @@
 //! What the story says of a coordinator that is replicated.
 
 use super::events::node;
+use super::story::{Commits, but};
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
 use crate::sim::NodeId;
 
 pub fn proposal(tx: Tx, coordinators: u16, majority: usize) -> String {
     format!(
-        "{coordinators} nodes keep the decision on {tx}, so the coordinator sends it to the \
-         others, too. It is final when {majority} of them have it on disk."
+        "{coordinators} nodes keep the decision on {tx}, so the coordinator sends COMMIT to \
+         every other one. {tx} is committed once {majority} of the {coordinators} have it on disk."
     )
 }
 
@@ -22,22 +23,23 @@ pub fn commit_point(tx: Tx, binds: bool) -> String {
 
 pub fn takes_over(who: NodeId, tx: Tx) -> String {
     format!(
-        "A node in doubt has asked {}, which takes over {tx}. It must not guess, so it asks the \
-         other coordinators what they have accepted.",
+        "A node in doubt has asked {}, which takes over {tx}. It must not guess, so it asks every \
+         other coordinator what it has accepted.",
         node(who)
     )
 }
 
-pub fn found_out(who: NodeId, tx: Tx, decision: Decision) -> String {
+pub fn found_out(who: NodeId, tx: Tx, decision: Decision, commits: Commits) -> String {
     let node = node(who);
     match decision {
         Decision::Commit => format!(
-            "{node} has found COMMIT for {tx}, so the coordinator may have decided that. A \
-             majority has accepted it again, and the nodes in doubt can commit."
+            "{node} has asked a majority about {tx} and found COMMIT, which may be the decision \
+             already. So it has proposed COMMIT again, and a majority has accepted that."
         ),
         Decision::Abort => format!(
-            "{node} has found no COMMIT for {tx} at a majority, so none can have been decided. A \
-             majority has accepted ABORT, and the nodes in doubt can go on."
+            "{node} has asked a majority about {tx} and found no COMMIT to complete. So it has \
+             proposed ABORT, and a majority has accepted that. {}",
+            but(tx, commits)
         ),
     }
 }

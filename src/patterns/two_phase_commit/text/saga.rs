@@ -1,15 +1,16 @@
 //! What the story says of a saga.
 
 use super::events::{account, node, signed};
-use super::story::in_all;
+use super::story::{because, in_all};
 use crate::patterns::two_phase_commit::message::Why;
 use crate::patterns::two_phase_commit::record::{Tx, money};
+use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::NodeId;
 
 /// `is_alone` tells that the coordinator is down.
 pub fn step(who: NodeId, tx: Tx, amount: i64, is_alone: bool) -> String {
     let then = match is_alone {
-        true => " The coordinator is down, so this has to wait until it is back.",
+        true => " The coordinator is down, so it sends no further step for now.",
         false => "",
     };
     format!(
@@ -21,29 +22,37 @@ pub fn step(who: NodeId, tx: Tx, amount: i64, is_alone: bool) -> String {
     )
 }
 
-/// What a crash of the coordinator leaves half done.
-pub fn on_its_way(tx: Tx, amount: i64) -> String {
-    format!(
-        " {} of {tx} is on its way: it has left one account and is in no other until the \
-         coordinator is back.",
-        money(amount)
-    )
+/// The `amount` that a crash of the coordinator leaves in no account. Messages in flight carry
+/// `carried` of it.
+pub fn on_its_way(tx: Tx, amount: i64, carried: i64) -> String {
+    let then = match carried {
+        0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
+        _ => in_flight(carried),
+    };
+    format!(" {} of {tx} has left one account and is in no other yet. {then}", money(amount))
 }
 
-pub fn pending(who: NodeId, tx: Tx, amount: i64) -> String {
+fn in_flight(carried: i64) -> String {
+    format!("{} is still in flight to an account.", money(carried))
+}
+
+/// `compensates` tells whether the coordinator undoes the steps of a saga that fails.
+pub fn pending(who: NodeId, tx: Tx, amount: i64, compensates: bool) -> String {
     format!(
-        "{} adds {} to {} and marks it as pending. It cannot be spent until {tx} is complete, so a \
-         compensation could still take it back.",
+        "{} adds {} to {} and marks it as pending. It cannot be spent until {tx} is complete{}.",
         node(who),
         money(amount),
-        account(who)
+        account(who),
+        if compensates { ", so a compensation could still take it back" } else { "" }
     )
 }
 
-pub fn complete(tx: Tx) -> String {
+/// `releases` tells whether credits are pending until the coordinator releases them.
+pub fn complete(tx: Tx, releases: bool) -> String {
     format!(
         "Every step of {tx} is done, and COMMIT is on the coordinator's disk. From now on no step \
-         will be undone, so pending money can be spent."
+         will be undone{}.",
+        if releases { ", so the coordinator may release the pending money" } else { "" }
     )
 }
 
@@ -54,14 +63,14 @@ pub fn turn_back(tx: Tx, why: Why) -> String {
     )
 }
 
-/// `is_begun` tells whether another step is done.
-pub fn rejected(tx: Tx, who: NodeId, is_begun: bool) -> String {
-    let then = match is_begun {
-        true => "Other steps are done already.",
-        false => "It was the first step, so there is nothing to undo.",
+/// `done` is the number of other steps that are done.
+pub fn rejected(tx: Tx, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
+    let then = match done {
+        0 => "It was the first step, so there is nothing to undo.".to_string(),
+        1 => "1 other step is done already.".to_string(),
+        _ => format!("{done} other steps are done already."),
     };
-    let (node, account) = (node(who), account(who));
-    format!("{node} rejects its step of {tx}, because {account} lacks the money. {then}")
+    format!("{} has rejected its step of {tx}{}. {then}", node(who), because(who, refusal))
 }
 
 pub fn undone(who: NodeId, tx: Tx, change: i64, balance: i64, seen: Option<Tx>) -> String {
@@ -76,10 +85,31 @@ pub fn undone(who: NodeId, tx: Tx, change: i64, balance: i64, seen: Option<Tx>) 
     )
 }
 
-pub fn end(tx: Tx, (sum, opening): (i64, i64)) -> String {
-    format!(
-        "No node has anything left to do for {tx}, so the coordinator closes it and can forget it. \
-         {}",
-        in_all(sum, opening)
-    )
+/// The state in which the coordinator closes a saga.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Closes {
+    /// No node has anything left to do.
+    Finished,
+    /// It does not wait for acknowledgements; a rule is off.
+    Unacknowledged,
+    /// It does not undo the steps that are done; a rule is off.
+    GivingUp,
+}
+
+/// Messages in flight carry `carried` of the `sum`.
+pub fn end(tx: Tx, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
+    let closes = match closes {
+        Closes::Finished => format!(
+            "No node has anything left to do for {tx}, so the coordinator closes it and can forget \
+             it."
+        ),
+        Closes::Unacknowledged => {
+            format!("The coordinator closes {tx} without waiting for any acknowledgement.")
+        }
+        Closes::GivingUp => format!("The coordinator closes {tx} without undoing any step."),
+    };
+    match carried {
+        0 => format!("{closes} {}", in_all(sum, opening)),
+        _ => format!("{closes} {} Of that, {}", in_all(sum, opening), in_flight(carried)),
+    }
 }

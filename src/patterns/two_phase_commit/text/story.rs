@@ -7,6 +7,7 @@ use crate::patterns::kit::words::{capital, listed};
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Command, Why};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, money};
+use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::{NodeId, Span};
 
 // A title, and what it takes when the part did not come. Without that the part is listed
@@ -24,7 +25,11 @@ pub const PARTS: &[Phrase] = &[
         "All votes are in",
         "It takes a yes from every node before the coordinator decides.",
     ),
-    phrase("commit-point", "The commit point", "It takes a transfer that is committed."),
+    phrase(
+        "commit-point",
+        "The commit point",
+        "It takes COMMIT on the coordinator's disk, or at a majority of several coordinators.",
+    ),
     phrase(
         "abort",
         "The transfer is aborted",
@@ -39,10 +44,10 @@ pub const PARTS: &[Phrase] = &[
     phrase("doubt", "A node asks for the decision", "Crash the coordinator after the votes."),
     phrase(
         "all-in-doubt",
-        "No other node knows the decision",
+        "Asking the others does not help",
         "Crash the coordinator after the votes, and give the nodes time to ask each other.",
     ),
-    phrase("back-in-doubt", "No other node knows the decision yet", ""),
+    phrase("back-in-doubt", "Asking the others does not help yet", ""),
     phrase("peer-knows", "Another node knows the decision", ""),
     phrase(
         "takes-over",
@@ -59,7 +64,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("carried-out", "A node carries out the decision", "It takes a decision that arrives."),
     phrase(
         "end",
-        "The coordinator can forget the transfer",
+        "The coordinator closes the transfer",
         "It takes a transfer, and an acknowledgement from every node that was told.",
     ),
     phrase("audit", "All balances are added up", ""),
@@ -99,6 +104,8 @@ pub enum Begins {
     Debits,
     /// Saga: it writes all steps down.
     Plans,
+    /// Saga: it sends the first step without waiting for its disk; a rule is off.
+    Hurries,
     /// It crashes before it has sent everything.
     Crashes,
 }
@@ -113,6 +120,9 @@ pub fn order(command: &Command, begins: Begins) -> String {
         Begins::Plans => {
             "It writes all steps to its log before the first one, because after a crash it has to \
              know what is left to do."
+        }
+        Begins::Hurries => {
+            "It notes all steps in its log, so far only in memory, and sends the first one at once."
         }
         Begins::Crashes => "It crashes before it has asked every node concerned.",
     };
@@ -179,6 +189,8 @@ pub enum Waits {
     ForDecision,
     /// Three-phase: the nodes may decide among themselves.
     ForOthers,
+    /// Three-phase without the rule that lets the nodes abort among themselves.
+    InDoubt,
     /// It gives up; a rule is off.
     NotForLong,
 }
@@ -193,28 +205,46 @@ pub fn yes(who: NodeId, tx: Tx, waits: Waits) -> String {
             "Until it learns the decision, it is in doubt. If the coordinator falls silent, the \
              nodes may decide among themselves."
         }
+        Waits::InDoubt => "Until it learns the decision, it is in doubt.",
         Waits::NotForLong => {
-            "Until it learns the decision, it is in doubt. Here it will not wait for long."
+            "Until it learns the decision, it is in doubt. Here it gives up if no decision comes \
+             in time."
         }
     };
     format!("{} votes yes on {tx} and so promises to commit if it is told to. {then}", node(who))
 }
 
-pub fn no(who: NodeId, tx: Tx, lacks_money: bool) -> String {
-    let why = match lacks_money {
-        true => ", because its account does not hold enough money",
-        false => "",
+/// The clause that gives the reason for a refusal of `who`; empty if the run does not show one.
+pub(super) fn because(who: NodeId, refusal: Option<Refusal>) -> String {
+    let account = account(who);
+    match refusal {
+        Some(Refusal::Balance) => format!(", because {account} did not hold enough money"),
+        Some(Refusal::Pending(amount)) => format!(
+            ", because {} of the money in {account} was pending and could not be spent",
+            money(amount)
+        ),
+        Some(Refusal::Asked) => ", because another node asked it for the decision".to_string(),
+        None => String::new(),
+    }
+}
+
+/// `has_promised` tells that the node voted yes before a crash, which a broken rule made it forget.
+pub fn no(who: NodeId, tx: Tx, refusal: Option<Refusal>, has_promised: bool) -> String {
+    let then = match has_promised {
+        true => "It has forgotten that it voted yes before its crash.",
+        false => "It is free to do so, because it has not voted yes.",
     };
     format!(
-        "{} does not take part in {tx}{why}. It has written REFUSED to its log, aborts {tx} by \
-         itself and votes no. It is free to do so, because it has not voted yes.",
-        node(who)
+        "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts {tx} by \
+         itself and votes no. {then}",
+        node(who),
+        because(who, refusal)
     )
 }
 
 pub fn debit_rejected(tx: Tx) -> String {
     format!(
-        "The account that should pay for {tx} does not hold enough money. Its node rejects the \
+        "The account that should pay for {tx} did not hold enough money. Its node has rejected the \
          debit, so {tx} has not changed any balance."
     )
 }
@@ -241,7 +271,7 @@ pub fn commit_point(tx: Tx, point: Point) -> String {
         Point::TooEarly => {
             return format!(
                 "The coordinator tells the nodes that {tx} is committed, but the record is not on \
-                 its disk yet. If it crashes now, it forgets what the others carry out."
+                 its disk yet. If it crashes now, it may forget what the others carry out."
             );
         }
         Point::Final => {
@@ -286,6 +316,8 @@ pub enum Commits {
     Node(NodeId),
     /// The coordinator's disk says so.
     Disk,
+    /// The disks of a majority of the coordinators say so.
+    Majority,
 }
 
 pub fn but(tx: Tx, commits: Commits) -> String {
@@ -293,6 +325,7 @@ pub fn but(tx: Tx, commits: Commits) -> String {
         Commits::None => format!("No node has committed {tx}, so it has not changed any balance."),
         Commits::Node(who) => format!("But {} has committed it.", node(who)),
         Commits::Disk => format!("But COMMIT {tx} is on the coordinator's disk."),
+        Commits::Majority => format!("But a majority of the coordinators has COMMIT {tx} on disk."),
     }
 }
 
@@ -324,8 +357,8 @@ pub fn without(line: Line, who: NodeId) -> String {
              transfer can count on the same money."
         ),
         Line::LogThenVote => format!(
-            "{node} votes yes before PREPARED is on its disk. If it crashes now, it forgets what \
-             it has promised."
+            "{node} votes yes before PREPARED is on its disk. If it crashes now, it may forget \
+             what it has promised."
         ),
         Line::NeverGuess => format!(
             "{node} is in doubt, gives up waiting and aborts, whatever the coordinator has decided."
@@ -336,10 +369,10 @@ pub fn without(line: Line, who: NodeId) -> String {
         ),
         Line::NonePrecommitted => format!(
             "No node that {node} has heard from is ready to commit, so it would abort. Without \
-             that rule all of them go on waiting."
+             that rule it decides nothing."
         ),
         Line::OnlyOnce => {
-            format!("COMMIT arrives again, and {node} changes the balance of {account} once more.")
+            format!("COMMIT arrives again, and {node} applies it to {account} once more.")
         }
         Line::LogThenAck => format!(
             "{node} acknowledges the decision before it is on its disk. If it crashes now, the \
@@ -351,13 +384,13 @@ pub fn without(line: Line, who: NodeId) -> String {
         ),
         Line::Pending => format!(
             "{node} adds the money to {account} without marking it as pending. So it can be spent \
-             although a compensation may still take it back."
+             before the transfer is complete."
         ),
         Line::UndoDone => format!(
             "{node} undoes a step that it has not done, so the balance of {account} is wrong now."
         ),
         Line::UndoOnce => format!(
-            "COMPENSATE arrives again, and {node} changes the balance of {account} once more."
+            "COMPENSATE arrives when nothing is left to undo, but {node} applies it to {account}."
         ),
         line => without_at_coordinator(line).to_string(),
     }
@@ -371,19 +404,18 @@ fn without_at_coordinator(line: Line) -> &'static str {
         }
         Line::VoteTimeout => {
             "The coordinator could still abort, because it has promised nothing. But it goes on \
-             waiting for votes, and so do the nodes that have voted yes."
+             waiting for votes."
         }
         Line::CommitPoint => {
             "The coordinator sends COMMIT before the record is on its disk. If it crashes now, it \
-             forgets what the nodes carry out."
+             may forget what the nodes carry out."
         }
         Line::SendAgain => {
-            "Not every node has acknowledged the decision, and the coordinator does not repeat it. \
-             A node that missed it has to ask."
+            "Not every node has acknowledged the decision, and the coordinator does not repeat it."
         }
         Line::PresumeAbort => {
-            "A node in doubt turns to the coordinator, whose log does not know the transfer. It \
-             does not answer, so the node has to go on waiting."
+            "A node turns to the coordinator, whose log does not know the transfer. The \
+             coordinator sends no answer instead of ABORT."
         }
         Line::ReadLog => {
             "The coordinator restarts without reading its log, so it has forgotten every decision."
@@ -393,20 +425,20 @@ fn without_at_coordinator(line: Line) -> &'static str {
              now, it forgets where the money belongs."
         }
         Line::TurnBack => {
-            "A step has failed, and the coordinator gives up. It does not undo the steps that are \
-             done."
+            "A step has failed, and the coordinator gives up. It sends no compensation, so a step \
+             that is done stays done."
         }
         Line::ByMajority => {
-            "The coordinator tells its decision before other nodes have it on disk. If it crashes \
-             now, no other coordinator can find that out."
+            "The coordinator tells its decision before a majority has it on disk. If it crashes \
+             and its ACCEPT messages are lost, no other coordinator can find the decision."
         }
         Line::AskMajority => {
             "A node takes over and decides by its own log. It does not ask the others what the old \
              coordinator may have decided."
         }
         Line::RepeatUndo => {
-            "The coordinator sends each message once and forgets the transfer. If a compensation \
-             is lost now, it will not come again."
+            "The coordinator sends each message once and closes the transfer. It waits for no \
+             acknowledgement, so it does not notice if a message is lost."
         }
         _ => "",
     }
@@ -430,23 +462,23 @@ pub fn doubt(who: NodeId, tx: Tx, has_voted: bool, asks_all: bool, is_locked: bo
         "{} has {} {tx} and does not know the decision. It may not guess, so it asks {}{}.",
         node(who),
         if has_voted { "voted yes on" } else { "prepared" },
-        if asks_all { "the coordinator and the other nodes" } else { "the coordinator" },
-        if is_locked { ", and its account stays locked" } else { "" }
+        if asks_all { "the coordinator and every other participant" } else { "the coordinator" },
+        if is_locked { ", and its account is still locked" } else { "" }
     )
 }
 
 pub fn all_in_doubt(who: NodeId, tx: Tx) -> String {
     format!(
-        "{} has heard from every other node that it is in doubt about {tx}, too. Only the \
-         coordinator can know the decision, so all of them have to wait.",
+        "{0} has asked every other participant about {tx}, and each has replied that it is in \
+         doubt, too. Such a reply settles nothing, so {0} has to keep waiting.",
         node(who)
     )
 }
 
 pub fn back_in_doubt(who: NodeId, tx: Tx) -> String {
     format!(
-        "{} has heard from every other node that it is in doubt about {tx}, too. It has crashed \
-         since it voted, so it leaves it to the others to take over.",
+        "{0} has asked every other participant about {tx}, and each has replied that it is in \
+         doubt, too. {0} has crashed since it prepared, so it may not take over.",
         node(who)
     )
 }
@@ -465,8 +497,8 @@ pub fn peer_knows(peer: NodeId, who: NodeId, tx: Tx, decision: Decision) -> Stri
 
 pub fn takes_over(who: NodeId, tx: Tx) -> String {
     format!(
-        "{} has not heard from the coordinator for a long time and takes it for crashed. It asks \
-         the other nodes how far they are with {tx}, because their replies can settle it.",
+        "{} has not heard from the coordinator for a long time and suspects that it has crashed. \
+         It takes over {tx} and asks every other participant how far it has come.",
         node(who)
     )
 }
@@ -540,20 +572,35 @@ pub fn carried_out(
     }
 }
 
-/// `decides` is false without a protocol; `is_final` tells that every rule is on which binds the
-/// nodes to a decision.
-pub fn end(tx: Tx, decides: bool, is_final: bool, (sum, opening): (i64, i64)) -> String {
-    let known = match (decides, is_final) {
-        (false, _) => {
+/// The way in which the coordinator closes a transfer.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Ends {
+    /// Without a protocol: every node has answered.
+    Answered,
+    /// Every rule is on that binds the nodes to the decision.
+    Final,
+    /// Such a rule is off.
+    RuleOff,
+    /// Replicated: the decision stays in the log.
+    Kept,
+}
+
+pub fn end(tx: Tx, ends: Ends, (sum, opening): (i64, i64)) -> String {
+    let known = match ends {
+        Ends::Answered => {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")
         }
-        (true, true) => format!(
+        Ends::Final => format!(
             "Every node that was told the decision on {tx} has acknowledged it and will not ask \
              about it again. So the coordinator writes END and can forget {tx}."
         ),
-        (true, false) => format!(
+        Ends::RuleOff => format!(
             "Every node that was told has acknowledged the decision on {tx}. So the coordinator \
              writes END and can forget {tx}."
+        ),
+        Ends::Kept => format!(
+            "Every node that was told has acknowledged the decision on {tx}, so the coordinator \
+             writes END. It keeps the records, because another coordinator may still ask."
         ),
     };
     format!("{known} {}", in_all(sum, opening))
@@ -562,10 +609,10 @@ pub fn end(tx: Tx, decides: bool, is_final: bool, (sum, opening): (i64, i64)) ->
 pub fn audit(sum: i64, opening: i64) -> String {
     // Without a protocol, money may have been on its way: the bank can have more than was read.
     let then = match sum == opening {
-        true => "as they did at the start".to_string(),
+        true => "as much as the bank had at the start".to_string(),
         false => format!("but the bank had {} at the start", money(opening)),
     };
-    format!("An audit has read every account. The balances add up to {}, {then}.", money(sum))
+    format!("An audit has read every account. What it has read adds up to {}, {then}.", money(sum))
 }
 
 pub(super) fn in_all(sum: i64, opening: i64) -> String {

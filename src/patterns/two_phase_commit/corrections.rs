@@ -1,0 +1,29 @@
+//! Steps that version 158ba08 handled differently because of a bug.
+
+use super::algorithm::Line;
+use super::message::Message;
+use super::story::Now;
+use super::{Mistake, Variant};
+
+/// Whether this step differs from the released version.
+pub(super) fn is_corrected(now: &Now) -> bool {
+    sends_early_in_three_phases(now) || promises_after_higher_ballot(now)
+}
+
+/// `mistake=send-early` used to be ignored in three-phase commit.
+fn sends_early_in_three_phases(now: &Now) -> bool {
+    let (lesson, line) = (now.protocol, Line::CommitPoint.into());
+    (lesson.variant, lesson.mistake) == (Variant::ThreePhase, Mistake::SendEarly)
+        && !lesson.off.meets(line)
+        && now.step.applied.lines.meets(line)
+}
+
+/// A promise used to omit the earlier proposal if the node had accepted a higher ballot since.
+fn promises_after_higher_ballot(now: &Now) -> bool {
+    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+    sent.any(|flight| {
+        let Message::Promise { tx, ballot, had: Some(_) } = flight.message else { return false };
+        let last = now.world.node(flight.name.from).journal().accepted(tx);
+        last.is_some_and(|(accepted, _)| accepted > ballot)
+    })
+}

@@ -1,0 +1,57 @@
+//! The reason for a participant's refusal, reconstructed from its log: the balance may have changed
+//! by the time the story reports it.
+
+use super::TwoPhaseCommit;
+use super::message::Message;
+use super::record::{Log, Record, Tx};
+use super::story::Now;
+use crate::sim::simulation::Journey;
+use crate::sim::{Event, NodeId};
+
+/// The reason why a participant wrote REFUSED.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Refusal {
+    /// The balance was too low.
+    Balance,
+    /// The balance was high enough, but this much of it was pending.
+    Pending(i64),
+    /// Another node asked for the decision before this one had voted.
+    Asked,
+}
+
+/// Returns the reason why `who` refused `tx`, if the run shows it.
+pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
+    let asked_at = |at: &dyn Fn(u32) -> bool| {
+        now.flights.iter().any(|flight| {
+            (flight.name.to, &flight.message) == (who, &Message::Ask { tx })
+                && matches!(flight.journey, Journey::Arrived(step) if at(step))
+        })
+    };
+    match now.step.event {
+        // The cause of a forced write is the step that asked for it.
+        Some(Event::Forced { node, .. }) if node == who => {
+            if asked_at(&|step| Some(step) == now.step.cause) {
+                return Some(Refusal::Asked);
+            }
+        }
+        // A vote that is repeated does not show which of the two reasons came first.
+        _ if asked_at(&|_| true) => return None,
+        _ => {}
+    }
+    let change = *now.world.history().deed(tx)?.changes.get(&who)?;
+    lacked(now.protocol, now.world.node(who).journal(), tx, change)
+}
+
+/// Returns what the account lacked for `change` when the node wrote REFUSED for `tx`.
+fn lacked(lesson: &TwoPhaseCommit, log: &Log, tx: Tx, change: i64) -> Option<Refusal> {
+    let position = log.records().position(|record| *record == Record::Refused { tx })?;
+    let mut earlier = Log::default();
+    log.records().take(position).for_each(|record| earlier.write(record.clone()));
+    let bank = lesson.recovered(earlier);
+    let spendable = lesson.to_spend(&bank);
+    if bank.balance + change < 0 {
+        Some(Refusal::Balance)
+    } else {
+        (spendable + change < 0).then_some(Refusal::Pending(bank.balance - spendable))
+    }
+}

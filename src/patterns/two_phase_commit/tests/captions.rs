@@ -1,0 +1,63 @@
+//! Captions that used to be false: the commit point of several coordinators, and the reason for a
+//! refusal. `tests/runs/denials` looks for the same faults in random runs.
+
+use super::{N1, N2, T1, T2, run, told};
+use crate::lesson::Trace;
+use crate::lesson::trace::Standing;
+use crate::patterns::testing::{metric, standing};
+use crate::patterns::two_phase_commit::guarantees::PROGRESS;
+use crate::patterns::two_phase_commit::refusal::Refusal;
+use crate::patterns::two_phase_commit::text;
+
+fn event_of(trace: &Trace, part: &str) -> Option<u32> {
+    trace.beats.iter().find(|told| told.name == part)?.at
+}
+
+#[test]
+fn the_commit_point_is_the_event_at_which_a_majority_has_commit_on_disk() {
+    for more in ["do=40ms.crash.C", "off=by-majority", "seed=1"] {
+        let trace = run(&format!("coordinators=3&latency=constant&{more}"));
+        let event = event_of(&trace, "commit-point").expect("a majority accepts COMMIT");
+        assert_eq!(trace.record(event).time.0, 55_000, "{more}");
+    }
+    let early = run("coordinators=3&off=by-majority");
+    assert_eq!(event_of(&early, "broken-rule"), Some(7));
+    assert!(event_of(&early, "commit-point") > Some(7));
+}
+
+#[test]
+fn a_transfer_is_committed_even_if_no_node_ever_learns_it() {
+    let trace = run("coordinators=3&latency=constant&do=60ms.crash.C~60ms.crash.N3");
+    let event = event_of(&trace, "commit-point").expect("a majority accepts COMMIT");
+    assert_eq!(*standing(&trace, PROGRESS), Standing::Reached(event));
+    assert_eq!(metric(&trace, "committed"), Some(1.0));
+    assert_eq!(metric(&trace, "undecided"), Some(2.0));
+}
+
+#[test]
+fn a_rejected_step_is_explained_by_the_account_as_it_was() {
+    let saga = "protocol=saga&latency=constant&do=0.drop.N2-C.1~70ms.transfer.C.N2.N1";
+    for (rest, refusal) in [
+        ("3000", Refusal::Pending(1_000)),
+        ("4000", Refusal::Balance),
+        // The money is released before the coordinator hears of the refusal.
+        ("3000~0.delay.N2-C.2.200ms~0.drop.N2-C.4", Refusal::Pending(1_000)),
+    ] {
+        let expected = text::saga::rejected(T2, N2, Some(refusal), 0);
+        assert_eq!(told(&run(&format!("{saga}.{rest}")), "no"), Some(expected), "{rest}");
+    }
+}
+
+#[test]
+fn a_node_that_refuses_because_it_was_asked_is_not_said_to_lack_money() {
+    let poor = "protocol=cooperative&latency=constant&amount=3000";
+    assert_eq!(told(&run(poor), "no"), Some(text::no(N1, T1, Some(Refusal::Balance), false)));
+    let asked = run(&format!("{poor}&do=0.drop.C-N1.1~30ms.crash.C"));
+    assert_eq!(told(&asked, "no"), Some(text::no(N1, T1, Some(Refusal::Asked), false)));
+}
+
+#[test]
+fn a_paused_coordinator_is_not_called_down() {
+    let paused = run("protocol=saga&latency=constant&do=20ms.pause.C");
+    assert_eq!(told(&paused, "step"), Some(text::saga::step(N1, T1, 1_000, false)));
+}

@@ -1,0 +1,70 @@
+//! Money that a message carries is not missing until that message is lost.
+
+use super::{T1, run, told};
+use crate::lesson::Trace;
+use crate::lesson::trace::{RecordKind, Standing};
+use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
+use crate::patterns::two_phase_commit::TwoPhaseCommit;
+use crate::patterns::two_phase_commit::guarantees::{ATOMIC, MONEY};
+use crate::patterns::two_phase_commit::text::saga::{self, Closes};
+use crate::patterns::two_phase_commit::text::{broken, open};
+
+const SAGA: &str = "protocol=saga&latency=constant";
+
+/// Runs in which one message is the only record of $1,000: the link and the name of that message.
+const ONLY_RECORD: [(&str, &str); 4] = [
+    ("protocol=saga&off=repeat-undo&do=5ms.crash.N2", "C-N1.2"),
+    ("protocol=saga&off=log-then-step&do=40ms.crash.C", "C-N2.1"),
+    ("protocol=saga&off=turn-back&vote_timeout=50ms&retry=1s&do=0.delay.C-N2.1.80ms", "C-N2.1"),
+    ("protocol=none&do=40ms.crash.C", "C-N2.1"),
+];
+
+fn with(query: &str, act: &str) -> Trace {
+    run(&format!("latency=constant&{query}{act}"))
+}
+
+#[test]
+fn money_is_not_missing_if_its_message_arrives() {
+    for (query, _) in ONLY_RECORD {
+        let trace = with(query, "");
+        holds(&trace, MONEY);
+        if query.contains("saga") {
+            holds(&trace, ATOMIC);
+        }
+    }
+    let early = run("latency=constant&off=all-votes&do=0.delay.C-N2.1.80ms");
+    assert_eq!(badges(&early)[1..], ["$1,500", "$3,500"]);
+    holds(&early, MONEY);
+}
+
+#[test]
+fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
+    for (query, message) in ONLY_RECORD {
+        let act = format!("~0.drop.{message}");
+        let trace = with(query, &act);
+        assert_eq!(breaks(&trace, MONEY), broken::money_is(4_000, 5_000), "{query}");
+        let Standing::Broken(event, _) = *standing(&trace, MONEY) else { unreachable!() };
+        assert_eq!(trace.record(event).kind, RecordKind::Lost, "{query}");
+        let measured = measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{act}"));
+        let verdict = measured.verdicts.iter().find(|verdict| verdict.name == MONEY);
+        assert_eq!(verdict.map(|it| &it.standing), Some(standing(&trace, MONEY)), "{query}");
+    }
+}
+
+#[test]
+fn money_in_a_message_that_is_held_is_not_judged() {
+    let trace = with("protocol=none&do=40ms.crash.C", "~0.hold.C-N2.1");
+    assert_eq!(*standing(&trace, MONEY), Standing::Unjudged(open::IN_A_MESSAGE.to_string()));
+    assert_eq!(metric(&trace, "money"), Some(5_000.0));
+}
+
+#[test]
+fn the_story_counts_money_in_flight() {
+    let closed = run(&format!("{SAGA}&off=repeat-undo&do=5ms.crash.N2"));
+    let text = saga::end(T1, Closes::Unacknowledged, (5_000, 5_000), 1_000);
+    assert_eq!(told(&closed, "end"), Some(text));
+    let crashed = run(&format!("{SAGA}&do=50ms.crash.C"));
+    let text = told(&crashed, "crash").expect("the coordinator crashes");
+    assert!(text.ends_with(&saga::on_its_way(T1, 1_000, 1_000)), "{text}");
+    assert_eq!(badges(&crashed)[1..], ["$1,500", "$3,500"]);
+}

@@ -1,0 +1,103 @@
+//! Money that messages carry. It is not missing until they are lost, even if the coordinator has
+//! forgotten the transfer.
+
+use super::guarantees::{audited, open_sagas, opening, view};
+use super::message::Message;
+use super::nodes::COORDINATOR;
+use super::record::{Decision, Tx};
+use super::{TwoPhaseCommit, Variant};
+use crate::sim::simulation::Envelope;
+use crate::sim::sorted::SortedMap;
+use crate::sim::{NodeId, Status, World};
+
+type Flights<'f> = &'f [Envelope<TwoPhaseCommit>];
+
+/// Returns the transfer of `message` and the change that `to` still owes for it, if the message
+/// completes or undoes a transfer that has already changed a balance.
+fn payload(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    to: NodeId,
+    message: &Message,
+) -> Option<(Tx, i64)> {
+    let done = |id: NodeId, tx: &Tx| view(lesson, world, id).done.get(tx).copied();
+    match message {
+        Message::Move { tx, change: change @ 0.. } if done(to, tx).is_none() => {
+            Some((*tx, *change))
+        }
+        Message::Compensate { tx, change } if done(to, tx) == Some(Decision::Commit) => {
+            Some((*tx, *change))
+        }
+        // A coordinator that does not wait for every vote can commit before PREPARE arrives.
+        Message::Prepare { tx, change, .. } => {
+            let bank = view(lesson, world, to);
+            let is_known = bank.held.contains_key(tx) || bank.queue.contains_key(tx);
+            let is_committed = lesson.banks().any(|id| done(id, tx) == Some(Decision::Commit));
+            (is_committed && !is_known && done(to, tx).is_none()).then_some((*tx, *change))
+        }
+        _ => None,
+    }
+}
+
+/// Whether [`audited`] counts the open steps of `tx` because the coordinator knows of them.
+fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
+    let slot = world.slot(COORDINATOR);
+    match lesson.variant {
+        Variant::Saga => open_sagas(world).iter().any(|(open, _)| *open == tx),
+        Variant::None => {
+            let knows = slot.node.desk().is_some_and(|desk| desk.deals.contains_key(&tx));
+            knows && slot.status != Status::Down
+        }
+        _ => false,
+    }
+}
+
+/// Whether `message` is the only record of a change that `to` still has to make.
+pub(super) fn is_only_record(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    to: NodeId,
+    message: &Message,
+) -> bool {
+    payload(lesson, world, to, message).is_some_and(|(tx, _)| !is_tracked(lesson, world, tx))
+}
+
+/// Returns the changes that the messages in flight carry, by transfer and receiver. Duplicates
+/// count once, and a credit does not count if its compensation is in flight, too.
+pub(super) fn carried(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    flights: Flights<'_>,
+) -> SortedMap<(Tx, NodeId), i64> {
+    let in_flight = || flights.iter().filter(|flight| flight.journey.is_in_flight());
+    let is_cancelled = |of: Tx, to: NodeId| {
+        in_flight().any(|flight| {
+            flight.name.to == to
+                && matches!(flight.message, Message::Compensate { tx, .. } if tx == of)
+        })
+    };
+    let mut all = SortedMap::new();
+    for flight in in_flight() {
+        let to = flight.name.to;
+        let Some((tx, change)) = payload(lesson, world, to, &flight.message) else { continue };
+        if !(matches!(flight.message, Message::Move { .. }) && is_cancelled(tx, to)) {
+            all.insert((tx, to), change);
+        }
+    }
+    all
+}
+
+/// Returns all money of the bank, including what only messages in flight account for.
+pub(super) fn total(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    flights: Flights<'_>,
+) -> i64 {
+    let sum = audited(lesson, world);
+    if sum == opening(lesson) {
+        return sum;
+    }
+    let all = carried(lesson, world, flights);
+    let untracked = all.iter().filter(|((tx, _), _)| !is_tracked(lesson, world, *tx));
+    sum + untracked.map(|(_, change)| change).sum::<i64>()
+}

@@ -32,7 +32,7 @@ pub(super) const SETTINGS: &[Phrase] = &[
 pub(super) const START: &str = "The cluster starts.";
 
 /// A message arrives.
-pub(super) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
+pub(crate) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
     format!("{to} receives {message} from {from}.")
 }
 
@@ -42,12 +42,12 @@ pub(super) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) ->
 }
 
 /// A timer goes off.
-pub(super) fn goes_off(node: &str, timer: &dyn Display) -> String {
+pub(crate) fn goes_off(node: &str, timer: &dyn Display) -> String {
     format!("{node}: {timer}.")
 }
 
 /// A forced write is done.
-pub(super) fn is_on_disk(node: &str) -> String {
+pub(crate) fn is_on_disk(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 

@@ -203,7 +203,7 @@ fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
         rows.extend(votes_row(raft, server));
         rows.extend(voters_row(raft, server));
         let until = lease(server).map(|until| words::until(shown(clock, until)));
-        rows.extend(until.map(|until| Row::volatile(words::LEASE, until).tone(Tone::Good)));
+        rows.extend(until.map(|until| Row::volatile(words::LEASE, until)));
     }
     rows.push(log_row(raft, server));
     let base = server.log.base();

@@ -91,7 +91,8 @@ impl Raft {
             false => Position::default(),
         };
         let voter = Voter { term: s.term, vote: s.vote, last: mine, hears };
-        let verdict = rules::vote(&voter, &Candidacy { from, term, last, round });
+        let verdict = rules::vote(&voter, &Candidacy { from, term, last, round })
+            .and_then(|()| self.protect_lease(s, hears));
         match verdict {
             Err(Refusal::HearsLeader) => io.line(Line::HearsLeader),
             Err(Refusal::Restarted) => io.line(Line::WaitAfterRestart),

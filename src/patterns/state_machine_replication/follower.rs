@@ -21,9 +21,7 @@ impl Raft {
     ) {
         io.line(Line::OnAppend);
         if term < s.term {
-            let (term, at, hint) = (s.term, prev.index, s.log.last());
-            let round = self.answered(round);
-            return self.answer(s, from, Message::Rejected { term, at, hint, round }, io);
+            return self.reject_stale(s, from, prev.index, io);
         }
         self.follow(s, from, io);
         let fit = rules::append_entries(&s.log, s.commit, prev, entries, leader_commit);
@@ -49,6 +47,13 @@ impl Raft {
         }
         self.commit_to(s, commit, io);
         self.answer(s, from, Message::Accepted { term, matched, round }, io);
+    }
+
+    /// Rejects a message of an earlier term, without echoing its round. Rounds restart in every
+    /// term, so if the sender leads again, the old number would confirm reads it has yet to take.
+    fn reject_stale(&self, s: &mut Server, to: NodeId, at: u32, io: &mut Context<'_, Self>) {
+        let (term, hint) = (s.term, s.log.last());
+        self.answer(s, to, Message::Rejected { term, at, hint, round: 0 }, io);
     }
 
     /// Cuts the log off before `from` and goes on with `entries`.
@@ -89,9 +94,7 @@ impl Raft {
     ) {
         let last = snapshot.last;
         if term < s.term {
-            let (term, at, hint) = (s.term, last.index, s.log.last());
-            let round = self.answered(round);
-            return self.answer(s, from, Message::Rejected { term, at, hint, round }, io);
+            return self.reject_stale(s, from, last.index, io);
         }
         self.follow(s, from, io);
         let matched = s.commit.max(last.index);

@@ -395,7 +395,7 @@ fn copied(raft: &Raft, world: &World<Raft>) -> Held {
 }
 
 /// Who voted for this node before entry `index` of its log.
-fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters {
+pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters {
     let log = &server.log;
     let mut earlier = (log.first()..index).rev().filter_map(|index| log.get(index));
     let set = earlier.find_map(|entry| match entry.what {

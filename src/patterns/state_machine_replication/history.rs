@@ -7,6 +7,7 @@ use super::figures::Figures;
 use super::log::{Entry, Position, What};
 use super::machine::{Request, Turn};
 use super::message::{Note, Why};
+use super::rules::Refusal;
 use super::text::broken;
 use super::voters::{Rare, Voters};
 use crate::patterns::kit::history::Shown;
@@ -64,6 +65,10 @@ pub struct History {
     rates: Rare<SortedMap<NodeId, (u32, u32)>>,
     /// Reads that were answered under a lease, each with who answered.
     alone: Shown<SortedSet<(OpId, NodeId)>>,
+    /// The last refusal over a vote or a log, with its term, by candidate and voter.
+    refusals: Shown<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
+    /// Nodes that have installed a leader's snapshot since they last started.
+    installed: Shown<SortedSet<NodeId>>,
 }
 
 /// How far a node has come.
@@ -119,7 +124,20 @@ impl History {
             Note::WouldVote { term, candidate } => {
                 self.supporters.0.entry((*term, *candidate)).or_default().insert(who);
             }
-            Note::Votes { term, candidate } => self.vote(who, *term, *candidate),
+            Note::Votes { term, candidate } => {
+                self.refusals.0.remove(&(*candidate, who));
+                self.vote(who, *term, *candidate);
+            }
+            Note::Refuses {
+                term,
+                candidate,
+                why: why @ (Refusal::Voted(_) | Refusal::LogBehind),
+            } => {
+                self.refusals.0.insert((*candidate, who), (*term, *why));
+            }
+            Note::Installed { .. } => {
+                self.installed.0.insert(who);
+            }
             Note::Logged { prev, entries } => {
                 self.logged(now, who, prev.index + 1, entries.len() as u32);
             }
@@ -161,6 +179,7 @@ impl History {
             Fault::Crash(who) => {
                 self.loses(now, *who);
                 self.calls.forget(*who);
+                self.installed.0.remove(who);
                 if let Some(reached) = self.reached.get_mut(who) {
                     reached.commit = 0;
                 }
@@ -218,6 +237,17 @@ impl History {
     /// Whether `by` has answered this read under a lease.
     pub(super) fn answered_alone(&self, op: OpId, by: NodeId) -> bool {
         self.alone.0.contains(&(op, by))
+    }
+
+    /// Returns why `voter` refused `candidate` for `term`, if it was over its vote or its log.
+    pub(super) fn refusal(&self, candidate: NodeId, term: u32, voter: NodeId) -> Option<Refusal> {
+        let (refused, why) = self.refusals.0.get(&(candidate, voter))?;
+        (*refused == term).then_some(*why)
+    }
+
+    /// Whether this node has installed a leader's snapshot since it last started.
+    pub(super) fn has_installed(&self, id: NodeId) -> bool {
+        self.installed.0.contains(&id)
     }
 
     /// Every entry that has been committed: index 1 first.

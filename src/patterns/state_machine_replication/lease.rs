@@ -17,7 +17,7 @@
 
 use super::algorithm::Line;
 use super::message::{Message, Note};
-use super::rules;
+use super::rules::{self, Hears, Refusal};
 use super::state::{Role, Server};
 use super::{Raft, ReadsBy};
 use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
@@ -159,11 +159,18 @@ impl Raft {
         true
     }
 
-    /// The round that is answered when `round` was one of an earlier term: none, because rounds are
-    /// counted anew in every term, and the sender may lead again. Without leases the number comes
-    /// back as it was, because the digests of shared links have it.
-    pub(super) fn answered(&self, round: u32) -> u32 {
-        if self.leases() { 0 } else { round }
+    /// Refuses a vote that would let a candidate win while a leader's lease relies on this node.
+    ///
+    /// `rules::vote` protects a leader only from later terms. But a delayed response can move a
+    /// follower into the candidate's term just after it acknowledged a heartbeat.
+    pub(super) fn protect_lease(&self, s: &Server, hears: Hears) -> Result<(), Refusal> {
+        let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
+        match hears {
+            _ if !self.leases() || !is_undecided => Ok(()),
+            Hears::Leader => Err(Refusal::HearsLeader),
+            Hears::Forgotten => Err(Refusal::Restarted),
+            Hears::Nobody => Ok(()),
+        }
     }
 
     /// A node starts again, and has forgotten whom it heard.

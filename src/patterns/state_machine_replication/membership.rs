@@ -119,7 +119,13 @@ impl Raft {
         }
         while let Some(change) = s.lead().and_then(|lead| lead.changes.0.queue.first().copied()) {
             let voters = self.voters(s).after(change);
+            // An earlier change was given up, and this one was queued on top of it.
             if voters == self.voters(s) {
+                let course = match change {
+                    Change::Remove(id) if voters.has(id) => Course::LastVoter,
+                    _ => Course::NotNeeded,
+                };
+                io.note(Note::Reconfigures { change, course });
                 s.forget_change();
                 continue;
             }

@@ -147,6 +147,8 @@ pub enum Course {
     AfterLastChange,
     /// It is dropped, because the node that is to be added does not copy the log.
     NoProgress,
+    /// It was still queued when the leader stepped down, and must be requested again.
+    Dropped,
 }
 
 /// Where a request was answered from.
@@ -313,6 +315,7 @@ impl Note {
                 Course::AfterOwnCommit => "waits-for-own-commit",
                 Course::AfterLastChange => "waits-for-last-change",
                 Course::NoProgress => "gives-up-change",
+                Course::Dropped => "drops-change",
             },
         }
     }

@@ -20,17 +20,20 @@
 //!
 //! Left out: joint consensus, which changes several voters by one entry, transfer of leadership,
 //! several requests of a client at once, a bound on the transitions that a state keeps for the
-//! event stream. A change of who votes that a leader has not begun is forgotten when it steps down.
-//! A snapshot is one message. The disks of event stream, database and operators take no time.
+//! event stream. A queued membership change is dropped, with a notice, when its leader steps down
+//! or crashes. A snapshot is one message. The disks of event stream, database and operators take no
+//! time.
 
 pub mod algorithm;
 pub mod calls;
 mod cards;
 mod checks;
 mod client;
+mod corrections;
 pub mod deliveries;
 mod disk;
 mod election;
+mod ending;
 pub mod figures;
 mod follower;
 pub mod guarantees;
@@ -66,7 +69,7 @@ use crate::lesson::{
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
-use crate::sim::{Delay, Lines, Network, NodeId, Outcome, Protocol, Span, World};
+use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
 use algorithm::Line;
 use machine::{Ask, SENSED};
 use message::{Command, Message, Note, Timer};
@@ -505,13 +508,9 @@ impl Lesson for Raft {
         }
     }
 
-    /// Long enough for an election or two, for a request that is sent again, and for heartbeats
-    /// that tell what is committed.
+    /// An upper bound: most runs end much sooner, as `Protocol::rests` decides.
     fn settle(&self) -> Span {
-        if self.replication == Replication::None {
-            return Span(1_000_000 + self.delay.0 * 20);
-        }
-        Span(self.election_most.0 * 2 + self.retry.0 + self.delay.0 * 20)
+        self.longest_wait()
     }
 
     /// Nodes talk to everybody but the database, and the event stream to everybody but sensors.
@@ -655,12 +654,12 @@ impl Lesson for Raft {
         }
     }
 
-    /// What a person asked for, as long as somebody was there to hear it; and what an alert has led
-    /// to when it is answered.
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        let Some((who, command)) = moment.command() else { return story::tell(moment) };
-        let is_heard = moment.step.applied.outcome == Outcome::Done;
-        is_heard.then(|| text::asked(&self.cast()[who.index()].name, command))
+        story::caption(moment)
+    }
+
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        corrections::is_corrected(moment)
     }
 
     /// A request begins when its client sends it and is done when that has the answer.

@@ -301,7 +301,7 @@ fn leaves(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
     let copies: Vec<usize> = own.map(|index| copies(now, index, term)).collect();
     let (wrote, alone) = (copies.len(), copies.iter().filter(|copies| **copies == 1).count());
     let committed = now.world.history().committed().iter().filter(|it| it.term == term).count();
-    Some(text::leaves(who, term, wrote, committed, alone))
+    (wrote > 0).then(|| text::leaves(who, term, wrote, committed, alone))
 }
 
 fn figure_7(now: &Now<'_>) -> bool {

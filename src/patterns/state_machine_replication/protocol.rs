@@ -122,29 +122,8 @@ impl Protocol for Raft {
         guarantees::excuse(self, world, property)
     }
 
-    /// When all follow one leader and have applied all it has, only heartbeats are left. They go on
-    /// for an election timeout, so that everybody could see that nobody misses the leader.
     fn rests(&self, world: &World<Raft>) -> Option<Span> {
-        let (leader, lead) = self.servers().find_map(|id| {
-            let server = world.node(id).server()?;
-            server.lead().map(|_| (id, server))
-        })?;
-        let (end, voters) = (lead.log.last(), self.voters(lead));
-        let is_done = lead.lead().is_none_or(|it| it.changes.0.queue.is_empty());
-        let same = |id: NodeId| {
-            let server = world.node(id).server();
-            let alike = server.is_some_and(|it| {
-                (it.leader(id), it.term) == (Some(leader), lead.term)
-                    && (it.log.last(), it.applied) == (end, end.index)
-            });
-            alike && world.is_up(id) && world.reaches(leader, id) && world.reaches(id, leader)
-        };
-        // Who does not vote and knows it waits for nothing.
-        let rests = |id: NodeId| match world.node(id).server() {
-            Some(server) if !voters.has(id) => !world.is_up(id) || !self.may_stand(server, id),
-            _ => same(id),
-        };
-        (is_done && self.servers().all(rests)).then_some(self.election_most)
+        self.wait_to_end(world)
     }
 
     /// Nodes, event stream and subscribers talk for ever, and so do clients that get no answer for

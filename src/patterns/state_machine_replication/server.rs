@@ -4,7 +4,7 @@ use super::Raft;
 use super::algorithm::Line;
 use super::log::What;
 use super::machine::Turn;
-use super::message::{Command, Message, Note, Source, Timer, Why};
+use super::message::{Command, Course, Message, Note, Source, Timer, Why};
 use super::rules::{Answer, Hears, Round};
 use super::state::{Role, Server};
 use crate::sim::{Context, Input, NodeId};
@@ -39,6 +39,9 @@ impl Raft {
         if let Message::Request { sequence, ask } = message {
             return self.request(s, from, sequence, ask, io);
         }
+        if let Message::Reconfigure { change } = message {
+            return self.take_change(s, change, io);
+        }
         if matches!(s.role, Role::Halted) {
             return self.halted(s, &message, io);
         }
@@ -67,7 +70,6 @@ impl Raft {
                 self.rejected(s, from, (at, hint), round, io);
             }
             Message::Published { next } => self.published(s, next, io),
-            Message::Reconfigure { change } => self.take_change(s, change, io),
             _ => {}
         }
     }
@@ -115,6 +117,9 @@ impl Raft {
         // this term before, that is over.
         if !matches!(s.role, Role::PreCandidate(_)) {
             io.note(Note::StepsDown { term: s.term, why });
+        }
+        for change in s.lead().into_iter().flat_map(|lead| &lead.changes.0.queue) {
+            io.note(Note::Reconfigures { change: *change, course: Course::Dropped });
         }
         s.role = Role::Follower(None);
         s.heard = None;

@@ -3,6 +3,7 @@
 //! A part looks only at what happens, so it tells whatever run it is given, and it says of a rule
 //! that it was kept only where it was. Its words are in `text`.
 
+mod captions;
 mod crashes;
 mod elections;
 mod logs;
@@ -12,15 +13,17 @@ use super::cards::shown;
 use super::machine::{Ask, Sensed, Status};
 use super::message::{Command, Item, Note};
 use super::paper;
-use super::text::alert_answered;
-use super::text::story::{self as text, AllStopped, Hears, Reads, Repeats, Stops};
-use super::voters::Change;
+use super::text::Cluster;
+use super::text::story::{self as text, AllStopped, Hears, Publishes, Reads, Repeats, Stops};
+use super::voters::{Change, Voters};
 use super::{Line, Raft, Replication, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
 use crate::sim::{Event, Fault, Intervention, NodeId, Protocol, Span, Status as NodeStatus};
+
+pub(super) use captions::caption;
 
 pub(super) type Now<'m> = Moment<'m, Raft>;
 
@@ -240,6 +243,10 @@ fn name(now: &Now<'_>, id: NodeId) -> String {
     now.protocol.cast()[id.index()].name.clone()
 }
 
+fn cluster(now: &Now<'_>, voters: Voters) -> Cluster {
+    Cluster::new(voters, now.protocol.nodes)
+}
+
 /// The nodes that are up, and how many of them have shut the machine down.
 fn stopped(now: &Now<'_>) -> (usize, usize) {
     let up = now.protocol.servers().filter(|id| now.world.is_up(*id));
@@ -275,8 +282,13 @@ fn hears(now: &Now<'_>, sensor: NodeId) -> Option<Hears> {
         return Some(Hears::Listeners(now.protocol.listeners(sensor).collect()));
     }
     let to = now.world.node(sensor).client()?.leader;
-    let leads = now.world.is_up(to) && now.world.node(to).server()?.lead().is_some();
-    Some(if leads { Hears::Leader(to) } else { Hears::Other(to) })
+    let history = now.world.history();
+    let latest = history.leaders.last_key_value().map(|(term, _)| term);
+    Some(match history.leading.get(&to) {
+        None => Hears::Other(to),
+        term if term == latest => Hears::Leader(to),
+        Some(_) => Hears::FormerLeader(to),
+    })
 }
 
 fn alert(now: &Now<'_>) -> Option<String> {
@@ -284,7 +296,7 @@ fn alert(now: &Now<'_>) -> Option<String> {
         Note::Asked { ask: Ask::Alert, .. } => {
             let voters = now.protocol.electorate(now.world);
             let up = voters.iter().filter(|id| now.world.is_up(*id)).count();
-            Some(text::alert(&name(now, who), &hears(now, who)?, up, voters.count()))
+            Some(text::alert(&name(now, who), &hears(now, who)?, up, cluster(now, voters)))
         }
         _ => None,
     })
@@ -317,13 +329,6 @@ fn have_applied(now: &Now<'_>) -> Option<usize> {
     })
 }
 
-/// What is said of an answer to an alert: which nodes have applied it, because that is asked.
-pub(super) fn tell(now: &Now<'_>) -> Option<String> {
-    let (from, to, message) = now.arrived().filter(|_| now.protocol.nodes > 1)?;
-    let (have, running) = applied_by(now)?;
-    Some(alert_answered(&name(now, to), message, from, (&have, running)))
-}
-
 fn stops(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Machine { index, status: Status::ShutDown } => {
@@ -341,7 +346,6 @@ fn stops(now: &Now<'_>) -> Option<String> {
 
 fn all_stopped(now: &Now<'_>) -> Option<String> {
     let voters = now.protocol.electorate(now.world);
-    let nodes = voters.count();
     let has_stopped = |id: NodeId| {
         let server = now.world.node(id).server().filter(|_| now.world.is_up(id));
         server.is_some_and(|server| server.machine.view.status == Status::ShutDown)
@@ -357,7 +361,7 @@ fn all_stopped(now: &Now<'_>) -> Option<String> {
         (Replication::Raft, true) => AllStopped::OnePlace,
         (Replication::Raft, false) => AllStopped::OtherPlaces,
     };
-    Some(text::all_stopped(nodes, how))
+    Some(text::all_stopped(cluster(now, voters), how))
 }
 
 fn apart(now: &Now<'_>) -> Option<String> {
@@ -367,7 +371,7 @@ fn apart(now: &Now<'_>) -> Option<String> {
     })?;
     let (up, down) = stopped(now);
     let heard = now.protocol.listeners(sensor).filter(|id| now.world.is_up(*id)).count();
-    (down < up).then(|| text::apart(down, up, up - heard))
+    (0 < down && down < up).then(|| text::apart(down, up, up - heard))
 }
 
 fn published(now: &Now<'_>) -> Option<String> {
@@ -375,7 +379,12 @@ fn published(now: &Now<'_>) -> Option<String> {
         Note::Published { number, item: Item::Transition(transition) } => {
             let committed = now.world.history().committed().len();
             let is_committed = committed >= transition.index as usize;
-            Some(text::published(*number, transition.status, is_committed))
+            let how = match (is_committed, now.protocol.keeps(Line::CommittedOnly)) {
+                (true, true) => Publishes::AfterCommit,
+                (true, false) => Publishes::Regardless,
+                (false, _) => Publishes::Uncommitted,
+            };
+            Some(text::published(*number, transition.status, how))
         }
         _ => None,
     })
@@ -391,8 +400,8 @@ fn taken(now: &Now<'_>) -> Option<String> {
 fn read(now: &Now<'_>) -> Option<String> {
     let raft = now.protocol;
     let how = |op, by| match (raft.replication, raft.nodes, raft.keeps(Line::AskBeforeRead)) {
-        (Replication::None, ..) => Reads::ForItself,
         (_, 1, _) => Reads::Alone,
+        (Replication::None, ..) => Reads::ForItself,
         _ if now.world.history().answered_alone(op, by) => Reads::Leased,
         (.., true) => Reads::Confirmed,
         (.., false) => Reads::Unconfirmed,
@@ -406,14 +415,17 @@ fn read(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// A leader has just been answered by a majority.
+/// A majority has just answered a leader, in time for a lease under which it may read. With slow
+/// messages every lease has expired by the time the answers arrive.
 fn lease(now: &Now<'_>) -> Option<String> {
-    let (_, who, _) = now.arrived()?;
+    let (from, who, _) = now.arrived()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;
-    let until = server.lead()?.lease.0.until?;
-    let clock = &now.world.slot(who).clock;
+    let (lease, clock) = (&server.lead()?.lease.0, &now.world.slot(who).clock);
+    lease.left(clock.stopwatch(now.step.time))?;
+    server.read_index()?;
     let is_new = now.step.applied.lines.meets(Line::HoldLease.into());
-    is_new.then(|| text::lease(who, shown(clock, until)))
+    let until = shown(clock, lease.until?);
+    (is_new && now.protocol.voters(server).has(from)).then(|| text::lease(who, until))
 }
 
 /// A leader answers a read by its lease, although another one leads a later term.

@@ -3,9 +3,10 @@
 
 use super::seen::{announced, broken_promise, down, number, of_kind};
 use super::{Fact, Table, USUAL, never_denied};
-use crate::support::{chance, disturbed, link, stories};
+use crate::support::nemesis::schedule;
+use crate::support::{Rules, chance, disturbed, link, stories};
 use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Announcement, Ending};
+use patternscope::lesson::trace::{Announcement, Ending, StretchKind};
 use patternscope::patterns::catalog;
 use patternscope::sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,7 +37,7 @@ const MORE: &[Fact] = &[
     ("order", ordered),
     ("apart", |trace| {
         let answered: Vec<u32> = announced(trace, "alert-answered").collect();
-        shut(trace, |at, shut, up| answered.contains(&at) && shut.len() < up.len())
+        shut(trace, |at, shut, up| answered.contains(&at) && (1..up.len()).contains(&shut.len()))
     }),
     ("two-answers", |trace| announced(trace, "answered-otherwise").next()),
     ("no-winner", without_winner),
@@ -184,7 +185,7 @@ fn without_winner(trace: &Trace) -> Option<u32> {
         led.extend(said(note, "leads", "It leads term "));
         stood.extend(said(note, "stands", " in term ").map(|term| (note.node, term)));
         let late = said(note, "wins-nothing", " for term ");
-        let outvoted = note.text.contains("a majority has rejected");
+        let outvoted = note.text.contains("too many nodes have rejected");
         let lost = said(note, "steps-down", "steps down from term ").filter(|_| outvoted);
         let lost = lost.filter(|term| stood.contains(&(note.node, *term)));
         late.or(lost).filter(|term| !led.contains(term)).map(|_| at)
@@ -386,6 +387,60 @@ fn a_story_of_raft_passes_nothing_over() {
     assert!(wrong.is_empty(), "{} parts: {}", wrong.len(), wrong[..wrong.len().min(12)].join("\n"));
     let idle: Vec<&str> = MORE.iter().map(|(id, _)| *id).filter(|id| !seen.contains(id)).collect();
     assert!(idle.is_empty(), "never seen: {idle:?}");
+}
+
+/// Facts that are announced, so that they do not depend on any rule.
+const ANNOUNCED: [&str; 9] =
+    ["leads", "reading", "appends", "alert", "stops", "restart", "published", "taken", "read"];
+
+/// Returns the most working nodes that one of them is connected to at event `at`, itself included.
+fn best_reach(trace: &Trace, at: u32) -> usize {
+    let is_cut = |pair: (NodeId, NodeId)| {
+        trace.stretches.iter().any(|it| {
+            let lasts = it.from <= at && it.to.is_none_or(|to| at < to);
+            lasts && matches!(&it.kind, StretchKind::Cut(pairs) if pairs.contains(&pair))
+        })
+    };
+    let up = up(trace, at);
+    let linked = |a: NodeId, b: NodeId| a == b || !is_cut((a, b)) && !is_cut((b, a));
+    up.iter().map(|a| up.iter().filter(|b| linked(*a, **b)).count()).max().unwrap_or(0)
+}
+
+/// Under partitions, pauses and several rules off, the story denies nothing that was announced, and
+/// says that a majority is left after a crash only if one is connected.
+#[test]
+fn a_story_of_raft_is_true_under_the_nemesis() {
+    const EVENTS: u32 = 1_500;
+    let catalog = catalog();
+    let lesson = catalog.get("state-machine-replication").expect("a pattern of this name");
+    let (mut crashes, mut wrong) = ([0, 0], Vec::new());
+    for number in 0..80 {
+        let link = schedule(lesson, Rules::PerhapsBroken, number, EVENTS);
+        let trace = lesson.run_within(&link, EVENTS);
+        for (id, fact) in FACTS.iter().filter(|(id, _)| ANNOUNCED.contains(id)) {
+            let part = trace.beats.iter().find(|part| part.name == *id);
+            if part.is_some_and(|part| part.at.is_none()) && fact(&trace).is_some() {
+                wrong.push(format!("{id} is denied: {link}"));
+            }
+        }
+        // The trace does not say who votes or waits for repair, so such runs are left out.
+        let is_plain = ["changes-voters", "cannot-read-log"]
+            .iter()
+            .all(|fact| announced(&trace, fact).next().is_none());
+        for part in trace.beats.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
+            let Some(at) = part.at.filter(|_| part.text.contains(" nodes ")) else { continue };
+            if part.text.contains("no node takes over") {
+                continue;
+            }
+            let is_connected = best_reach(&trace, at) > nodes(&trace).len() / 2;
+            crashes[usize::from(is_connected)] += 1;
+            if part.text.contains("still a majority") != is_connected {
+                wrong.push(format!("{}\n  {link}", part.text));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(crashes.iter().all(|count| *count > 0), "{crashes:?}");
 }
 
 /// The rules that may be left out.

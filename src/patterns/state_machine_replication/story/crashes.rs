@@ -1,16 +1,18 @@
 //! Nodes that crash and restart, logs that are lost, requests that come twice, rules that are off.
 
-use super::{Now, name};
+use super::{Now, cluster, name};
 use crate::lesson::Beat;
 use crate::lesson::phrase::said_of;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::state_machine_replication::algorithm::names_left_out;
+use crate::patterns::state_machine_replication::ending::{reaches_majority, working};
 use crate::patterns::state_machine_replication::guarantees;
+use crate::patterns::state_machine_replication::history::Wrong;
 use crate::patterns::state_machine_replication::log::{Entry, What};
 use crate::patterns::state_machine_replication::machine::{Request, Turn};
 use crate::patterns::state_machine_replication::message::{Item, Message, Note, Source};
-use crate::patterns::state_machine_replication::state::{Health, Role, Server};
+use crate::patterns::state_machine_replication::state::{Health, Server};
 use crate::patterns::state_machine_replication::text::story::{
     self as text, CaughtUp, Inherits, Left, LogOnDisk, Others, Repeated, Replays,
 };
@@ -59,38 +61,40 @@ fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
 
 /// The voters that are up and take part.
 fn at_work(now: &Now<'_>) -> usize {
-    let works = |id: &NodeId| {
-        let server = now.world.node(*id).server().filter(|_| now.world.is_up(*id));
-        server.is_some_and(|it| it.role != Role::Halted)
-    };
-    now.protocol.electorate(now.world).iter().filter(works).count()
+    let voters = now.protocol.electorate(now.world);
+    voters.iter().filter(|id| working(now.world, *id).is_some()).count()
 }
 
 /// What of a node is on its disk when it crashes.
 fn left(server: &Server) -> Left {
     let disk = &server.disk;
-    let saved = disk.log.last();
+    // The disk may still hold entries that the node has replaced in memory.
+    let (log, last) = (&server.log, server.log.last().index);
+    let is_saved =
+        |index: &u32| log.term(*index).is_none_or(|it| disk.log.term(*index) == Some(it));
+    let saved = (0..=last.min(disk.log.last().index)).rev().find(is_saved).unwrap_or(0);
     Left {
         old_term: Some(disk.term).filter(|term| *term != server.term),
         has_vote: disk.vote == server.vote,
         log: match disk.health {
             Health::Damaged => LogOnDisk::Damaged,
-            Health::Sound if saved == server.log.last() => LogOnDisk::Whole,
-            Health::Sound => LogOnDisk::UpTo(saved.index),
+            Health::Sound if saved == last => LogOnDisk::Whole,
+            Health::Sound => LogOnDisk::UpTo(saved),
         },
     }
 }
 
-/// What a crash that has just happened means for the others.
-fn others(now: &Now<'_>, server: &Server) -> Others {
-    let (up, needed) = (at_work(now), now.protocol.electorate(now.world).majority());
-    let agree = now.protocol.replication == Replication::Raft;
-    match agree {
+/// Classifies the nodes that are left after a crash, by who works and who can reach whom.
+fn others(now: &Now<'_>) -> Others {
+    let (up, voters) = (at_work(now), now.protocol.electorate(now.world));
+    let could_lead =
+        |id: NodeId| working(now.world, id).is_some() && reaches_majority(now.world, id, voters);
+    match now.protocol.replication {
         _ if now.protocol.nodes == 1 => Others::None,
-        false => Others::ForThemselves(up),
-        true if up < needed => Others::TooFew(up, needed),
-        true if server.lead().is_some() => Others::WithoutLeader,
-        true => Others::GoOn(up),
+        Replication::None => Others::ForThemselves(up),
+        Replication::Raft if up < voters.majority() => Others::TooFew(up),
+        Replication::Raft if voters.iter().any(could_lead) => Others::Majority(up),
+        Replication::Raft => Others::Separated(up),
     }
 }
 
@@ -98,11 +102,11 @@ fn others(now: &Now<'_>, server: &Server) -> Others {
 fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
     let who = node_crashed(now)?;
     let server = now.world.node(who).server()?;
-    let others = others(now, server);
+    let (others, led) = (others(now), server.lead().map(|_| server.term));
     let agree = now.protocol.replication == Replication::Raft;
-    let nodes = now.protocol.electorate(now.world).count();
-    let is_it = (others == Others::WithoutLeader) == leader;
-    is_it.then(|| text::crash(who, left(server), agree, others, nodes))
+    let cluster = cluster(now, now.protocol.electorate(now.world));
+    let is_vacancy = led.is_some() && matches!(others, Others::Majority(_) | Others::Separated(_));
+    (is_vacancy == leader).then(|| text::crash((who, led), left(server), agree, (others, cluster)))
 }
 
 fn crash(now: &Now<'_>) -> Option<String> {
@@ -145,7 +149,9 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     let history = now.world.history();
     let (_, before) = history.leaders.iter().rev().find(|(earlier, _)| **earlier < term)?;
     let committed = history.committed().len();
-    let inherits = match (has_all_committed(now, who), now.protocol.keeps(Line::CommittedOnly)) {
+    let answered_only_those =
+        now.protocol.keeps(Line::CommittedOnly) && !history.wrong.contains_key(&Wrong::Applied);
+    let inherits = match (has_all_committed(now, who), answered_only_those) {
         (true, true) => Inherits::Everything,
         (true, false) => Inherits::Committed,
         (false, _) => Inherits::NotAll,
@@ -195,10 +201,9 @@ fn silent(now: &Now<'_>, request: &Request) -> Option<NodeId> {
 fn too_few(now: &Now<'_>) -> Option<String> {
     let who = node_crashed(now)?;
     let (voters, up) = (now.protocol.electorate(now.world), at_work(now));
-    let (nodes, needed) = (voters.count(), voters.majority());
     let is_down = |id: &NodeId| now.world.slot(*id).status == Status::Down;
     let down = now.protocol.servers().filter(is_down).count();
-    (up < needed && down > 1).then(|| text::too_few(who, (up, nodes), needed))
+    (up < voters.majority() && down > 1).then(|| text::too_few(who, up, cluster(now, voters)))
 }
 
 fn restart(now: &Now<'_>) -> Option<String> {
@@ -240,7 +245,8 @@ fn how_it_catches_up(now: &Now<'_>) -> Option<usize> {
 /// How far this node, which is not the leader, has applied the log, when that is as far as the
 /// leader has, and messages to it were lost while it was down.
 fn is_level(now: &Now<'_>, who: NodeId) -> Option<u32> {
-    let leader = now.world.history().leading.keys().next().filter(|leader| **leader != who)?;
+    let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
+    let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);
     let index = applied(who).filter(|index| Some(*index) == applied(*leader))?;
     let is_missed =
@@ -260,11 +266,7 @@ fn caught_up(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let index = is_level(now, who)?;
-    let is_snapshot = |flight: &Envelope<Raft>| {
-        let has_arrived = matches!(flight.journey, Journey::Arrived(_));
-        has_arrived && matches!(flight.message, Message::Install { .. })
-    };
-    let how = match lately_to(now, who).any(is_snapshot) {
+    let how = match now.world.history().has_installed(who) {
         true => CaughtUp::BySnapshot,
         false => CaughtUp::ByLog,
     };
@@ -286,7 +288,7 @@ fn unreadable(now: &Now<'_>) -> Option<String> {
 
 fn complete(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Restored { last } => Some(text::complete(who, last.index)),
+        Note::Restored { .. } => Some(text::complete(who)),
         _ => None,
     })
 }

@@ -1,17 +1,17 @@
 //! Elections: who wants to lead, who does, who is rejected, who no longer leads.
 
-use super::Now;
+use super::{Now, cluster};
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
 use crate::patterns::state_machine_replication::message::{Message, Note, Timer, Why};
-use crate::patterns::state_machine_replication::rules::{Refusal, Round, majority};
+use crate::patterns::state_machine_replication::rules::{Refusal, Round};
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::text::story::{
-    self as text, Gone, NoWinner, Rejects, Stands,
+    self as text, Gone, NoWinner, Refused, Rejects, Stands,
 };
 use crate::patterns::state_machine_replication::voters::Voters;
 use crate::patterns::state_machine_replication::{Line, Raft};
-use crate::sim::{Effect, NodeId};
+use crate::sim::{Effect, NodeId, Status};
 
 pub(super) fn parts() -> [Beat<Raft>; 2] {
     let several = |now: &Now<'_>| now.protocol.nodes > 1;
@@ -41,7 +41,7 @@ fn stands(now: &Now<'_>) -> Option<String> {
         Note::Stands { term, round } => {
             let how = match (now.protocol.nodes, round) {
                 (1, _) => Stands::Alone,
-                _ if voters_of(now, who)?.count() == 1 => Stands::OnlyVoter,
+                _ if voters_of(now, who)?.iter().eq([who]) => Stands::OnlyVoter,
                 (_, Round::Pre) => Stands::AsksFirst,
                 (_, Round::Real) => Stands::AtOnce,
             };
@@ -77,37 +77,33 @@ fn leads(now: &Now<'_>) -> Option<String> {
     let on_disk = now.protocol.keeps(Line::VoteOnDisk) && now.protocol.keeps(Line::DiskFirst);
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => {
-            let nodes = usize::from(now.protocol.nodes);
             let voters = voters_of(now, who)?;
-            if voters.count() != nodes {
-                return Some(text::leads_voters(who, *term, (voters.majority(), voters.count())));
-            }
             // It leads as soon as it has counted a majority, however many have voted for it.
-            Some(text::leads(who, *term, (majority(nodes), nodes), on_disk, empty_entry))
+            let votes = (voters.majority(), cluster(now, voters));
+            Some(text::leads(who, *term, votes, on_disk, empty_entry))
         }
         _ => None,
     })
 }
 
 fn no_winner(now: &Now<'_>) -> Option<String> {
-    let (who, term, is_outvoted) = now.notes().find_map(|(who, note)| match note {
-        Note::SplitVote { term } => Some((who, *term, false)),
-        Note::StepsDown { term, why: Why::Outvoted } => Some((who, *term, true)),
+    let (who, term, how) = now.notes().find_map(|(who, note)| match note {
+        Note::SplitVote { term } => Some((who, *term, NoWinner::TimedOut)),
+        Note::StepsDown { term, why: Why::Outvoted } => Some((who, *term, NoWinner::Outvoted)),
         _ => None,
     })?;
     if now.world.history().leaders.contains_key(&term) {
         return None;
     }
-    let gave = |id: &NodeId| {
-        let server = now.world.node(*id).server();
-        server.is_some_and(|it| it.term == term && it.vote.is_some_and(|vote| vote != who))
-    };
-    let voters = voters_of(now, who)?;
-    let why = match is_outvoted {
-        true => NoWinner::Outvoted(voters.iter().filter(gave).count()),
-        false => NoWinner::TimedOut,
-    };
-    Some(text::no_winner(who, term, why, voters.count()))
+    let mut refused = Refused::default();
+    for voter in voters_of(now, who)?.iter() {
+        match now.world.history().refusal(who, term, voter) {
+            Some(Refusal::Voted(_)) => refused.voted.push(voter),
+            Some(Refusal::LogBehind) => refused.log_behind.push(voter),
+            _ => {}
+        }
+    }
+    Some(text::no_winner(who, term, how, &refused))
 }
 
 fn rejected(now: &Now<'_>) -> Option<String> {
@@ -117,11 +113,14 @@ fn rejected(now: &Now<'_>) -> Option<String> {
     };
     now.notes().find_map(|(who, note)| match note {
         Note::Refuses { candidate, why, term } => {
+            let voter = now.world.node(who).server()?;
             let why = match why {
                 Refusal::OldTerm => Rejects::LaterTerm,
+                Refusal::HearsLeader if voter.lead().is_some() => Rejects::Leads,
                 Refusal::HearsLeader => Rejects::HearsLeader,
                 Refusal::Restarted => Rejects::Restarted,
                 Refusal::Voted(other) => Rejects::Voted(*other),
+                Refusal::LogBehind if voter.vouches() > voter.log.last() => Rejects::LostLogAhead,
                 Refusal::LogBehind if now.protocol.keeps_what_is_committed() => Rejects::LogBehind,
                 Refusal::LogBehind => Rejects::LogBehindOnly,
             };
@@ -161,10 +160,11 @@ fn deposed(now: &Now<'_>) -> Option<String> {
     let (who, term, _) = no_longer_leads(now).filter(|(.., why)| *why == Why::HigherTerm)?;
     let follows = |id: &NodeId| {
         let server = now.world.node(*id).server();
+        let server = server.filter(|_| now.world.slot(*id).status != Status::Down);
         server.is_some_and(|it| it.role == Role::Follower(Some(who)) && it.term == term)
     };
     let voters = voters_of(now, who)?;
     let followers = voters.iter().filter(follows).count();
     let is_majority = followers + usize::from(voters.has(who)) >= voters.majority();
-    is_majority.then(|| text::deposed(who, term, followers))
+    (is_majority && followers > 0).then(|| text::deposed(who, term, followers))
 }

@@ -1,11 +1,13 @@
 //! Logs: what is appended, committed, applied, repaired, and kept in a snapshot.
 
 use super::elections::voters_of;
-use super::{Now, name};
+use super::{Now, cluster, name};
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
+use crate::patterns::state_machine_replication::guarantees::voters_before;
+use crate::patterns::state_machine_replication::history::Wrong;
 use crate::patterns::state_machine_replication::log::{Entry, Position, What};
-use crate::patterns::state_machine_replication::message::{Message, Note};
+use crate::patterns::state_machine_replication::message::{Message, Note, Why};
 use crate::patterns::state_machine_replication::state::Server;
 use crate::patterns::state_machine_replication::text::story::{self as text, Commits, Fresh, Lost};
 use crate::patterns::state_machine_replication::voters::Voters;
@@ -61,15 +63,19 @@ fn appends(now: &Now<'_>) -> Option<String> {
         Message::Append { prev, entries, .. } => prev.index + entries.len() as u32 >= index,
         _ => false,
     };
-    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
-    let is_sent = sent.any(|flight| flight.name.from == who && carries(&flight.message));
+    let gets_it = |to: &NodeId| {
+        let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+        sent.any(|flight| flight.name.to == *to && carries(&flight.message))
+    };
+    let receivers: Vec<NodeId> = now.protocol.others(who).filter(gets_it).collect();
     let server = now.world.node(who).server()?;
     let fresh = match (server.applied >= index, server.commit >= index) {
         (false, _) => Fresh::NotApplied,
         (true, true) => Fresh::Alone,
         (true, false) => Fresh::AtOnce,
     };
-    Some(text::appends(who, ask, index, is_sent, fresh))
+    let others = now.protocol.others(who).count();
+    Some(text::appends(who, (ask, index), (&receivers, others), fresh))
 }
 
 /// Whether the entry waits for a majority that is not all: with two nodes it would be.
@@ -109,8 +115,12 @@ pub(super) fn order(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let server = now.world.node(who).server()?;
-    let What::Apply(before) = server.log.get(index - 1)?.what else { return None };
-    let together = server.commit < index - 1 && before.client != request.client;
+    let entry = server.log.get(index - 1)?;
+    let What::Apply(before) = entry.what else { return None };
+    // A new leader may not know yet that an earlier one has committed it.
+    let is_committed = server.commit >= index - 1
+        || now.world.history().committed().get(index as usize - 2) == Some(entry);
+    let together = !is_committed && before.client != request.client;
     together.then(|| {
         let [first, other] = [before, *request].map(|it| (it.ask, name(now, it.client)));
         text::order(who, (first.0, &first.1), (other.0, &other.1), index)
@@ -127,16 +137,27 @@ fn commits(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let server = now.world.node(who).server()?;
-    let voters = now.protocol.voters(server);
-    let have = copies(now, voters, index, server.log.term(index)?);
-    let commits = match voters.count() {
-        _ if now.protocol.nodes == 1 => Commits::Alone,
-        1 => Commits::OnlyVoter,
-        _ if have < voters.majority() => Commits::TooEarly(have),
-        _ if now.protocol.keeps_what_is_committed() => Commits::ForGood(known(now, who, index)?),
-        _ => Commits::Perhaps(known(now, who, index)?),
+    // The commit may have let the leader append the next membership change, or remove itself.
+    let has_changed = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
+    let has_left =
+        now.notes().any(|(_, note)| matches!(note, Note::StepsDown { why: Why::Removed, .. }));
+    if server.lead().is_none() && !has_left {
+        return None;
+    }
+    let (voters, known) = match server.log.voters().filter(|_| has_changed) {
+        Some((change, _)) => (voters_before(now.protocol, server, change), None),
+        None => (now.protocol.voters(server), known(now, who, index)),
     };
-    Some(text::commits(who, index, voters.count(), commits))
+    let have = copies(now, voters, index, server.log.term(index)?);
+    let known = known.unwrap_or(voters.majority()).min(have);
+    let commits = match now.protocol.nodes {
+        1 => Commits::Alone,
+        _ if voters.iter().eq([who]) => Commits::OnlyVoter,
+        _ if have < voters.majority() => Commits::TooEarly(have),
+        _ if now.protocol.keeps_what_is_committed() => Commits::ForGood(known),
+        _ => Commits::Perhaps(known),
+    };
+    Some(text::commits(who, index, cluster(now, voters), commits))
 }
 
 /// Two or more nodes are up, and all of them have applied the same request.
@@ -191,6 +212,7 @@ fn lost(now: &Now<'_>, from: u32, entries: &[Entry]) -> Lost {
     let mut both = entries.iter().zip(committed.get(from as usize - 1..).unwrap_or_default());
     match (both.any(|(cut, kept)| cut == kept), now.protocol.keeps(Line::CommittedOnly)) {
         (true, _) => Lost::Committed,
+        (false, true) if now.world.history().wrong.contains_key(&Wrong::Applied) => Lost::Disputed,
         // Who waits for the commit index has applied none of them.
         (false, true) => Lost::Uncommitted,
         (false, false) => Lost::Applied,
@@ -223,7 +245,7 @@ fn old_term(now: &Now<'_>) -> Option<String> {
     let index = open.find(|index| have(index) >= voters.majority())?;
     let term = server.log.term(index).filter(|term| *term < server.term)?;
     let entry = Position::new(term, index);
-    Some(text::old_term(leader, server.term, entry, (have(&index), voters.count())))
+    Some(text::old_term(leader, server.term, entry, (have(&index), cluster(now, voters))))
 }
 
 fn snapshot(now: &Now<'_>) -> Option<String> {

@@ -122,7 +122,7 @@ fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
 /// A leader that leads again counts its rounds anew. What it said in an earlier term may be
 /// answered only now, and must not count for a round that it has not begun.
 #[test]
-fn an_answer_to_an_earlier_term_renews_no_lease() {
+fn an_answer_to_an_earlier_term_confirms_no_round() {
     let late = Message::Append {
         term: 3,
         prev: Position::default(),
@@ -130,13 +130,13 @@ fn an_answer_to_an_earlier_term_renews_no_lease() {
         commit: 0,
         round: 50,
     };
-    for (reads, expected) in [("lease", 0), ("index", 50)] {
+    for reads in ["lease", "index"] {
         let mut alone = Alone::new(&CALM.replace("reads=lease", &format!("reads={reads}")), 5, &[]);
         let round = alone.hear(C, late.clone()).said(C).into_iter().find_map(|said| match said {
             Message::Rejected { term: 5, round, .. } => Some(round),
             _ => None,
         });
-        assert_eq!(round, Some(expected), "{reads}");
+        assert_eq!(round, Some(0), "{reads}");
     }
 }
 

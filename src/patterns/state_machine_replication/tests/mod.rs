@@ -2,17 +2,21 @@
 
 mod algorithm;
 mod alone;
+mod captions;
 mod claims;
+mod corrections;
 mod handlers;
 mod lease;
 mod live;
 mod logs;
 mod membership;
+mod nemesis;
 mod network;
 mod paper;
 mod parts;
 mod random;
 mod service;
+mod storms;
 mod theory;
 mod told;
 mod votes;

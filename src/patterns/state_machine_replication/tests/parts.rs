@@ -9,7 +9,8 @@ use crate::patterns::state_machine_replication::measures::split_vote;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::rules::Round;
 use crate::patterns::state_machine_replication::text::story::Rejects;
-use crate::patterns::state_machine_replication::text::{self, story};
+use crate::patterns::state_machine_replication::text::{self, Cluster, story};
+use crate::patterns::state_machine_replication::voters::Voters;
 use crate::patterns::testing::{holds, mean, run};
 use crate::sim::NodeId;
 use std::collections::BTreeSet;
@@ -41,10 +42,14 @@ fn the_crash_that_leaves_no_majority_is_told() {
     let crashes = "do=400ms.crash.C~1.2s.crash.A~1.8s.alert.S1";
     let too_few = |query: &str| part(query, "too-few");
     let three = too_few(&format!("latency=constant&skip=all&nodes=3&{crashes}"));
-    assert_eq!(three, Some(story::too_few(NodeId(0), (1, 3), 2)), "one of three is left");
+    assert_eq!(
+        three,
+        Some(story::too_few(NodeId(0), 1, Cluster::new(Voters::first(3), 3))),
+        "one of three is left"
+    );
     assert_eq!(too_few(&format!("latency=constant&skip=all&{crashes}")), None, "3 of 5 are");
     let more = too_few(&format!("latency=constant&skip=all&{crashes}~2s.crash.E"));
-    assert_eq!(more, Some(story::too_few(NodeId(4), (2, 5), 3)));
+    assert_eq!(more, Some(story::too_few(NodeId(4), 2, Cluster::new(Voters::first(5), 5))));
     assert_eq!(too_few("skip=all&nodes=2&do=1s.crash.A"), None, "the first is told by itself");
 }
 

@@ -11,7 +11,7 @@ use crate::patterns::state_machine_replication::algorithm::Line;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, all};
 use crate::patterns::state_machine_replication::machine::Status;
 use crate::patterns::state_machine_replication::message::{Item, Message, Note};
-use crate::patterns::state_machine_replication::rules::{Answer, Round, majority};
+use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::state::{Health, Server};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::text::story::{self as text, PARTS};
@@ -29,10 +29,10 @@ const TROUBLE: &[&str] = &[
     "300ms.cut.A-X~320ms.alert.S1~420ms.split.A,S1.X,OP~600ms.read.OP~1.1s.heal~1.5s.read.OP",
 ];
 
-type Premise = fn(&Now<'_>) -> bool;
+pub(super) type Premise = fn(&Now<'_>) -> bool;
 
 /// Clauses, and what must be so where they are said.
-const PREMISES: &[(&str, Premise)] = &[
+pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::COUNTED, |now| {
         let (who, term) = elected(now);
         let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
@@ -41,7 +41,7 @@ const PREMISES: &[(&str, Premise)] = &[
             has_arrived && flight.name.to == who && flight.message == vote
         });
         let others: BTreeSet<NodeId> = came.map(|flight| flight.name.from).collect();
-        1 + others.len() >= majority(usize::from(now.protocol.nodes))
+        1 + others.len() >= needed(now, who)
     }),
     (text::VOTES_ON_DISK, |now| {
         let (who, term) = elected(now);
@@ -52,11 +52,14 @@ const PREMISES: &[(&str, Premise)] = &[
         };
         now.protocol.keeps(Line::VoteOnDisk)
             && now.protocol.keeps(Line::DiskFirst)
-            && servers(now).filter(has).count() >= majority(usize::from(now.protocol.nodes))
+            && servers(now).filter(has).count() >= needed(now, who)
     }),
     (text::EMPTY_ENTRY, |now| now.notes().any(|(_, it)| matches!(it, Note::Logged { .. }))),
     (text::NOT_APPLIED, |now| !now.notes().any(|(_, it)| matches!(it, Note::Applied { .. }))),
-    (text::ALONE, |now| now.protocol.nodes == 1),
+    (text::ALONE, |now| {
+        let mut appends = now.notes().filter(|(_, it)| matches!(it, Note::TakesUp { .. }));
+        appends.all(|(who, _)| needed(now, who) == 1)
+    }),
     (text::ALERT_IS_COMMITTED, |now| {
         let shut = now.notes().find_map(|(_, note)| match note {
             Note::Machine { index, status: Status::ShutDown } => Some(*index),
@@ -69,19 +72,19 @@ const PREMISES: &[(&str, Premise)] = &[
             Note::Published { item: Item::Transition(transition), .. } => Some(transition.index),
             _ => None,
         });
-        index.is_some_and(|index| servers(now).any(|server| server.commit >= index))
+        index.is_some_and(|index| now.world.history().committed().len() >= index as usize)
     }),
     (text::ALL_SAFE, |now| {
         let who = crashed(now).expect("somebody crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound
             && (server.disk.term, server.disk.vote) == (server.term, server.vote)
-            && server.disk.log.last() == server.log.last()
+            && is_saved(server)
     }),
     (text::LOG_SAFE, |now| {
         let who = crashed(now).expect("somebody crashes");
         let server = now.world.node(who).server().expect("a node with a log");
-        server.disk.health == Health::Sound && server.disk.log.last() == server.log.last()
+        server.disk.health == Health::Sound && is_saved(server)
     }),
     (text::CONFIRMED, |now| {
         let raft = now.protocol;
@@ -131,7 +134,7 @@ const PREMISES: &[(&str, Premise)] = &[
 const PROMISES: &[&str] = &[text::STAYS, text::KEEPS_COMMITTED];
 
 /// What nobody writes.
-const UGLY: &[&str] = &[
+pub(super) const UGLY: &[&str] = &[
     " 1 nodes",
     " 1 entries",
     " 1 disks",
@@ -153,6 +156,17 @@ fn elected(now: &Now<'_>) -> (NodeId, u32) {
         _ => None,
     });
     leads.next().expect("somebody leads")
+}
+
+/// Size of a majority of the voters that `who` counts.
+fn needed(now: &Now<'_>, who: NodeId) -> usize {
+    now.protocol.voters(now.world.node(who).server().expect("a node with a log")).majority()
+}
+
+/// Whether the last entry of the log is on disk.
+fn is_saved(server: &Server) -> bool {
+    let last = server.log.last();
+    server.disk.log.term(last.index) == Some(last.term)
 }
 
 fn servers<'n>(now: &Now<'n>) -> impl Iterator<Item = &'n Server> + use<'n> {
@@ -270,7 +284,7 @@ fn every_sentence_of_a_what_if_is_true() {
 }
 
 /// One of each kind.
-fn few(wrong: &[String]) -> String {
+pub(super) fn few(wrong: &[String]) -> String {
     let kind = |text: &String| text.split(": ").next().map(str::to_string);
     let mut few: Vec<String> = wrong.to_vec();
     few.sort();

@@ -167,9 +167,9 @@ pub fn stands_in(term: u32) -> String {
 
 // Rows.
 
-/// When a lease is over, as the clock of its holder shows it.
+/// Expiry time of a lease on its holder's clock. The card does not know whether that has passed.
 pub fn until(end: LocalTime) -> String {
-    format!("until {end} on its clock")
+    format!("expiry time {end} on its clock")
 }
 
 /// What a node is in its term, for the inspector.
@@ -222,11 +222,17 @@ pub fn up_to(index: u32, keep: Durability) -> Cell {
 }
 
 pub fn snapshot(base: Position) -> String {
-    format!("entries 1 to {}, the last of term {}", base.index, base.term)
+    match base.index {
+        1 => format!("entry 1, of term {}", base.term),
+        last => format!("entries 1 to {last}, the last of term {}", base.term),
+    }
 }
 
 pub fn lost(last: Position) -> String {
-    format!("it ended at {}, of term {}", last.index, last.term)
+    match last.index {
+        0 => "it was empty".to_string(),
+        index => format!("it ended at {index}, of term {}", last.term),
+    }
 }
 
 pub fn slowed_above(sensed: Sensed) -> String {

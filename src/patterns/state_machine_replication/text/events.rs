@@ -1,7 +1,7 @@
 //! Events: what messages, timers and requests are called, and what is announced.
 
 use super::{entries, letter, letters, node, nodes};
-use crate::patterns::kit::words::listed;
+use crate::patterns::kit::words::{listed, many};
 use crate::patterns::state_machine_replication::machine::{Ask, Sensed, Status, Turn};
 use crate::patterns::state_machine_replication::message::{
     Command, Course, Item, Message, Note, Source, Timer, Why,
@@ -21,7 +21,7 @@ pub fn asked(who: &str, command: &Command) -> String {
             format!("{who} measures {article} {word} of {value} {unit}.")
         }
         Command::Ask(Ask::Alert) => format!("{who} measures a dangerous temperature."),
-        Command::Ask(Ask::Reset) => format!("{who} resets the machine."),
+        Command::Ask(Ask::Reset) => format!("{who} asks for a reset of the machine."),
         Command::Ask(Ask::Read) => format!("{who} checks the machine's state."),
         Command::Subscribe => format!("{who} subscribes to the event stream."),
         Command::Unsubscribe => format!("{who} unsubscribes from the event stream."),
@@ -29,6 +29,48 @@ pub fn asked(who: &str, command: &Command) -> String {
         Command::Repair => format!("{who} gets a new disk for its log."),
         Command::Reconfigure(change) => format!("{who} is asked to {change}."),
     }
+}
+
+/// A repair is requested of a node that has not lost its log.
+pub fn needs_no_repair(who: &str) -> String {
+    format!("{who} is not waiting for repair, so it keeps its disk.")
+}
+
+/// Requests that a node kept only in memory when it crashed.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Forgotten<'c> {
+    /// A leader's queued membership changes.
+    Changes(&'c [Change]),
+    /// The number of a client's open request, and how many more it had queued.
+    Requests { open: u32, queued: usize },
+}
+
+impl fmt::Display for Forgotten<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Forgotten::Changes([change]) => {
+                write!(f, "the queued change to {change}, which must be requested again")
+            }
+            Forgotten::Changes(changes) => {
+                let all: Vec<String> = changes.iter().map(Change::to_string).collect();
+                write!(f, "the queued changes to {}, which must be requested again", listed(&all))
+            }
+            Forgotten::Requests { open, queued: 0 } => write!(f, "its open request #{open}"),
+            Forgotten::Requests { open, queued } => {
+                let unsent = many(*queued as u64, "request");
+                write!(f, "its open request #{open} and {unsent} that it has not sent")
+            }
+        }
+    }
+}
+
+pub fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
+    format!("{who} crashes. It forgets {forgotten}.")
+}
+
+/// The same for a crash in the middle of `step`. The recorder appends a sentence about that crash.
+pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
+    format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
 /// A sensor gets the answer to its alert, which these nodes have applied, of so many that run.
@@ -165,11 +207,11 @@ impl fmt::Display for Timer {
             Timer::Heartbeat => "time for a heartbeat",
             Timer::Quorum => "time to check that it still reaches a majority",
             Timer::Report => "it still waits for repair",
-            Timer::Fail => "it is about to crash",
+            Timer::Fail => "the workload plans its crash for now",
             Timer::Retry => "no answer yet",
             Timer::Persist => "still no answer",
             Timer::Subscribe => "no answer from the event stream yet",
-            Timer::Redeliver => "a subscriber has not acknowledged every event",
+            Timer::Redeliver => "time to check for events that are not acknowledged",
         })
     }
 }
@@ -194,8 +236,8 @@ impl fmt::Display for Why {
         match self {
             Why::HigherTerm => f.write_str("there is a later term"),
             Why::Leader(who) => write!(f, "{} leads this term", node(*who)),
-            Why::Outvoted => f.write_str("a majority has rejected it"),
-            Why::NoQuorum => f.write_str("no majority answers it"),
+            Why::Outvoted => f.write_str("too many nodes have rejected it"),
+            Why::NoQuorum => f.write_str("no majority has answered it in time"),
             Why::Removed => f.write_str("it has been removed"),
         }
     }
@@ -205,12 +247,12 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Refusal::OldTerm => f.write_str("that term is over"),
-            Refusal::HearsLeader => f.write_str("it hears a leader"),
+            Refusal::HearsLeader => f.write_str("it leads or has recently heard from a leader"),
             Refusal::Restarted => {
                 f.write_str("it has just restarted, and may have heard a leader before")
             }
             Refusal::Voted(other) => write!(f, "it has voted for {}", node(*other)),
-            Refusal::LogBehind => f.write_str("its own log is more up to date"),
+            Refusal::LogBehind => f.write_str("the candidate's log is not up to date"),
         }
     }
 }
@@ -231,28 +273,30 @@ fn changed(change: Change, course: Course) -> String {
     match (course, change) {
         (Course::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
         (Course::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
-        (Course::NoLeader, _) => {
-            format!(
-                "It does not know who leads, so it cannot {change}. Ask the leader or a follower."
-            )
-        }
+        (Course::NoLeader, _) => format!(
+            "It is not the leader, so it cannot {change}. That change must be requested again."
+        ),
         (Course::NotNeeded, Change::Add(_)) => format!(
-            "{who} votes already, or soon will. To add a node, let one stand by in Settings."
+            "{who} is a voter already, or queued to become one. To add a node, let one stand by in \
+             Settings."
         ),
         (Course::NotNeeded, Change::Remove(_)) => {
-            format!("{who} is not a voter, or soon will not be, so nothing changes.")
+            format!("{who} is not a voter, or its removal is queued already, so nothing changes.")
         }
-        (Course::LastVoter, _) => format!("{who} is the last node that votes, so it stays."),
+        (Course::LastVoter, _) => format!("Without {who} no voter would be left, so it stays."),
         (Course::CopiesFirst, _) => {
             format!("It sends {who} its log. Until {who} has copied it, it does not vote.")
         }
         (Course::AfterOwnCommit, _) => {
-            format!("It will {change} once an entry of its own term is committed.")
+            format!("It queues the change to {change}: no entry of its own term is committed yet.")
         }
         (Course::AfterLastChange, _) => {
-            format!("It will {change} once the last change is committed.")
+            format!("It queues the change to {change}: the previous change is not committed yet.")
         }
-        (Course::NoProgress, _) => format!("{who} does not copy the log, so it is not added."),
+        (Course::NoProgress, _) => {
+            format!("{who} has not copied the log in time, so it is not added.")
+        }
+        (Course::Dropped, _) => format!("It drops {}.", Forgotten::Changes(&[change])),
     }
 }
 
@@ -310,7 +354,7 @@ impl Note {
     fn election(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Stands { term, round: Round::Pre } => {
-                write!(f, "It asks the others whether they would vote for it in term {term}.")
+                write!(f, "It asks whether a majority would vote for it in term {term}.")
             }
             Note::Stands { term, round: Round::Real } => {
                 write!(f, "It stands for election in term {term}.")
@@ -402,18 +446,23 @@ impl Note {
                     "It cannot read its log, which ended at entry {index}. It waits for repair."
                 ),
             },
-            Note::Damaged => f.write_str("It will notice that at its next start."),
+            Note::Damaged => f.write_str("A node notices that only when it starts."),
             Note::Repaired { lost } if lost.index == 0 => f.write_str("It takes part again."),
             Note::Repaired { lost } => write!(
                 f,
-                "It takes part again, but does not stand for election before it has its log up to \
-                 entry {} again.",
+                "It takes part again, but may not stand for election until its log is as up to \
+                 date as the lost one, which ended at entry {}.",
                 lost.index
             ),
+            Note::Restored { last } if last.index == 0 => {
+                f.write_str("The log that it lost was empty, so it lacks nothing.")
+            }
             Note::Restored { last } => {
                 write!(f, "It has its log up to entry {} again.", last.index)
             }
-            Note::Fails => f.write_str("It crashes."),
+            Note::Fails => {
+                f.write_str("It is the first leader, whose failure starts the measurement.")
+            }
             _ => Ok(()),
         }
     }
@@ -431,7 +480,11 @@ impl Note {
                 op.number
             ),
             Note::Redirected { op, leader: None } => {
-                write!(f, "There is no leader, so it keeps request #{} for later.", op.number)
+                write!(
+                    f,
+                    "That node knows no leader, so it keeps request #{} for later.",
+                    op.number
+                )
             }
             Note::Answered { op, view, .. } => {
                 let (number, status) = (op.number, view.status);
@@ -460,11 +513,12 @@ impl Note {
             Note::Replies { request, source: Source::Session } => {
                 write!(f, "It tells the client that “{}” had been applied before.", request.ask)
             }
-            Note::Reads { index, .. } => write!(
-                f,
-                "It will answer the read as of entry {index}, once a majority confirms that it \
-                 still leads."
-            ),
+            Note::Reads { .. } => {
+                f.write_str("It may answer the read only after a majority confirms that it leads.")
+            }
+            Note::ReadReplies { index: 0, .. } => {
+                f.write_str("It answers the read before it has applied any entry.")
+            }
             Note::ReadReplies { index, .. } => {
                 write!(f, "It answers the read as of entry {index}.")
             }

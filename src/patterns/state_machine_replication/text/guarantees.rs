@@ -177,6 +177,7 @@ pub mod unless {
 
 /// Why a guarantee is broken.
 pub mod broken {
+    use crate::patterns::kit::words::many;
     use crate::patterns::state_machine_replication::calls::Call;
     use crate::patterns::state_machine_replication::log::Position;
     use crate::patterns::state_machine_replication::machine::{Ask, Transition};
@@ -226,11 +227,15 @@ pub mod broken {
     }
 
     pub fn heard(who: NodeId, term: u32, reached: usize, nodes: usize) -> String {
-        format!("{} leads term {term} and reaches {reached} of {nodes} nodes", node(who))
+        let nodes = many(nodes as u64, "node");
+        format!("{} leads term {term} and reaches {reached} of {nodes}", node(who))
     }
 
     pub fn elected(connected: usize, nodes: usize) -> String {
-        format!("{connected} of {nodes} nodes are connected, and none of them leads")
+        match nodes {
+            1 => "the only voter is running and does not lead".to_string(),
+            _ => format!("{connected} of {nodes} nodes are connected, and none of them leads"),
+        }
     }
 
     pub fn matching([a, b]: [NodeId; 2], index: u32) -> String {
@@ -264,9 +269,12 @@ pub mod broken {
     }
 
     pub fn durable(index: u32, (have, nodes): (usize, usize), needed: usize) -> String {
-        format!(
-            "entry {index} is committed and on {have} of {nodes} disks; {needed} are a majority"
-        )
+        match nodes {
+            1 => format!("entry {index} is committed and not on the disk of the only voter"),
+            _ => format!(
+                "entry {index} is committed and on {have} of {nodes} disks; {needed} are a majority"
+            ),
+        }
     }
 
     pub fn copied(who: NodeId, new: NodeId) -> String {

@@ -17,7 +17,9 @@ use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::{listed, many};
 use crate::sim::NodeId;
 
-pub use events::{alert_answered, asked, flag};
+pub use events::{
+    Forgotten, alert_answered, asked, crashes_and_forgets, flag, forgets_in_step, needs_no_repair,
+};
 pub use guarantees::{RULES, broken, check, unless};
 
 // Names.
@@ -59,11 +61,33 @@ pub fn alerts(count: u32) -> String {
     many(count, "alert")
 }
 
-/// "3 of 5 nodes", "the only node".
-fn of(count: usize, all: usize) -> String {
-    match all {
-        1 => "the only node".to_string(),
-        _ => format!("{count} of {all} nodes"),
+/// The nodes that a sentence counts. They are called voters if some node on stage does not vote.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Cluster {
+    size: usize,
+    noun: &'static str,
+}
+
+impl Cluster {
+    /// These `voters`, out of so many `nodes` on stage.
+    pub fn new(voters: Voters, nodes: u16) -> Cluster {
+        let size = voters.count();
+        Cluster { size, noun: if size == usize::from(nodes) { "node" } else { "voter" } }
+    }
+
+    /// "3 of 5 nodes", "the only voter", "no node".
+    fn of(self, count: usize) -> String {
+        let Cluster { size, noun } = self;
+        match (count, size) {
+            (0, _) => format!("no {noun}"),
+            (_, 1) => format!("the only {noun}"),
+            _ => format!("{count} of {size} {noun}s"),
+        }
+    }
+
+    /// The same with a verb that agrees: "1 of 5 nodes has", "3 of 5 nodes have".
+    fn subject(self, count: usize, [singular, plural]: [&str; 2]) -> String {
+        format!("{} {}", self.of(count), if count > 1 { plural } else { singular })
     }
 }
 

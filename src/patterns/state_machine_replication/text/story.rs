@@ -1,14 +1,14 @@
 //! The story: what each part is called and says, and what it asks.
 
-use super::{entries, node, nodes, of};
+use super::{Cluster, entries, node, nodes};
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::story::Asked;
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{capital, listed};
 use crate::patterns::state_machine_replication::log::Position;
 use crate::patterns::state_machine_replication::machine::{Ask, Status};
 use crate::patterns::state_machine_replication::message::Item;
-use crate::patterns::state_machine_replication::rules::Round;
-use crate::patterns::state_machine_replication::voters::Voters;
+use crate::patterns::state_machine_replication::rules::{Round, majority};
+use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::patterns::state_machine_replication::{Raft, Replication};
 use crate::sim::{LocalTime, NodeId};
 
@@ -44,7 +44,7 @@ pub const PARTS: &[Phrase] = &[
         "It takes a moment at which all nodes are running and have applied an alert.",
     ),
     phrase("apart", "Some nodes act and others do not", ""),
-    phrase("no-winner", "An election has no winner", ""),
+    phrase("no-winner", "A candidate does not win", ""),
     phrase("rejected", "A request for support is rejected", ""),
     phrase("steps-down", "A leader steps down", ""),
     phrase("deposed", "A leader that others follow is deposed", ""),
@@ -56,7 +56,7 @@ pub const PARTS: &[Phrase] = &[
     phrase(
         "crash",
         "A node crashes",
-        "Crash a node other than the leader to see whether the rest can go on.",
+        "Crash a node other than the leader to see what the rest do without it.",
     ),
     phrase("too-few", "Too few nodes are left", ""),
     phrase(
@@ -81,12 +81,12 @@ pub const PARTS: &[Phrase] = &[
     phrase(
         "published",
         "The change is published",
-        "It takes a change of what the machine does, such as a shutdown.",
+        "It takes a change, such as a shutdown, that a leader gets to the event stream.",
     ),
     phrase(
         "taken",
         "A subscriber gets the event",
-        "It takes an event in the event stream, such as a shutdown.",
+        "It takes an event, such as a shutdown, that the event stream gets to a subscriber.",
     ),
     phrase(
         "read",
@@ -140,11 +140,11 @@ pub const EMPTY_ENTRY: &str = "begins the term with an empty log entry";
 /// An entry has just been appended.
 pub const NOT_APPLIED: &str = "No node acts on it yet.";
 /// A leader without others has committed it.
-pub const ALONE: &str = "It is the only node, so the entry is committed at once.";
+pub const ALONE: &str = "No other node votes, so the entry is committed at once.";
 /// What a committed entry means for later leaders.
-pub const STAYS: &str = "Only a node that has it can now be elected";
+pub const STAYS: &str = "Only a node that has it can win a later term";
 /// What a voter that compares logs brings about.
-pub const KEEPS_COMMITTED: &str = "So no node leads that lacks a committed entry";
+pub const KEEPS_COMMITTED: &str = "This rule keeps committed entries from being lost";
 /// An alert that a node applies is committed.
 pub const ALERT_IS_COMMITTED: &str = "the alert, is committed";
 /// A change that is published is committed.
@@ -156,9 +156,9 @@ pub const LOG_SAFE: &str = "Its log is safe on disk";
 /// A leader has heard from a majority before it answered a read.
 pub const CONFIRMED: &str = "after a majority had confirmed that it was still the leader";
 /// None of the entries that were cut off was committed.
-pub const NEVER_COMMITTED: &str = "never committed, so no client was told that the request is done";
-/// A node has applied entries that are cut off.
-pub const APPLIED_ALREADY: &str = "applied all the same";
+pub const NEVER_COMMITTED: &str = "not committed, so no answer to a client is taken back";
+/// Entries that are cut off may have been applied.
+pub const APPLIED_ALREADY: &str = "here a node applies entries without waiting for that";
 /// All nodes that run have the same state.
 pub const SAME_STATE: &str = "The same log in the same order has led to the same state.";
 /// All nodes that run know how far the log is committed.
@@ -176,9 +176,20 @@ pub const REPEATS: &str = "repeats the answer that it gave then";
 pub const WITH_SESSIONS: &str = "The number of each client's last request is part of the state, so \
                                  that a repeated request is still recognised.";
 /// What would have prevented it.
-pub const WITH_PREVOTE: &str = "PreVote would have asked the others first.";
+pub const WITH_PREVOTE: &str = "With PreVote, a node asks the others before it begins a new term.";
 /// The algorithm does not run whole.
 pub const RULE_IS_OFF: &str = "A rule is off here";
+/// The same of several rules.
+pub const RULES_ARE_OFF: &str = "Several rules are off here";
+/// Enough voters work, and one of them is connected to a majority.
+pub const MAJORITY_LEFT: &str = "which is still a majority";
+/// Enough voters work, but the network separates them.
+pub const SEPARATED: &str = "but none of them can reach a majority";
+/// Too few voters work.
+pub const TOO_FEW: &str = "but an election or a commit needs";
+
+const HAS: [&str; 2] = ["has", "have"];
+const IS: [&str; 2] = ["is", "are"];
 
 // Elections.
 
@@ -195,11 +206,13 @@ pub fn factory(raft: &Raft) -> String {
                 1 => "1 more stands by and has no vote until it is added.".to_string(),
                 more => format!("{more} more stand by and have no vote until they are added."),
             };
-            format!(
-                "{} run {copy}. They process the same events in the same order, and a leader \
-                 decides that order. {others}",
-                many(nodes - raft.standby, "node")
-            )
+            match nodes - raft.standby {
+                1 => format!("1 node runs {copy}, and it is the only voter. {others}"),
+                voters => format!(
+                    "{voters} nodes run {copy}. They must process the same events in the same \
+                     order, and a leader decides that order. {others}"
+                ),
+            }
         }
         (nodes, Replication::Raft) => format!(
             "{nodes} nodes each run {copy}. All copies must process the same events in the same \
@@ -243,20 +256,16 @@ pub fn stands(who: NodeId, term: u32, how: Stands) -> String {
 pub fn leads(
     who: NodeId,
     term: u32,
-    (votes, nodes): (usize, usize),
+    (votes, cluster): (usize, Cluster),
     on_disk: bool,
     empty_entry: bool,
 ) -> String {
-    let who = node(who);
-    let elected = match (nodes, on_disk) {
-        (1, _) => format!("The vote of {who} is a majority, so it leads term {term}."),
-        (_, true) => format!(
-            "{who} {COUNTED} {}, {VOTES_ON_DISK}, so it leads term {term}.",
-            of(votes, nodes)
-        ),
+    let (who, voters) = (node(who), cluster.of(votes));
+    let elected = match (cluster.size, on_disk) {
+        (1, _) => format!("The vote of {voters} is a majority, so {who} leads term {term}."),
+        (_, true) => format!("{who} {COUNTED} {voters}, {VOTES_ON_DISK}, so it leads term {term}."),
         (_, false) => format!(
-            "{who} {COUNTED} {}, so it leads term {term}. No node had to save its vote first.",
-            of(votes, nodes)
+            "{who} {COUNTED} {voters}, so it leads term {term}. No node had to save its vote first."
         ),
     };
     match empty_entry {
@@ -265,42 +274,47 @@ pub fn leads(
     }
 }
 
-/// The same where not all nodes vote.
-pub fn leads_voters(who: NodeId, term: u32, (votes, voters): (usize, usize)) -> String {
-    let who = node(who);
-    match voters {
-        1 => format!("{who} is the only node that votes, so it leads term {term}."),
-        _ => format!(
-            "{who} has the votes of {votes} of the {voters} nodes that vote, so it leads term \
-             {term}."
-        ),
-    }
-}
-
-/// Why a candidate has not won.
+/// How a candidacy ends without a win.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum NoWinner {
-    /// It has waited for a whole election timeout.
+    /// The candidate's election timeout is over.
     TimedOut,
-    /// So many have said no; so many voted for another node.
-    Outvoted(usize),
+    /// So many voters have rejected it that the rest are no majority.
+    Outvoted,
 }
 
-pub fn no_winner(who: NodeId, term: u32, why: NoWinner, nodes: usize) -> String {
+/// The voters that have refused a candidate, by reason.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Refused {
+    /// They had voted for another candidate, perhaps for themselves.
+    pub voted: Vec<NodeId>,
+    /// They found the candidate's log not up to date.
+    pub log_behind: Vec<NodeId>,
+}
+
+pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refused) -> String {
     let who = node(who);
-    match why {
+    let mut text = match how {
         NoWinner::TimedOut => format!(
-            "{who} has not got the votes of a majority for term {term} within its election \
-             timeout. Others stood at nearly the same time, or too few nodes could be reached. It \
-             tries again."
+            "{who} has not received the votes of a majority for term {term} within its election \
+             timeout."
         ),
-        NoWinner::Outvoted(elsewhere) => format!(
-            "So many nodes have rejected {who} that it cannot win term {term}. {} gave the one \
-             vote of that term to another candidate, perhaps to themselves. It tries again after \
-             its election timeout.",
-            of(elsewhere, nodes)
-        ),
+        NoWinner::Outvoted => format!("{who} can no longer get a majority for term {term}."),
+    };
+    if !refused.voted.is_empty() {
+        let voters = names(&refused.voted);
+        text += &format!(" {voters} had already voted for another candidate in that term.");
     }
+    if !refused.log_behind.is_empty() {
+        let voters = names(&refused.log_behind);
+        text += &format!(" {voters} rejected {who} because its log is not up to date.");
+    }
+    text
+}
+
+/// "Node A", "Nodes A, B and D".
+fn names(ids: &[NodeId]) -> String {
+    nodes(ids.iter().fold(Voters::default(), |all, id| all.after(Change::Add(*id))))
 }
 
 /// Why a node does not vote for a candidate.
@@ -308,6 +322,8 @@ pub fn no_winner(who: NodeId, term: u32, why: NoWinner, nodes: usize) -> String 
 pub enum Rejects {
     /// It is in a later term.
     LaterTerm,
+    /// It is a leader.
+    Leads,
     /// It hears a leader.
     HearsLeader,
     /// It has just restarted.
@@ -318,6 +334,8 @@ pub enum Rejects {
     LogBehind,
     /// Its log is more up to date, and a rule is off.
     LogBehindOnly,
+    /// The log that it has lost was more up to date.
+    LostLogAhead,
 }
 
 /// The candidate asks for a vote in this term, or beforehand whether it would get one.
@@ -331,7 +349,11 @@ pub fn rejected(
                   in the same term";
     let because = match why {
         Rejects::LaterTerm => format!("it is in a later term than {term}"),
-        Rejects::HearsLeader => "it hears a leader, so no other one is needed".to_string(),
+        Rejects::Leads => "it is a leader itself".to_string(),
+        Rejects::HearsLeader => {
+            "it has heard from a leader within the shortest election timeout".to_string()
+        }
+        Rejects::LostLogAhead => "the log that it has lost was more up to date".to_string(),
         Rejects::Restarted => {
             "it has just restarted, and a leader that it heard before may rely on it".to_string()
         }
@@ -385,8 +407,8 @@ pub fn deposed(who: NodeId, term: u32, followers: usize) -> String {
         _ => format!("{followers} nodes still follow"),
     };
     format!(
-        "{follow} {}, but a node that had not heard from it comes with a later term and ends term \
-         {term}. {WITH_PREVOTE}",
+        "{follow} {}, but a message with a later term ends its term {term}. \
+         {WITH_PREVOTE}",
         node(who)
     )
 }
@@ -423,18 +445,28 @@ pub fn reading(sensor: &str, ask: Ask, number: u32, repeats: Repeats) -> String 
 pub enum Fresh {
     /// It waits.
     NotApplied,
-    /// The only node has committed and applied it.
+    /// The only voter has committed and applied it.
     Alone,
     /// It is applied without being committed.
     AtOnce,
 }
 
-pub fn appends(who: NodeId, ask: Ask, index: u32, is_sent: bool, fresh: Fresh) -> String {
-    let sent = if is_sent { " and sends the entry to the other nodes" } else { "" };
+/// The leader sends the entry to `receivers`, of so many `others`.
+pub fn appends(
+    who: NodeId,
+    (ask, index): (Ask, u32),
+    (receivers, others): (&[NodeId], usize),
+    fresh: Fresh,
+) -> String {
+    let sent = match receivers.len() {
+        0 => String::new(),
+        all if all == others && all > 1 => " and sends the entry to the other nodes".to_string(),
+        _ => format!(" and sends the entry to {}", names(receivers)),
+    };
     let then = match fresh {
         Fresh::NotApplied => NOT_APPLIED,
         Fresh::Alone => ALONE,
-        Fresh::AtOnce => "It acts on it at once, although no other node has it yet.",
+        Fresh::AtOnce => "It acts on it at once, although it is not committed yet.",
     };
     format!("{} appends “{ask}” to its log as entry {index}{sent}. {then}", node(who))
 }
@@ -447,8 +479,8 @@ pub fn order(
 ) -> String {
     format!(
         "“{ask}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. The \
-         leader's log fixes their order: entry {}, then entry {index}. Once both are committed, \
-         every node applies them in this order.",
+         leader's log fixes their order: entry {}, then entry {index}. A node applies committed \
+         entries in the order of its log.",
         node(who),
         index - 1
     )
@@ -469,7 +501,7 @@ pub enum Commits {
     TooEarly(usize),
 }
 
-pub fn commits(who: NodeId, index: u32, nodes: usize, commits: Commits) -> String {
+pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: Commits) -> String {
     let who = node(who);
     match commits {
         Commits::Alone => {
@@ -481,19 +513,20 @@ pub fn commits(who: NodeId, index: u32, nodes: usize, commits: Commits) -> Strin
             )
         }
         Commits::ForGood(heard) => format!(
-            "{who} knows that {} have entry {index} on disk. That is a majority, so the entry is \
+            "{who} knows that {} entry {index} on disk. That is a majority, so the entry is \
              committed. {STAYS}: every majority includes a node with this entry, which rejects \
              candidates whose logs are behind.",
-            of(heard, nodes)
+            cluster.subject(heard, HAS)
         ),
         Commits::Perhaps(heard) => format!(
-            "{who} knows that {} have entry {index} on disk, and takes it for committed. Whether \
+            "By the count of {who}, {} entry {index}, so it takes the entry for committed. Whether \
              that lasts depends on a rule that is off here.",
-            of(heard, nodes)
+            cluster.subject(heard, HAS)
         ),
         Commits::TooEarly(have) => format!(
-            "A majority has told {who} that it has entry {index}, so {who} takes it for committed. \
-             But only {have} of {nodes} disks have the entry."
+            "{who} has counted a majority for entry {index} and takes it for committed. But {} the \
+             entry on disk, which is not a majority.",
+            cluster.subject(have, HAS)
         ),
     }
 }
@@ -502,7 +535,8 @@ pub fn commits(who: NodeId, index: u32, nodes: usize, commits: Commits) -> Strin
 pub fn applied(count: usize, client: &str, number: u32, told: bool, same: bool) -> String {
     let told = if told { format!("{TOLD} ") } else { String::new() };
     let same = if same { format!(" {SAME_STATE}") } else { String::new() };
-    format!("{told}Now all {count} running nodes have applied request #{number} of {client}.{same}")
+    let all = if count == 2 { "both".to_string() } else { format!("all {count}") };
+    format!("{told}Now {all} running nodes have applied request #{number} of {client}.{same}")
 }
 
 /// Whom a sensor tells.
@@ -510,15 +544,20 @@ pub fn applied(count: usize, client: &str, number: u32, told: bool, same: bool) 
 pub enum Hears {
     /// This node, which leads.
     Leader(NodeId),
-    /// This node, which does not.
+    /// This node, which does not know that a later term has a leader.
+    FormerLeader(NodeId),
+    /// This node, which does not lead.
     Other(NodeId),
     /// Whoever listens.
     Listeners(Vec<NodeId>),
 }
 
-pub fn alert(sensor: &str, hears: &Hears, up: usize, nodes: usize) -> String {
+pub fn alert(sensor: &str, hears: &Hears, up: usize, cluster: Cluster) -> String {
     let to = match hears {
         Hears::Leader(who) => format!("an alert to {}, the leader.", node(*who)),
+        Hears::FormerLeader(who) => {
+            format!("an alert to {}, the leader of an earlier term.", node(*who))
+        }
         Hears::Other(who) => format!("an alert to {}, which does not lead now.", node(*who)),
         Hears::Listeners(all) => match all.as_slice() {
             [] => "an alert, but no node listens to this sensor.".to_string(),
@@ -529,13 +568,8 @@ pub fn alert(sensor: &str, hears: &Hears, up: usize, nodes: usize) -> String {
             }
         },
     };
-    let up = match (up, nodes) {
-        (0, 1) => "The only node is down.".to_string(),
-        (_, 1) => "The only node is up.".to_string(),
-        (1, _) => format!("1 of {nodes} nodes is up."),
-        _ => format!("{up} of {nodes} nodes are up."),
-    };
-    format!("{sensor} measures a dangerous temperature and sends {to} {up}")
+    let up = capital(&cluster.subject(up, IS));
+    format!("{sensor} measures a dangerous temperature and sends {to} {up} running.")
 }
 
 /// Why a node applies an alert.
@@ -558,7 +592,7 @@ pub fn stops(who: NodeId, index: u32, why: Stops) -> String {
         ),
         Stops::Logged => format!(
             "{who} applies entry {index}, the alert, and shuts the machine down. The entry is in \
-             its log, but no majority has it."
+             its log, but it does not know the entry to be committed."
         ),
         Stops::Heard => format!(
             "{who} shuts the machine down as soon as it hears the alert. It tells no other node."
@@ -577,34 +611,35 @@ pub enum AllStopped {
     ByThemselves,
 }
 
-pub fn all_stopped(nodes: usize, how: AllStopped) -> String {
-    match (nodes, how) {
-        (1, _) => "The only node has applied the alert.".to_string(),
-        (_, AllStopped::OnePlace) => format!(
-            "All {nodes} nodes have applied the alert, each on its own but all at the same place \
-             in the log."
+pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
+    let all = match size {
+        1 => return format!("The only {noun} has applied the alert."),
+        2 => format!("Both {noun}s"),
+        _ => format!("All {size} {noun}s"),
+    };
+    match how {
+        AllStopped::OnePlace => format!(
+            "{all} have applied the alert, each on its own but at the same place in the log."
         ),
-        (_, AllStopped::OtherPlaces) => {
-            format!(
-                "All {nodes} nodes have applied an alert, but not at the same place in the log."
-            )
+        AllStopped::OtherPlaces => {
+            format!("{all} have applied an alert, but not at the same place in the log.")
         }
-        (_, AllStopped::ByThemselves) => format!(
-            "All {nodes} nodes have shut the machine down, each because of its own sensor. No rule \
-             made sure of that."
+        AllStopped::ByThemselves => format!(
+            "{all} have shut the machine down, each because of its own sensor. No rule made sure \
+             of that."
         ),
     }
 }
 
-/// `deaf` of the nodes that are up listen to other sensors.
+/// `down` of the `up` running nodes have shut the machine down, and `deaf` listen to other sensors.
 pub fn apart(down: usize, up: usize, deaf: usize) -> String {
-    let have = if down == 1 { "has" } else { "have" };
     let others = match deaf {
-        0 => "The alert has not reached the others.".to_string(),
-        1 => "1 node never heard the alert, because it listens to another sensor.".to_string(),
-        _ => format!("{deaf} nodes never heard the alert, because they listen to other sensors."),
+        0 => String::new(),
+        1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
+        _ => format!(" {deaf} nodes never heard the alert, because they listen to another sensor."),
     };
-    format!("{down} of {up} nodes {have} shut the machine down. {others}")
+    let have = Cluster { size: up, noun: "running node" }.subject(down, HAS);
+    format!("{} shut the machine down.{others}", capital(&have))
 }
 
 /// How a read came to its answer.
@@ -642,8 +677,8 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     let who = node(who);
     format!(
         "A majority has just answered {who}. Nodes that hear a leader vote for no other one for a \
-         while, so {who} has a lease: until {until} on its own clock it answers reads without \
-         asking them."
+         while, so {who} has a lease until {until} on its own clock. While it lasts, {who} may \
+         answer reads without asking them."
     )
 }
 
@@ -669,28 +704,40 @@ pub fn late_lease(
 pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \
-         There is one machine, but each node only knows what its own sensor has told it.",
+         There is one machine, but each node knows only the requests that have reached it.",
         node(by)
     )
 }
 
-pub fn published(number: u32, status: Status, committed: bool) -> String {
-    match committed {
-        true => format!(
-            "{CHANGE_IS_COMMITTED} the change as event {number}, “{status}”. The event stream \
-             accepts each number only once, even if another leader sends it again."
+/// How a published change relates to the commit of its entry.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Publishes {
+    /// The leader has waited for the commit.
+    AfterCommit,
+    /// The entry is committed, but leaders do not wait for that.
+    Regardless,
+    /// The entry is not committed.
+    Uncommitted,
+}
+
+pub fn published(number: u32, status: Status, how: Publishes) -> String {
+    let change = format!("the change as event {number}, “{status}”");
+    match how {
+        Publishes::AfterCommit => format!(
+            "{CHANGE_IS_COMMITTED} {change}. The event stream accepts each number only once, even \
+             if another leader sends it again."
         ),
-        false => format!(
-            "The leader publishes the change as event {number}, “{status}”, although no majority \
-             has the entry."
-        ),
+        Publishes::Regardless => format!("The leader publishes {change}."),
+        Publishes::Uncommitted => {
+            format!("The leader publishes {change}, although its entry is not committed.")
+        }
     }
 }
 
 pub fn taken(who: &str, number: u32, item: Item) -> String {
     format!(
-        "Event {number}, “{item}”, arrives at a subscriber: {who}. Subscribers get every event \
-         once and in order, but have no say in what the nodes decide."
+        "Event {number}, “{item}”, arrives at a subscriber: {who}. A subscriber accepts events \
+         only once and in order, and has no say in what the nodes decide."
     )
 }
 
@@ -727,9 +774,11 @@ pub fn repeated(who: NodeId, ask: Ask, how: Repeated) -> String {
 /// The last entry of the leader's log is `last`.
 pub fn copies(new: NodeId, leader: NodeId, last: u32) -> String {
     let (new, leader) = (node(new), node(leader));
+    let extent =
+        if last == 0 { "which is empty".to_string() } else { format!("up to entry {last}") };
     format!(
-        "{new} is to be added. First {leader} sends it the log, up to entry {last}. With an empty \
-         log {new} would count for a majority, but could not acknowledge a new entry."
+        "{leader} is asked to add {new}, and first sends it the log, {extent}. A voter that lacks \
+         the log would count for a majority, but could not acknowledge a new entry."
     )
 }
 
@@ -749,16 +798,18 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
 
 /// The leader has appended the set without `gone` as this entry.
 pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> String {
-    let then = match leader == gone {
-        true => "It leads until this entry is committed, without counting its own disk, and then \
-                 steps down."
-            .to_string(),
-        false => format!("From now on {} is not sent anything more.", node(gone)),
+    let (whom, then) = match leader == gone {
+        true => (
+            "itself".to_string(),
+            "It no longer counts its own disk, and has to step down once this entry is committed."
+                .to_string(),
+        ),
+        false => (node(gone), format!("The leader stops sending its log to {}.", node(gone))),
     };
+    let vote = if voters.count() == 1 { "votes" } else { "vote" };
     format!(
-        "{} removes {}: entry {index} says that now {} vote. {then}",
+        "{} removes {whom}: entry {index} says that now {} {vote}. {then}",
         node(leader),
-        if leader == gone { "itself".to_string() } else { node(gone) },
         nodes(voters)
     )
 }
@@ -770,9 +821,10 @@ pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
     let but = if on_its_way { "that entry is still on its way" } else { "it does not" };
     let then = match hint {
-        0 => ", so the leader begins with the first entry".to_string(),
+        0 => " and cannot name any entry that may match".to_string(),
         _ => format!(
-            " and names entry {hint} as the last that may match, so the leader can go on from there"
+            " and names entry {hint} as the last that may match, so that the leader knows where to \
+             resume"
         ),
     };
     format!(
@@ -790,6 +842,8 @@ pub enum Lost {
     Applied,
     /// At least one was committed.
     Committed,
+    /// Nodes have disagreed on what is committed.
+    Disputed,
 }
 
 /// Whether the leader has other entries there, or its message ends before them.
@@ -801,7 +855,8 @@ pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: Lost) -> 
     let (they, were) = if count == 1 { ("It", "was") } else { ("They", "were") };
     let lost = match lost {
         Lost::Uncommitted => format!("{they} {were} {NEVER_COMMITTED}."),
-        Lost::Applied => format!("{they} {were} not committed and {were} {APPLIED_ALREADY}."),
+        Lost::Applied => format!("{they} {were} not committed, but {APPLIED_ALREADY}."),
+        Lost::Disputed => "The nodes have already disagreed on which entries count.".to_string(),
         Lost::Committed if count == 1 => {
             "It was committed, so it must never be removed.".to_string()
         }
@@ -816,12 +871,17 @@ pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: Lost) -> 
     )
 }
 
-pub fn old_term(who: NodeId, term: u32, entry: Position, (have, nodes): (usize, usize)) -> String {
+pub fn old_term(
+    who: NodeId,
+    term: u32,
+    entry: Position,
+    (have, cluster): (usize, Cluster),
+) -> String {
     format!(
-        "{} have entry {}, of term {}. {} leads term {term} and does not commit it yet: a node \
-         whose last entry is of a later term could still be elected and replace it. Only an entry \
-         of its own term settles that.",
-        of(have, nodes),
+        "{} entry {}, of term {}. {} leads term {term} and does not commit it by counting copies, \
+         because a majority alone does not always protect an entry of an earlier term. It needs an \
+         entry of its own term for that.",
+        capital(&cluster.subject(have, HAS)),
         entry.index,
         entry.term,
         node(who)
@@ -838,8 +898,8 @@ pub fn snapshot(who: NodeId, index: u32, keeps_sessions: bool) -> String {
 
 pub fn installed(who: NodeId, index: u32) -> String {
     format!(
-        "{} is so far behind that the leader no longer has the entries it lacks. It takes over the \
-         state as of entry {index} instead.",
+        "The leader no longer has the entries that it would send next. {} takes over the state as \
+         of entry {index} instead.",
         node(who)
     )
 }
@@ -868,27 +928,39 @@ pub struct Left {
     pub log: LogOnDisk,
 }
 
-/// What a crash means for the others.
+/// The nodes that are left after a crash. Each count is of voters that work.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Others {
     /// There are none.
     None,
-    /// So many are left, and none acts in its place.
+    /// Without replication, each of them acts alone.
     ForThemselves(usize),
-    /// They are fewer than this majority.
-    TooFew(usize, usize),
-    /// They have to elect another leader.
-    WithoutLeader,
-    /// They go on.
-    GoOn(usize),
+    /// They are fewer than a majority.
+    TooFew(usize),
+    /// They are a majority, but none of them is connected to one.
+    Separated(usize),
+    /// One of them is connected to a majority.
+    Majority(usize),
+}
+
+fn others(others: Others, cluster: Cluster) -> String {
+    let working = |up| format!("{} working", capital(&cluster.subject(up, IS)));
+    let needed = majority(cluster.size);
+    match others {
+        Others::None => "It is the only node, so nothing is decided while it is down.".to_string(),
+        Others::ForThemselves(up) => format!("{}, and no node takes over for it.", working(up)),
+        Others::TooFew(up) => format!("{}, {TOO_FEW} {needed}.", working(up)),
+        Others::Separated(up) => format!("{}, {SEPARATED} of {needed}.", working(up)),
+        Others::Majority(up) => format!("{}, {MAJORITY_LEFT}.", working(up)),
+    }
 }
 
 /// What is on the disk of a crashed node, as a sentence.
 fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
-        LogOnDisk::UpTo(0) => Some("nothing of its log is".to_string()),
-        LogOnDisk::UpTo(index) => Some(format!("of its log only the part up to entry {index} is")),
+        LogOnDisk::UpTo(0) => Some("its log was not saved".to_string()),
+        LogOnDisk::UpTo(index) => Some(format!("its log was saved only up to entry {index}")),
         LogOnDisk::Damaged => Some("the disk with its log is damaged".to_string()),
     };
     let lost = "everything in memory is lost";
@@ -908,29 +980,15 @@ fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
     }
 }
 
-/// `votes` tells whether nodes have terms and votes at all.
-pub fn crash(who: NodeId, has: Left, votes: bool, others: Others, nodes: usize) -> String {
-    let then = match others {
-        Others::ForThemselves(1) => "1 node is left, and it does not act in its place.".to_string(),
-        Others::ForThemselves(up) => format!("{up} nodes are left, and none acts in its place."),
-        Others::None => "It is the only node, so nothing is decided until it restarts.".to_string(),
-        Others::TooFew(..) if nodes == 1 => {
-            "No other node votes, so nothing is decided until it restarts.".to_string()
-        }
-        Others::GoOn(1) => "The one node that votes can go on without it.".to_string(),
-        Others::TooFew(up, needed) => format!(
-            "Only {up} of {nodes} nodes can work, and a majority is {needed}. Until one restarts, \
-             no leader can be elected and nothing new is committed."
-        ),
-        Others::WithoutLeader => {
-            "It was the leader, so the others can elect another one when they miss its messages."
-                .to_string()
-        }
-        Others::GoOn(up) => {
-            format!("The other {up} nodes are still a majority and can go on without it.")
-        }
-    };
-    format!("{} crashes. {} {then}", node(who), left(has, votes))
+/// `votes` tells whether nodes have terms and votes at all; `led` is the term that the node led.
+pub fn crash(
+    (who, led): (NodeId, Option<u32>),
+    has: Left,
+    votes: bool,
+    (rest, cluster): (Others, Cluster),
+) -> String {
+    let role = led.map_or(String::new(), |term| format!(", the leader of term {term},"));
+    format!("{}{role} crashes. {} {}", node(who), left(has, votes), others(rest, cluster))
 }
 
 /// What a new leader has of the entries that were committed before.
@@ -949,6 +1007,7 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: Inherits) 
     let all = match committed {
         0 => "No entry was committed before.".to_string(),
         1 => "Its log has the entry that was committed.".to_string(),
+        2 => "Its log has both entries that were committed.".to_string(),
         _ => format!("Its log has all {} that were committed.", entries(committed)),
     };
     let has = match inherits {
@@ -980,13 +1039,8 @@ pub fn goes_on(
     )
 }
 
-pub fn too_few(who: NodeId, (up, nodes): (usize, usize), needed: usize) -> String {
-    let work = if up == 1 { "works" } else { "work" };
-    format!(
-        "{} crashes, too. {up} of {nodes} nodes {work}, and a majority is {needed}. Until enough \
-         restart, no leader can be elected and nothing new is committed.",
-        node(who)
-    )
+pub fn too_few(who: NodeId, up: usize, cluster: Cluster) -> String {
+    format!("{} crashes, too. {}", node(who), others(Others::TooFew(up), cluster))
 }
 
 /// What a node does with its log when it restarts.
@@ -1050,12 +1104,11 @@ pub fn caught_up(
     let who = node(who);
     let how = match how {
         CaughtUp::ByLog => format!(
-            "{who} has applied every entry up to {index} in order: first those from its own disk, \
-             then those that it was sent."
+            "{who} has applied the log in order up to entry {index}, as far as the leader has."
         ),
-        CaughtUp::BySnapshot => {
-            format!("With the leader's snapshot {who} has the state as of entry {index}.")
-        }
+        CaughtUp::BySnapshot => format!(
+            "{who} has taken over a leader's snapshot and now has the state as of entry {index}."
+        ),
     };
     let everywhere = if is_everywhere { EVERYWHERE } else { "" };
     format!("{how} In its copy the machine is {status}{everywhere}.")
@@ -1064,29 +1117,30 @@ pub fn caught_up(
 pub fn unreadable(who: NodeId, number: u32, replication: Replication) -> String {
     let then = match replication {
         Replication::Raft => {
-            "With an empty log it could help to elect a leader that lacks committed entries, so it \
-             takes no part until a person repairs it"
+            "With an empty log it could help to elect a leader that lacks committed entries, so \
+             such a node takes no part until a person repairs it"
         }
-        Replication::None => "It does nothing until a person repairs it",
+        Replication::None => "Such a node does nothing until a person repairs it",
     };
     format!(
-        "{} cannot read its log after its restart. {then}. Event {number} of the event stream \
-         tells the operators.",
+        "{} could not read its log after its restart. {then}. Event {number} of the event stream \
+         reports that.",
         node(who)
     )
 }
 
-pub fn complete(who: NodeId, index: u32) -> String {
+pub fn complete(who: NodeId) -> String {
     format!(
-        "{} has a new disk and has been sent everything up to entry {index} again. From now on it \
-         may stand for election.",
+        "{} has a new disk, and its log is now as up to date as the one that it lost. The loss no \
+         longer keeps it from standing for election.",
         node(who)
     )
 }
 
 /// `guarantee` is what breaks, and `without` what the nodes do that they should not.
 pub fn broken_rule(guarantee: &str, why: &str, without: &[&str]) -> String {
-    format!("“{guarantee}” breaks: {why}. {RULE_IS_OFF}: {}.", listed(without))
+    let off = if without.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
+    format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(without))
 }
 
 // Figures 7 and 8 of the Raft paper.

@@ -1,0 +1,53 @@
+//! Event captions that depend on the state of the cluster, and replace the generic sentence.
+
+use super::{Now, applied_by, name};
+use crate::lesson::text::{arrives, goes_off, is_on_disk};
+use crate::patterns::kit::faults::crashed;
+use crate::patterns::state_machine_replication::message::{Command, Note};
+use crate::patterns::state_machine_replication::text::{self, Forgotten};
+use crate::sim::{Event, NodeId, Outcome};
+
+/// Returns the caption of this step, or `None` if the generic one is right.
+pub(in super::super) fn caption(now: &Now<'_>) -> Option<String> {
+    let caption = command(now).or_else(|| alert_answered(now));
+    let Some((who, forgotten)) = crashed(now).and_then(|who| Some((who, forgotten(now, who)?)))
+    else {
+        return caption;
+    };
+    let who = name(now, who);
+    let step = match &now.step.event {
+        Some(Event::Fault(_)) => return Some(text::crashes_and_forgets(&who, &forgotten)),
+        Some(Event::Deliver { from, message, .. }) => arrives(message, &name(now, *from), &who),
+        Some(Event::Timer { timer, .. }) => goes_off(&who, timer),
+        Some(Event::Forced { .. }) => is_on_disk(&who),
+        _ => caption.clone()?,
+    };
+    Some(text::forgets_in_step(&caption.unwrap_or(step), &forgotten))
+}
+
+fn command(now: &Now<'_>) -> Option<String> {
+    let (who, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
+    let is_repaired = now.notes().any(|(_, note)| matches!(note, Note::Repaired { .. }));
+    if *command == Command::Repair && !is_repaired {
+        return Some(text::needs_no_repair(&name(now, who)));
+    }
+    Some(text::asked(&name(now, who), command))
+}
+
+/// Names the nodes that have applied an alert when it is answered, because the story asks for them.
+fn alert_answered(now: &Now<'_>) -> Option<String> {
+    let (from, to, message) = now.arrived().filter(|_| now.protocol.nodes > 1)?;
+    let (have, running) = applied_by(now)?;
+    Some(text::alert_answered(&name(now, to), message, from, (&have, running)))
+}
+
+/// Returns the requests that a crashed node had accepted and kept only in memory.
+fn forgotten<'n>(now: &Now<'n>, who: NodeId) -> Option<Forgotten<'n>> {
+    let node = now.world.node(who);
+    if let Some(client) = node.client() {
+        let (open, queued) = (client.open?.sequence, client.queue.len());
+        return Some(Forgotten::Requests { open, queued });
+    }
+    let queue = &node.server()?.lead()?.changes.0.queue;
+    (!queue.is_empty()).then_some(Forgotten::Changes(queue))
+}

@@ -1,0 +1,163 @@
+//! Captions state facts: examples that were false, and every part's text at every step of runs with
+//! partitions, pauses, membership changes and several rules off.
+
+use super::nemesis::Storm;
+use super::run;
+use super::told::{PREMISES, Premise, UGLY, few};
+use crate::lesson::Lesson;
+use crate::patterns::state_machine_replication::algorithm::{ALL_RULES, Line, names_left_out};
+use crate::patterns::state_machine_replication::message::Note;
+use crate::patterns::state_machine_replication::state::Role;
+use crate::patterns::state_machine_replication::story::{self, Now};
+use crate::patterns::state_machine_replication::text::story as text;
+use crate::sim::NodeId;
+use crate::sim::random::{Random, Tag, below};
+use std::collections::BTreeSet;
+
+const CALM: &str = "latency=constant&skip=all";
+/// Number of steps of a storm whose captions are checked.
+const STEPS: u32 = 1_500;
+
+/// Returns the text of part `id`, if the run came to it.
+fn part(more: &str, id: &str) -> Option<String> {
+    let mut parts = run(&format!("{CALM}&{more}")).beats.into_iter();
+    parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
+}
+
+#[track_caller]
+fn says(more: &str, id: &str, words: &str) {
+    let text = part(more, id).unwrap_or_else(|| panic!("{id} is not told: {more}"));
+    assert!(text.contains(words), "{more}: {text}");
+}
+
+#[test]
+fn a_crash_is_described_by_who_works_and_who_is_connected() {
+    says("nodes=3&do=400ms.split.A.B,C~500ms.crash.B", "crash", text::SEPARATED);
+    says("nodes=3&do=400ms.cut.A-B~500ms.crash.C", "leader-crash", text::SEPARATED);
+    says("nodes=3&do=400ms.pause.A~500ms.crash.B", "crash", text::TOO_FEW);
+    says("nodes=3&do=400ms.cut.A-B~500ms.crash.B", "crash", text::MAJORITY_LEFT);
+}
+
+#[test]
+fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
+    assert_eq!(part("reads=lease&delay=70ms&election_most=600ms", "lease"), None);
+    assert!(part("reads=lease&delay=30ms&election_most=600ms", "lease").is_some());
+}
+
+#[test]
+fn a_lost_election_names_the_reasons_that_the_voters_gave() {
+    let removed = "nodes=3&prevote=off&check_quorum=off&do=400ms.remove.C.A";
+    let text = part(removed, "no-winner").expect("the removed node stands");
+    assert!(text.contains("log is not up to date") && !text.contains("voted for"), "{text}");
+    says("prevote=off&election_most=150ms", "no-winner", "already voted for another candidate");
+}
+
+#[test]
+fn a_single_voter_is_singular() {
+    says("nodes=2&do=400ms.remove.B.B", "removed", "now Node A votes.");
+    says("nodes=2&standby=1", "factory", "1 node runs");
+    says("nodes=2&do=400ms.alert.S1~425ms.remove.B.B", "commits", "the only voter has");
+    says("nodes=2&do=400ms.remove.B.B", "old-term", "The only voter has entry 2");
+}
+
+#[test]
+fn a_repair_without_effect_says_so() {
+    let trace = run(&format!("{CALM}&do=400ms.repair.A"));
+    assert!(trace.records.iter().all(|record| !record.text.contains("new disk")));
+}
+
+/// Number of working voters, the most of them that one of them reaches, and the majority.
+fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
+    let (world, voters) = (now.world, now.protocol.electorate(now.world));
+    let works = |id: &NodeId| {
+        world.is_up(*id) && world.node(*id).server().is_some_and(|it| it.role != Role::Halted)
+    };
+    let up: Vec<NodeId> = voters.iter().filter(works).collect();
+    let linked = |a: NodeId, b: NodeId| a == b || world.reaches(a, b) && world.reaches(b, a);
+    let reach = up.iter().map(|a| up.iter().filter(|b| linked(*a, **b)).count()).max();
+    (up.len(), reach.unwrap_or(0), voters.majority())
+}
+
+/// Further clauses, each with the condition under which it is true.
+const MORE: &[(&str, Premise)] = &[
+    (text::MAJORITY_LEFT, |now| matches!(survivors(now), (_, reach, needed) if reach >= needed)),
+    (
+        text::SEPARATED,
+        |now| matches!(survivors(now), (up, reach, needed) if reach < needed && up >= needed),
+    ),
+    (text::TOO_FEW, |now| matches!(survivors(now), (up, _, needed) if up < needed)),
+    ("has a lease until", |now| {
+        let who = now.arrived().expect("an answer arrives").1;
+        let lead = now.world.node(who).server().and_then(|server| server.lead());
+        let until = lead.and_then(|lead| lead.lease.0.until).expect("a lease");
+        now.world.slot(who).clock.when(until) > now.step.time
+            && now.protocol.keeps(Line::QuorumCheck)
+    }),
+    (text::STAYS, |now| now.protocol.keeps_what_is_committed()),
+    (text::KEEPS_COMMITTED, |now| now.protocol.keeps_what_is_committed()),
+    (text::CHANGE_IS_COMMITTED, |now| now.protocol.keeps(Line::CommittedOnly)),
+    (text::RULE_IS_OFF, |now| names_left_out(now.protocol).count() == 1),
+    (text::RULES_ARE_OFF, |now| names_left_out(now.protocol).count() > 1),
+    ("No other node votes, so it stands", |now| {
+        let mut stand = now.notes().filter(|(_, note)| matches!(note, Note::Stands { .. }));
+        stand.all(|(who, _)| {
+            let server = now.world.node(who).server().expect("a node with a log");
+            now.protocol.voters(server).iter().all(|id| id == who)
+        })
+    }),
+];
+
+/// Words of forecasts and of counts that do not agree.
+const NEVER: &[&str] =
+    &[" will ", "can go on", "tries again", "node have", "voter have", " 0 of ", " 0 nodes"];
+
+/// Returns the `off` parameter of storm `number`: up to four rules.
+fn rules_off(number: u64) -> String {
+    let mut rng = Random::stream(number, Tag::Test, [12, 0, 0]);
+    let rule = |_| ALL_RULES[below(&mut rng, ALL_RULES.len() as u64) as usize].line;
+    let off: BTreeSet<&str> = (0..number % 5).map(rule).collect();
+    if off.is_empty() { String::new() } else { format!("&off={}", Vec::from_iter(off).join("~")) }
+}
+
+#[test]
+fn captions_are_true_under_the_nemesis_with_several_rules_off() {
+    let runs = std::env::var("STORMS").map_or(100, |runs| runs.parse().expect("a number"));
+    let (mut wrong, mut said) = (Vec::new(), BTreeSet::new());
+    for number in 0..runs {
+        let storm = Storm::new(number, &rules_off(number));
+        let mut parts = storm.raft.beats();
+        storm.play(|now| {
+            if now.step.index > STEPS {
+                return;
+            }
+            let mut texts: Vec<String> = story::caption(now).into_iter().collect();
+            texts.extend(now.notes().map(|(_, note)| note.to_string()));
+            let mut fail = |what: &str, text: &str| {
+                wrong.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));
+            };
+            parts.retain(|part| {
+                // Its check of every guarantee is too slow for whole runs.
+                let is_due = part.title != "broken-rule" || now.step.index < STEPS / 5;
+                let Some(text) = (part.when)(now) else { return is_due };
+                for (clause, premise) in PREMISES.iter().chain(MORE) {
+                    if text.contains(clause) {
+                        said.insert(*clause);
+                        if !premise(now) {
+                            fail(clause, &text);
+                        }
+                    }
+                }
+                texts.push(text);
+                // These parts would repeat themselves at every later step.
+                !["broken-rule", "applied", "all-stopped"].contains(&part.title)
+            });
+            for text in &texts {
+                let words = NEVER.iter().chain(UGLY).filter(|words| text.contains(**words));
+                words.for_each(|words| fail(words, text));
+            }
+        });
+    }
+    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), few(&wrong));
+    let unsaid: Vec<_> = MORE.iter().map(|it| it.0).filter(|it| !said.contains(it)).collect();
+    assert!(unsaid.is_empty(), "these runs never say {unsaid:?}");
+}

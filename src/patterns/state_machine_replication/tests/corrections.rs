@@ -1,0 +1,156 @@
+//! Regression tests for wrong results of released versions: stale reads, runs that ended early and
+//! requests that were lost without notice.
+
+use super::alone::Alone;
+use super::{Played, run};
+use crate::lesson::Trace;
+use crate::lesson::digest::{Reproduced, compare};
+use crate::lesson::trace::Standing;
+use crate::patterns::state_machine_replication::guarantees::{LINEARIZABLE, STOPPED};
+use crate::patterns::state_machine_replication::log::Position;
+use crate::patterns::state_machine_replication::machine::{Ask, Status};
+use crate::patterns::state_machine_replication::message::{Course, Message, Note};
+use crate::patterns::state_machine_replication::rules::{Answer, Round};
+use crate::patterns::state_machine_replication::voters::Change;
+use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
+use crate::sim::simulation::End;
+use crate::sim::{NodeId, Span, Time};
+
+const CALM: &str = "latency=constant&skip=all";
+const A: NodeId = NodeId(0);
+const B: NodeId = NodeId(1);
+const C: NodeId = NodeId(2);
+
+/// A heartbeat of term 1 is rejected while its sender leads term 2. Then that leader is isolated.
+const LATE_HEARTBEAT: &str = "nodes=3&seed=2&do=0.delay.B-C.28.600ms~500ms.read.OP~1.6s.crash.B~\
+    1.601s.restart.B~2.2s.split.B,OP.A,C,S1~2.45s.alert.S1~2.6s.read.OP";
+
+fn calm(more: &str) -> Played {
+    Played::new(&format!("{CALM}&{more}"))
+}
+
+fn caption(trace: &Trace, ms: u64) -> &str {
+    &trace.record(trace.event_at(Time(ms * 1_000))).text
+}
+
+#[test]
+fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
+    let played = calm(LATE_HEARTBEAT);
+    assert_eq!(played.times("B", |note| matches!(note, Note::Leads { .. })).len(), 2);
+    let answers = played.times("B", |note| matches!(note, Note::ReadReplies { .. }));
+    assert!(matches!(answers[..], [first] if first < 1_600_000), "{answers:?}");
+    let reads_running = |note: &Note| match note {
+        Note::Answered { ask: Ask::Read, view, .. } => view.status == Status::Running,
+        _ => false,
+    };
+    assert_eq!(played.all(reads_running).len(), 1);
+    holds(&played.trace, LINEARIZABLE);
+    keeps_its_promises(&played.trace);
+}
+
+#[test]
+fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
+    let shared = "f437-B3QpdSxAHyBFfgnPYt7TTE3NK7Zfq08XhrsPWi2Na2CUizh7oPjbaPEWv1IGqv8pT_dl";
+    assert!(matches!(compare(shared, &calm(LATE_HEARTBEAT).trace), Reproduced::Earlier(_)));
+    let other = run(&format!("{CALM}&nodes=3&seed=2"));
+    assert!(matches!(compare(shared, &other), Reproduced::Differs(..)));
+}
+
+/// A delayed response moves a follower into the candidate's term while a lease relies on it.
+#[test]
+fn a_follower_protects_a_lease_in_the_term_of_the_candidate() {
+    let mut follower = Alone::new("nodes=3&force=off&prevote=off&reads=lease", 1, &[]);
+    let prev = Position::default();
+    follower.hear(B, Message::Append { term: 1, prev, entries: Vec::new(), commit: 0, round: 1 });
+    follower.hear(C, Message::Voted { term: 2, answer: Answer::No, round: Round::Real });
+    assert_eq!(follower.server().term, 2);
+    let request = Message::Vote { term: 2, last: prev, round: Round::Real };
+    follower.pass(Span::ms(149));
+    assert_eq!(follower.hear(C, request.clone()).server().vote, None);
+    follower.pass(Span::ms(1));
+    assert_eq!(follower.hear(C, request).server().vote, Some(C));
+}
+
+#[test]
+fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
+    for more in [
+        "nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1",
+        // The sensor tries four crashed nodes before it finds the leader.
+        "nodes=9&do=0.crash.A~0.crash.B~0.crash.C~0.crash.D~1s.alert.S1",
+        "do=0.drop.ES-DB.1~0.drop.ES-DB.2~400ms.alert.S1",
+        // The sensor has stopped keeping the run alive with its retries by then.
+        "do=400ms.split.S1~410ms.alert.S1~9.15s.heal",
+    ] {
+        let played = calm(more);
+        assert_eq!(metric(&played.trace, "events"), Some(1.0), "{more}");
+        assert_eq!(metric(&played.trace, "answered"), Some(1.0), "{more}");
+        assert_eq!(played.all(|note| matches!(note, Note::Took { .. })).len(), 2, "{more}");
+    }
+}
+
+#[test]
+fn a_run_goes_on_until_a_restarted_node_has_caught_up() {
+    let more = "workload=steady&sensors=4&nodes=3&batch=1&force=off&snapshot=off&\
+                heartbeat=140ms&do=300ms.crash.A~6s.alert.S1~7s.restart.A";
+    let trace = calm(more).trace;
+    assert!(matches!(standing(&trace, STOPPED), Standing::Reached(_)));
+}
+
+#[test]
+fn a_run_does_not_wait_for_work_that_is_blocked() {
+    for fault in ["crash.ES", "pause.DB", "cut.ES-C", "cut.ES-OP", "crash.A", "split.C,S1"] {
+        let trace = calm(&format!("do=400ms.{fault}~410ms.alert.S1")).trace;
+        let usual = if fault.starts_with("split") { 7_000_000 } else { 1_500_000 };
+        assert_eq!(trace.end, End::Settled, "{fault}");
+        assert!(trace.record(trace.last()).time.0 < usual, "{fault}");
+    }
+}
+
+#[test]
+fn a_run_that_ended_early_only_grows() {
+    let trace = calm("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;
+    let shared = "f59-vWFtqmCcukEslgq4RMgu55v0Q14vZqUW7rRJ5vIe-T9Ujeka5DMmKmdz2BqnJLE";
+    assert_eq!(compare(shared, &trace), Reproduced::Yes);
+}
+
+#[test]
+fn a_leader_that_steps_down_reports_each_queued_change() {
+    for more in [
+        "do=400ms.remove.C.C~401ms.remove.C.A",
+        "do=399ms.split.C~400ms.remove.C.B~401ms.remove.C.A",
+        "check_quorum=off&do=399ms.split.C~400ms.remove.C.B~401ms.remove.C.A~1s.heal",
+    ] {
+        let played = calm(more);
+        let dropped = Note::Reconfigures { change: Change::Remove(A), course: Course::Dropped };
+        let steps_down = played.time("C", |note| matches!(note, Note::StepsDown { .. }));
+        assert_eq!(played.times("C", |note| *note == dropped), [steps_down], "{more}");
+        assert!(dropped.to_string().contains("must be requested again"));
+    }
+}
+
+#[test]
+fn a_crash_reports_the_requests_that_were_only_in_memory() {
+    let queued = "do=400ms.remove.C.B~401ms.remove.C.A";
+    let trace = calm(&format!("{queued}~402ms.crash.C")).trace;
+    assert!(caption(&trace, 402).contains("remove Node A, which must be requested again"));
+    let trace = calm(&format!("{queued}~402ms.crash.C.0~403ms.add.C.B~404ms.cut.A,D,E-C")).trace;
+    let both = "remove Node A and add Node B, which must be requested again";
+    assert!(trace.records.iter().any(|record| record.text.contains(both)));
+    let trace = calm("do=400ms.alert.S1~401ms.alert.S1~402ms.crash.S1").trace;
+    assert!(caption(&trace, 402).contains("#1 and 1 request that it has not sent"));
+}
+
+/// Node A may be removed only after Node B is added, and Node B never copies the log.
+#[test]
+fn a_change_that_relied_on_an_abandoned_one_is_reported() {
+    let played = calm("nodes=2&standby=1&do=0.crash.B~400ms.add.A.B~401ms.remove.A.A");
+    let stays = Note::Reconfigures { change: Change::Remove(A), course: Course::LastVoter };
+    assert!(played.has(|note| *note == stays));
+}
+
+#[test]
+fn a_node_that_waits_for_repair_reports_a_forwarded_change() {
+    let played = calm("do=390ms.damage.C~400ms.crash.C~401ms.restart.C~402ms.remove.A.B");
+    let refused = Note::Reconfigures { change: Change::Remove(B), course: Course::NoLeader };
+    assert_eq!(played.times("C", |note| *note == refused).len(), 1);
+}

@@ -1,0 +1,210 @@
+//! Safety and completeness of runs under the nemesis. `STORMS` overrides the number of runs.
+
+use super::nemesis::Storm;
+use crate::patterns::kit::faults::crashed;
+use crate::patterns::state_machine_replication::guarantees::LINEARIZABLE;
+use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::message::{Course, Message, Note};
+use crate::patterns::state_machine_replication::story::Now;
+use crate::patterns::state_machine_replication::{Raft, story};
+use crate::sim::simulation::End;
+use crate::sim::{NodeId, Protocol, When, World};
+use std::collections::{BTreeMap, VecDeque};
+
+/// How often the runs reached the situations that the nemesis aims at.
+#[derive(Debug, Default)]
+struct Coverage {
+    reads: u32,
+    reelections: u32,
+    /// Messages of a leader's earlier term that arrived while it led again.
+    from_earlier_reign: u32,
+    dropped_changes: u32,
+}
+
+impl Coverage {
+    fn count(&mut self, now: &Now<'_>) {
+        let history = now.world.history();
+        for (who, note) in now.notes() {
+            match note {
+                Note::Answered { ask: Ask::Read, .. } => self.reads += 1,
+                Note::Leads { .. } => {
+                    self.reelections +=
+                        u32::from(history.leaders.values().nth_back(1) == Some(&who));
+                }
+                Note::Reconfigures { course: Course::Dropped, .. } => self.dropped_changes += 1,
+                _ => {}
+            }
+        }
+        if let Some((from, _, Message::Append { term, .. })) = now.arrived() {
+            self.from_earlier_reign += u32::from(history.leading.get(&from) > Some(term));
+        }
+    }
+}
+
+/// A staleness oracle without a bound on the history: the count of alerts only grows, so an answer
+/// has at least the count of every answer that arrived before its request was sent.
+#[derive(Default)]
+struct Freshness {
+    seen: u32,
+    floors: BTreeMap<NodeId, u32>,
+}
+
+impl Freshness {
+    fn check(&mut self, now: &Now<'_>) -> Result<(), String> {
+        for (who, note) in now.notes() {
+            match note {
+                Note::Asked { .. } => drop(self.floors.insert(who, self.seen)),
+                Note::Answered { view, .. } if view.alerts < self.floors[&who] => {
+                    return Err(format!("stale: {} alerts of {}", view.alerts, self.floors[&who]));
+                }
+                Note::Answered { view, .. } => self.seen = self.seen.max(view.alerts),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Checks the read-index rule from the messages: before a leader answers a read, a majority must
+/// have received a message of its term that it sent after it took the read.
+#[derive(Default)]
+struct Confirmations {
+    /// The steps at which each leader took its open reads, oldest first.
+    open: BTreeMap<NodeId, VecDeque<u32>>,
+    /// The step that sent the newest message that a follower took, by leader and follower.
+    newest: BTreeMap<(NodeId, NodeId), u32>,
+}
+
+impl Confirmations {
+    fn check(&mut self, now: &Now<'_>) -> Result<(), String> {
+        let server = |id: NodeId| now.world.node(id).server().expect("a node with a log");
+        if let Some((from, to, Message::Append { term, .. } | Message::Install { term, .. })) =
+            now.arrived()
+            && let Some(flight) = now.step.flight.filter(|_| *term == server(to).term)
+        {
+            let newest = self.newest.entry((from, to)).or_default();
+            *newest = now.flights[flight as usize].sent_by.max(*newest);
+        }
+        let voters_change = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
+        for (who, note) in now.notes() {
+            let open = self.open.entry(who).or_default();
+            match note {
+                Note::Leads { .. } => open.clear(),
+                Note::Reads { .. } => open.push_back(now.step.index),
+                Note::ReadReplies { .. } => {
+                    let Some(taken) = open.pop_front().filter(|_| !voters_change) else { continue };
+                    let voters = now.protocol.voters(server(who));
+                    let confirms =
+                        |id: &NodeId| *id == who || self.newest.get(&(who, *id)) >= Some(&taken);
+                    if voters.iter().filter(confirms).count() < voters.majority() {
+                        return Err("a read is answered without a majority".to_string());
+                    }
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Checks that a queued membership change never disappears without a note or a caption.
+fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), String> {
+    for id in now.protocol.servers() {
+        let lead = now.world.node(id).server().and_then(|server| server.lead());
+        let held = lead.map_or(0, |lead| lead.changes.0.queue.len());
+        let has_crashed = crashed(now) == Some(id);
+        let is_leading = now.world.history().leading.contains_key(&id);
+        let before = std::mem::replace(&mut queued[id.index()], if is_leading { held } else { 0 });
+        let is_told = || story::caption(now).is_some_and(|it| it.contains("requested again"));
+        let settles = |(_, note): &(NodeId, &Note)| {
+            matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })
+        };
+        let is_silent = match has_crashed {
+            true => held > 0 && !is_told(),
+            false => before > held + now.notes().filter(settles).count(),
+        };
+        if is_silent {
+            return Err(format!("a change queued at {id:?} is dropped silently"));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a healed run did not end while its leader had work left.
+fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String> {
+    if !matches!(end, End::Settled | End::Waiting) {
+        return Err(format!("the run ends with {end:?}"));
+    }
+    let history = world.history();
+    let Some((leader, _)) = history.leading.iter().max_by_key(|(_, term)| **term) else {
+        return Ok(());
+    };
+    let server = world.node(*leader).server().expect("a node with a log");
+    let events = history.deliveries.items().len();
+    let is_taken = |id: NodeId| history.deliveries.taken(id) as usize == events;
+    let has_transitions = |id: NodeId| {
+        world.node(id).server().is_some_and(|it| it.machine.transitions.len() >= events)
+    };
+    let is_done = server.machine.transitions.len() <= events
+        && [raft.database(), raft.operators()].into_iter().all(is_taken)
+        && (server.commit < server.log.last().index
+            || raft.voters(server).iter().all(has_transitions));
+    if is_done { Ok(()) } else { Err("the run ends with work left".to_string()) }
+}
+
+/// Plays one storm and returns its first violation.
+fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> {
+    let storm = Storm::new(number, more);
+    let raft = &storm.raft;
+    let mut properties = raft.properties();
+    // `Freshness` replaces the linearizability search, which gives up on long histories.
+    properties.retain(|it| {
+        it.when == When::Always && (it.promised)(raft).is_ok() && it.name != LINEARIZABLE
+    });
+    let (mut freshness, mut queued) = (Freshness::default(), vec![0; raft.nodes.into()]);
+    let mut confirmations = Confirmations::default();
+    let mut check = |now: &Now<'_>| {
+        freshness.check(now)?;
+        confirmations.check(now)?;
+        changes_are_accounted_for(now, &mut queued)?;
+        if now.notes().next().is_none() {
+            return Ok(());
+        }
+        properties.iter().try_for_each(|it| {
+            (it.holds)(raft, now.world).map_err(|why| format!("{}: {why}", it.name))
+        })
+    };
+    let mut result = Ok(());
+    let (end, world) = storm.play(|now| {
+        coverage.count(now);
+        if result.is_ok() {
+            result = check(now).map_err(|why| format!("{why} at {}", now.step.time));
+        }
+    });
+    let result = result.and_then(|()| is_complete(raft, end, &world));
+    result.map_err(|why| format!("storm {number}: {why} ({})", storm.query))
+}
+
+#[test]
+fn no_guarantee_breaks_and_no_work_is_lost_under_the_nemesis() {
+    let runs = std::env::var("STORMS").map_or(400, |runs| runs.parse().expect("a number"));
+    let mut coverage = Coverage::default();
+    let wrong: Vec<String> = (0..runs).filter_map(|it| play(it, "", &mut coverage).err()).collect();
+    println!("{coverage:?}");
+    assert!(wrong.is_empty(), "{} of {runs}:\n{}", wrong.len(), wrong.join("\n"));
+    let Coverage { reads, reelections, from_earlier_reign, dropped_changes } = coverage;
+    assert!(reads > 5_000 && reelections > 300, "{coverage:?}");
+    assert!(from_earlier_reign > 200 && dropped_changes > 5, "{coverage:?}");
+}
+
+#[test]
+fn the_nemesis_finds_stale_reads_when_a_rule_is_off() {
+    for rule in ["ask-before-read", "lease-start"] {
+        let more = format!("&off={rule}");
+        let is_stale = |why: String| why.contains("stale") || why.contains("reads_alone");
+        let finds = |it: &u64| play(*it, &more, &mut Coverage::default()).is_err_and(is_stale);
+        let found = (0..400).find(finds);
+        println!("{rule}: {found:?}");
+        assert!(found.is_some(), "no stale read without {rule}");
+    }
+}

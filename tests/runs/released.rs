@@ -48,6 +48,7 @@ const CORRECTED: &[(&str, &str)] = &[
          932043us.deliver.M1-M1.1&skip=all",
         "SWIM members measured time on a clock that can be set",
     ),
+    ("/state-machine-replication?loss=20%&seed=3", "the run ended while work could still finish"),
 ];
 
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";

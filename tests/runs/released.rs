@@ -49,6 +49,13 @@ const CORRECTED: &[(&str, &str)] = &[
         "SWIM members measured time on a clock that can be set",
     ),
     ("/state-machine-replication?loss=20%&seed=3", "the run ended while work could still finish"),
+    (
+        "/two-phase-commit?protocol=three-phase&participants=3&amount=67842&balance=585791&\
+         concurrent=2&delay=102.367ms&force=380.324ms&vote_timeout=6.047246s&retry=2.101699s&\
+         mistake=send-early&loss=10.8%&dup=26.9%&seed=1417552929829166&\
+         do=2422394us.cut.N3,N3-N2~1088776us.transfer.C.N3.N1.114089~2509793us.heal&skip=all",
+        "three-phase commit ignored mistake=send-early",
+    ),
 ];
 
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";

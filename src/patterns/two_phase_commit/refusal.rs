@@ -30,7 +30,8 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
     match now.step.event {
         // The cause of a forced write is the step that asked for it.
         Some(Event::Forced { node, .. }) if node == who => {
-            if asked_at(&|step| Some(step) == now.step.cause) {
+            let answers_question = asked_at(&|step| Some(step) == now.step.cause);
+            if answers_question {
                 return Some(Refusal::Asked);
             }
         }

@@ -117,8 +117,7 @@ fn switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// A list to choose from. It is described by the element `{id}-hint`.
-pub fn choice(
+fn choice(
     editor: Editor,
     words: &'static [(&'static str, &'static str)],
     value: Value,

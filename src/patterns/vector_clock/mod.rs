@@ -16,7 +16,6 @@
 
 pub mod algorithm;
 mod cards;
-mod chapters;
 pub mod crdt;
 pub mod feed;
 pub mod guarantees;
@@ -25,7 +24,6 @@ mod laws;
 pub mod likes;
 mod measures;
 pub mod message;
-mod scene;
 pub mod server;
 pub mod slot;
 #[doc(hidden)]
@@ -35,10 +33,7 @@ mod tests;
 mod text;
 mod thread;
 
-use crate::draw::{Room, Scene};
-use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
-use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
     Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run, Study, Sweep,
@@ -314,14 +309,6 @@ impl Lesson for VectorClocks {
 
     fn algorithm(&self) -> Algorithm {
         algorithm::algorithm(self)
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&chapters::STORYBOARD)
-    }
-
-    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
-        scene::draw(self, shot, room)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

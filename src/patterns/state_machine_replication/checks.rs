@@ -275,7 +275,7 @@ pub(super) const CHECKS: &[Check] = &[
         &["remove.A.C"],
         removed!(),
         NOT_DEPOSED,
-        899,
+        890,
     ),
     holds(
         check("undisturbed"),

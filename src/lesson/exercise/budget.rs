@@ -7,7 +7,7 @@
 //! set.r,w          changing R and W, which counts 1 for each; set.r:5 says what it was
 //! ```
 //!
-//! Who may crash a node may restart it, and so on: to mend what oneself has broken is free.
+//! Repairing one's own faults is free: a budget that allows a crash also allows the restart.
 
 use super::Exercise;
 use crate::lesson::act::{self, CommandSpec};
@@ -48,8 +48,8 @@ pub struct Spent {
     pub refused: Vec<String>,
 }
 
-/// What mends what another word has broken.
-const MENDS: &[(&str, &[&str])] = &[
+/// Each repairing verb, with the fault verbs that it undoes.
+const REPAIRS: &[(&str, &[&str])] = &[
     ("restart", &["crash"]),
     ("resume", &["pause"]),
     ("heal", &["split", "cut"]),
@@ -80,9 +80,9 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('.').unwrap_or((rest, "")))
 }
 
-/// Whether an intervention only mends what another has broken.
-pub(super) fn mends(text: &str) -> bool {
-    verb_and_args(text).is_some_and(|(verb, _)| MENDS.iter().any(|(mend, _)| *mend == verb))
+/// Whether an intervention only repairs what another has broken.
+pub(super) fn repairs(text: &str) -> bool {
+    verb_and_args(text).is_some_and(|(verb, _)| REPAIRS.iter().any(|(repair, _)| *repair == verb))
 }
 
 /// "2 crashes", "1 lost message", "2 × Write".
@@ -152,10 +152,11 @@ impl Allowed {
 }
 
 impl Exercise {
-    /// Whether anything with this word can be allowed: it is in the budget, or mends what is.
+    /// Whether anything with this word can be allowed: it is in the budget, or repairs what is.
     pub fn allows(&self, verb: &str) -> bool {
-        let mended = MENDS.iter().find(|(mend, _)| *mend == verb).map_or(&[][..], |(_, it)| *it);
-        self.may.iter().any(|one| one.verb == verb || mended.contains(&one.verb.as_str()))
+        let repaired =
+            REPAIRS.iter().find(|(repair, _)| *repair == verb).map_or(&[][..], |(_, it)| *it);
+        self.may.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
     }
 
     /// What `link` has used, as far as it says so itself.
@@ -219,11 +220,11 @@ impl Spent {
             }
             return;
         }
-        let mends = MENDS.iter().find(|(mend, _)| *mend == verb).map(|(_, breaks)| *breaks);
+        let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
         // A link need not list its interventions in order of time.
         let own = |&(done, to): &(&str, &str)| {
             let whom = |text: &str| text.split('.').next().map(str::to_string);
-            mends.is_some_and(|breaks| breaks.contains(&done))
+            repairs.is_some_and(|breaks| breaks.contains(&done))
                 && (verb == "heal" || verb == "deliver" && to == args || whom(to) == whom(args))
         };
         if acts.iter().any(own) {
@@ -236,7 +237,7 @@ impl Spent {
         };
         let allowed = exercise.may.iter().filter(|one| one.verb == verb);
         let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();
-        self.refused.push(match mends {
+        self.refused.push(match repairs {
             Some(_) => format!("{verb}: nothing of one's own is to be mended there"),
             None if only.is_empty() => format!("{verb} is not allowed here"),
             None => format!("{verb} is not allowed here, only for {}", only.join(", ")),
@@ -250,8 +251,8 @@ impl Spent {
     }
 }
 
-/// Whether somebody has mended what the exercise broke.
-pub(super) fn mended(exercise: &Exercise, trace: &Trace) -> Option<String> {
+/// Returns a refusal if the student repaired a fault that is part of the exercise.
+pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
         let act = trace.record(event).act?;
         trace.acts.get(act as usize).map(|planned| planned.source)
@@ -270,14 +271,14 @@ pub(super) fn mended(exercise: &Exercise, trace: &Trace) -> Option<String> {
             }
             _ => matches!(source(stretch.from), Some(Source::Script(_) | Source::Given(_))),
         };
-        let mended = match stretch.kind {
+        let repaired = match stretch.kind {
             StretchKind::Down(_) | StretchKind::Cut(_) => true,
-            // To crash who is paused mends nothing.
+            // Crashing a paused node does not repair it.
             StretchKind::Paused(_) => !crashes(to),
             StretchKind::Skewed(_) | StretchKind::Slow(_) => false,
         };
         let by_hand = matches!(source(to), Some(Source::Link(_)));
-        (broken && mended && by_hand).then_some(to)
+        (broken && repaired && by_hand).then_some(to)
     })?;
     Some(format!("what the exercise has broken stays so: {}", trace.record(ended).text))
 }

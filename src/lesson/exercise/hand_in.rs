@@ -179,9 +179,9 @@ impl Marker {
         if let Some(reason) = complaint.as_ref().or(spent.refused.first()) {
             return (spent.count, Some(reason.clone()));
         }
-        let mends = |text: &String| budget::mends(text);
-        let mended = || budget::mended(&self.exercise, &lesson.run(link));
-        let refused = link.acts.iter().any(mends).then(mended);
+        let repairs = |text: &String| budget::repairs(text);
+        let repaired = || budget::repaired(&self.exercise, &lesson.run(link));
+        let refused = link.acts.iter().any(repairs).then(repaired);
         let Measured { metrics, verdicts, end } = lesson.measure(link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let spent = spent.with(refused.flatten());

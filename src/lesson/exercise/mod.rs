@@ -315,7 +315,7 @@ impl Exercise {
 
     /// What has come of the run of `link` so far.
     pub fn judge(&self, link: &Link, trace: &Trace, words: &Words<'_>) -> Attempt {
-        let spent = self.spent(link, words).with(budget::mended(self, trace));
+        let spent = self.spent(link, words).with(budget::repaired(self, trace));
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };

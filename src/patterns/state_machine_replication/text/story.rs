@@ -279,7 +279,7 @@ pub fn leads(
 pub enum NoWinner {
     /// The candidate's election timeout is over.
     TimedOut,
-    /// So many voters have rejected it that the rest are no majority.
+    /// The voters that have not rejected it can no longer form a majority.
     Outvoted,
 }
 

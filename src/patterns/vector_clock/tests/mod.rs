@@ -2,8 +2,8 @@
 //! Claims that need statistics are asserted over many seeds.
 
 mod algorithm;
-#[cfg(not(target_arch = "wasm32"))]
 mod captions;
+#[cfg(not(target_arch = "wasm32"))]
 mod data;
 mod failures;
 mod story;

@@ -41,6 +41,7 @@
 #[cfg(test)]
 extern crate self as patternscope;
 
+pub mod draw;
 pub mod guide;
 pub mod lesson;
 pub mod logs;

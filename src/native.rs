@@ -6,15 +6,16 @@ mod serve;
 mod site;
 mod threads;
 
+use crate::draw::Room;
 use crate::lesson::document::{Document, SeedLine, lecture};
 use crate::lesson::link::{LENGTH_MAX, length};
 use crate::lesson::mermaid::{caution, mermaid};
 use crate::lesson::shiviz::shiviz;
 use crate::lesson::{AnyLesson, Link, Trace};
 use crate::patterns::catalog;
-use crate::session::exactly;
 use crate::session::survey::Survey;
 use crate::session::variants::Variants;
+use crate::session::{Session, exactly};
 use crate::view::{Sheet, SpacetimeOptions, keepsake, svg};
 use std::io::{self, Write};
 use std::ops::Range;
@@ -23,6 +24,7 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 patternscope [--json | --mermaid | --shiviz | --svg | --seeds A..B | --variants NAME] <link>
+patternscope --scene [--narrow] <link>
 patternscope --sweep NAME <pattern>
 patternscope --check NAME <pattern>
 patternscope --grade <exercise> FILE
@@ -39,6 +41,8 @@ patternscope --pages FOLDER [URL]
   --shiviz        a log with vector clocks that ShiViz reads
   --svg           the space-time diagram of the whole run as an SVG picture, the playhead where
                   the link says, or at the end
+  --scene         the scene at the link's moment (at=) as an SVG picture; --narrow lays it out
+                  for a phone
   --seeds A..B    the link once for every seed from A to B, B not included; one JSON line each:
                   seed, metrics, verdicts, digest
   --variants NAME the link once for every value of this parameter, on the same luck, as a table:
@@ -77,6 +81,7 @@ enum Form {
     Mermaid,
     Shiviz,
     Svg,
+    Scene(Room),
     Seeds(Range<u64>),
     Variants(String),
     Sweep(String),
@@ -98,6 +103,7 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
 
 fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(), String> {
     let (mut form, mut link, mut args) = (Form::Text, None, args);
+    let mut is_narrow = false;
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "--help" | "-h" => return writeln!(out, "{USAGE}").map_err(|e| e.to_string()),
@@ -112,6 +118,8 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
             "--mermaid" => form = Form::Mermaid,
             "--shiviz" => form = Form::Shiviz,
             "--svg" => form = Form::Svg,
+            "--scene" => form = Form::Scene(Room::Wide),
+            "--narrow" => is_narrow = true,
             "--seeds" => form = Form::Seeds(seeds(args.next())?),
             "--variants" => form = Form::Variants(args.next().unwrap_or_default()),
             "--sweep" => form = Form::Sweep(args.next().unwrap_or_default()),
@@ -126,6 +134,10 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
             }
             _ => link = Some(Link::parse(&arg)),
         }
+    }
+    if is_narrow {
+        let Form::Scene(room) = &mut form else { return Err("--narrow needs --scene".to_string()) };
+        *room = Room::Narrow;
     }
     let catalog = catalog();
     if link.is_none() && matches!(&form, Form::Check(name) if name == prove::ALL) {
@@ -193,6 +205,13 @@ fn print(lesson: &dyn AnyLesson, link: &Link, form: Form, out: &mut impl Write) 
         Form::Svg => {
             let trace = lesson.run(link);
             write!(out, "{}", picture(&written(lesson, link, &trace), &trace))
+        }
+        Form::Scene(room) => {
+            let session = Session::open(&catalog(), link.clone()).expect("the pattern was found");
+            for complaint in session.complaints() {
+                eprintln!("patternscope: {complaint}");
+            }
+            write!(out, "{}", session.scene_svg(room, DRAWING_CSS))
         }
         Form::Variants(name) => {
             let link = &written(lesson, link, &lesson.run(link));

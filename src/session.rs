@@ -9,6 +9,7 @@ mod action;
 pub mod alternatives;
 pub mod blame;
 mod causality;
+mod chapters;
 pub mod columns;
 mod exercising;
 mod hint;
@@ -24,6 +25,7 @@ pub mod progress;
 mod recorded;
 mod rerun;
 pub mod rounds;
+mod scene;
 pub mod survey;
 #[cfg(test)]
 mod tests;
@@ -36,6 +38,7 @@ use crate::guide;
 use crate::lesson::cut::Cut;
 use crate::lesson::digest::{self, Reproduced};
 use crate::lesson::exercise::Exercise;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::trace::{NarratedPart, Question};
 use crate::lesson::{
     About, Catalog, CommandSpec, Complaint, Link, Params, Preset, Study, Trace, Values,
@@ -136,6 +139,11 @@ pub struct Session {
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
     complaints: Vec<Complaint>,
     pace: Pace,
+    storyboard: Option<&'static Storyboard>,
+    /// The index of the chapter that this run belongs to.
+    chapter: Option<usize>,
+    /// The number of the chapter's parts at the current event that are still to be told.
+    untold: usize,
 }
 
 /// Two sessions are equal when everything that can be seen is. A trace is never changed, so that
@@ -144,6 +152,7 @@ impl PartialEq for Session {
     fn eq(&self, other: &Session) -> bool {
         Rc::ptr_eq(&self.trace, &other.trace)
             && self.cursor == other.cursor
+            && self.untold == other.untold
             && self.from == other.from
             && self.seen == other.seen
             && self.playing == other.playing
@@ -186,11 +195,16 @@ impl Session {
         let lesson = catalog.get(&link.pattern)?;
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
-        let trace = Rc::new(catalog.run(&link)?);
+        let mut trace = catalog.run(&link)?;
         let shared = link.run.as_deref().map(|run| digest::compare(run, &trace));
         let pace = Pace::of(&trace);
         let commands = lesson.commands(&values);
         let link = exactly(&params, &commands, &trace, link);
+        let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
+        let chapter = storyboard.and_then(|storyboard| storyboard.chapter_of(&link));
+        if let Some((storyboard, index)) = storyboard.zip(chapter) {
+            trace.beats = storyboard.chapters[index].narrated();
+        }
         let session = Session {
             declared: Rc::new(Declared {
                 about: lesson.about(),
@@ -203,7 +217,7 @@ impl Session {
             cursor: 0,
             from: 0,
             // Who does something to a run sees all that comes of it.
-            seen: if link.acts.is_empty() { 0 } else { trace.last() },
+            seen: if link.acts.is_empty() || chapter.is_some() { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),
             selected: None,
@@ -216,14 +230,17 @@ impl Session {
             beside: None,
             cut: None,
             story: None,
-            exercise: catalog.exercise(&link).map(Rc::new),
+            exercise,
             refused: None,
             authorship: Authorship::Opened,
             notes: Vec::new(),
             answered: Vec::new(),
             complaints: Vec::new(),
             pace,
-            trace,
+            storyboard,
+            chapter,
+            untold: 0,
+            trace: Rc::new(trace),
             link,
         };
         Some(session.looked())
@@ -235,13 +252,23 @@ impl Session {
             return Session { refused: None, ..self.clone() }.update(catalog, action);
         }
         match action {
+            Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.untold > 0 => {
+                self.clone().leaving_untold(self.untold - 1)
+            }
+            Action::Beat(..=-1) if self.untold + 1 < self.parts_at(self.cursor) => {
+                self.clone().leaving_untold(self.untold + 1)
+            }
+            Action::Onward if self.after_chapter().is_some() => {
+                self.after_chapter().map_or_else(|| self.clone(), |link| self.opened(catalog, link))
+            }
             Action::Go(at) => self.clone().moved(at),
             Action::Step(by) => self.clone().moved(self.cursor.saturating_add_signed(by)),
+            Action::Beat(by @ 1..) => self.clone().moved(self.beat(by)).at_first_part(),
             Action::Beat(by) => self.clone().moved(self.beat(by)),
             Action::Home => self.clone().moved(0),
             Action::End => self.clone().moved(self.trace.last()),
             Action::TogglePlay => self.clone().toggled(),
-            Action::Onward if self.playing => self.clone().moved(self.next_stop()),
+            Action::Onward if self.playing => self.clone().moved(self.next_stop()).at_first_part(),
             Action::Onward if self.cursor == self.trace.last() => self.clone().closed(),
             Action::Onward => self.clone().toggled(),
             Action::Tick => self.clone().ticked(),
@@ -275,7 +302,7 @@ impl Session {
                     Some(_) => self.opened(catalog, self.set_free()),
                     None => self.clone(),
                 };
-                Session { story: Some(Rc::new(self.link.clone())), ..free }
+                Session { story: Some(Rc::new(self.link.clone())), untold: 0, ..free }
             }
             Action::BackToStory => match self.leads_to(&action) {
                 Some(link) => Session { story: None, ..self.opened(catalog, link) },
@@ -316,7 +343,7 @@ impl Session {
     }
 
     fn at(mut self, cursor: u32) -> Session {
-        self.from = self.cursor;
+        (self.from, self.untold) = (self.cursor, 0);
         self.cursor = cursor.min(self.trace.last());
         self.seen = self.seen.max(self.cursor);
         self.link.at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
@@ -359,7 +386,7 @@ impl Session {
             return self;
         }
         let next = self.cursor + 1;
-        self = self.at(next);
+        self = self.at(next).at_first_part();
         if self.cursor == self.trace.last()
             || self.follows() && self.halts(self.cursor)
             || self.has_note(self.cursor)
@@ -392,7 +419,7 @@ impl Session {
     /// The beat that the story has come to.
     pub fn beat_now(&self) -> Option<&NarratedPart> {
         let past = |told: &&NarratedPart| told.at.is_some_and(|at| at <= self.cursor);
-        self.trace.beats.iter().rfind(past)
+        self.trace.beats.iter().rev().filter(past).nth(self.untold)
     }
 
     /// The beats as far as the reader may know: what has come, in order of events, the others in

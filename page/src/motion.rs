@@ -218,7 +218,8 @@ impl State {
     }
 }
 
-fn reduced_motion() -> bool {
+/// Returns whether the user asks for less motion.
+pub fn reduced_motion() -> bool {
     let query = window().match_media("(prefers-reduced-motion: reduce)");
     query.ok().flatten().is_some_and(|query| query.matches())
 }

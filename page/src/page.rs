@@ -1,13 +1,16 @@
-//! A pattern's page: the story, the run, and the algorithm beside it.
+//! A pattern's page: the story and the code on the left, and the run beside them.
 //!
 //! ```text
 //! ┌ top: story, experiments, free play · present, share ─────────────┐
-//! │ part of   │ stage                              │ algorithm       │
-//! │ the story │ caption                            │                 │
-//! │           │ diagram                            │                 │
-//! │ back next │                                    │ row of words    │
-//! └ transport ───────────────────────────────────────────────────────┘
+//! │ part of   │ key settings                               tool menu │
+//! │ the story │ stage                                                │
+//! │           │ caption                                              │
+//! │ code      │ diagram                                              │
+//! │ back next │ transport                                            │
+//! └──────────────────────────────────────────────────────────────────┘
 //! ```
+//!
+//! A pattern with a tree, such as a query plan, has a third column for it instead of the code.
 //!
 //! On small screens the stage and the transport stay, and one of the others is shown between them.
 
@@ -18,7 +21,7 @@ use super::later::{Part, later};
 use super::panel::{Panel, Steady};
 use super::panels::{Base, Panels, Which};
 use super::present::Present;
-use super::stage::caption::caption;
+use super::stage::caption::{caption, caption_with};
 use super::stage::{Props, Stage};
 use super::story::{self, Column};
 use super::transport::transport;
@@ -34,8 +37,12 @@ pub fn Page(props: &Props) -> Html {
     let open = use_state(|| None::<Which>);
     let browsing = use_state(|| None::<Choice>);
     let presenting = use_state(|| false);
+    let diagram = use_state(|| "auto");
+    // Until the reader chooses, the whole algorithm is open where its switches matter.
+    let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
+    let is_whole = chosen_code.unwrap_or(session.story.is_some() || session.breaks_a_rule());
     {
         // Who has chosen an experiment wants to see it.
         let browsing = browsing.setter();
@@ -86,7 +93,20 @@ pub fn Page(props: &Props) -> Html {
             <div class="lab closed">{ header(&panel, &modes) }{ later(Part::Closing, &panel) }</div>
         };
     }
-    let lab = classes!("lab", charted.then_some("charted"));
+    let is_staged = base == Base::Listing;
+    let lab = classes!(
+        "lab",
+        charted.then_some("charted"),
+        is_staged.then_some("staged"),
+        (is_staged && session.storyboard().is_some()).then_some("scenic"),
+        (session.part().is_some() && browsing.is_none()).then_some("chaptered"),
+    );
+    let control = html! {
+        <button class="inline whole-algorithm" data-test="whole-algorithm"
+            aria-expanded={is_whole.to_string()}
+            onclick={move |_: MouseEvent| chosen_code.set(Some(!is_whole))}>
+            { if is_whole { "Running code only" } else { "Whole algorithm" } }</button>
+    };
     let asked = session.question().is_some();
     let tab = |(name, label): (&'static str, &'static str)| {
         let (here, room, open, now) = (*room == name, room.setter(), open.setter(), *open);
@@ -113,7 +133,8 @@ pub fn Page(props: &Props) -> Html {
     ];
     let opened = open.map(|open| open.words().1);
     html! {
-        <div class={lab} data-room={*room} data-panel={opened} style={lanes(session)}>
+        <div class={lab} data-room={*room} data-panel={opened} style={lanes(session)}
+            data-code={if is_whole { "whole" } else { "handler" }} data-diagram={*diagram}>
             { header(&panel, &modes) }
             <aside class="left" aria-label="Story">
                 { match *browsing {
@@ -121,19 +142,45 @@ pub fn Page(props: &Props) -> Html {
                     Some(Choice::Exercises) => later(Part::Exercises, &panel),
                     None => html! { <Column ..panel.clone() /> },
                 } }
+                if is_staged {
+                    <div class="side base" hidden={browsing.is_some() && *room != "code"}>
+                        <Listing panel={panel.clone()} shown={*room == "code"} {control} />
+                    </div>
+                }
             </aside>
             <main class="middle">
                 <Stage ..props.clone() />
-                { caption(&panel) }
+                { caption_with(&panel, diagram_size(&diagram)) }
                 <Diagram ..props.clone() />
             </main>
-            <Panels panel={panel.clone()} open={*open} {show} base_shown={*room == "code"} />
+            <Panels panel={panel.clone()} open={*open} {show} />
             { later(Part::Paper, &panel) }
             <Steady panel={panel.clone()} part={node_lists as fn(&Panel) -> Html} />
             { line_now(&panel, &room) }
             <nav class="tabs" aria-label="Rooms">{ for rooms.into_iter().flatten().map(tab) }</nav>
             { transport(&panel) }
         </div>
+    }
+}
+
+/// The buttons that enlarge, hide and show the diagram. Its size is `auto` at first, which hides it
+/// in a low window, so the style sheet picks the buttons that apply.
+fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
+    let button = |class: &'static str, label: &'static str, next: &'static str| {
+        let size = size.setter();
+        html! {
+            <button {class} data-test={format!("diagram-{next}")}
+                onclick={move |_: MouseEvent| size.set(next)}>{ label }</button>
+        }
+    };
+    let (resize, resized) =
+        if **size == "large" { ("Shrink", "small") } else { ("Enlarge", "large") };
+    html! {
+        <span class="diagram-size" role="group" aria-label="Diagram">
+            { button("when-shown", resize, resized) }
+            { button("when-shown", "Hide", "hidden") }
+            { button("when-hidden", "Show diagram", "shown") }
+        </span>
     }
 }
 

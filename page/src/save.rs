@@ -3,6 +3,7 @@
 use crate::address::window;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Reflect};
+use patternscope::draw::Room;
 use patternscope::lesson::Trace;
 use patternscope::lesson::document::Document;
 use patternscope::lesson::mermaid::{self, mermaid};
@@ -10,7 +11,7 @@ use patternscope::lesson::shiviz::shiviz;
 use patternscope::session::Session;
 use patternscope::view::pixels::Pixels;
 use patternscope::view::{
-    Scene, Sheet, SpacetimeOptions, TopologyOptions, keepsake, svg, topology,
+    Scene, Sheet, SpacetimeOptions, TopologyOptions, keepsake, stage, svg, topology,
 };
 use std::fmt::Write;
 use wasm_bindgen::closure::Closure;
@@ -83,6 +84,10 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
     let (link, trace) = (&session.link, &session.trace);
     let (kind, text) = match file {
         File::Svg(sheet) | File::Png(sheet) => {
+            if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
+                let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
+                return save_svg(name, text, (area.width, area.height), told);
+            }
             return save_drawing(name, &scene(session, sheet), sheet, told);
         }
         File::Json => {
@@ -98,9 +103,15 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
 
 /// Saves a drawing in the format that its name tells; then tells what came of it.
 pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, told: Callback<String>) {
-    match name.ends_with(".png") {
-        true => png(name, scene, sheet, told),
-        false => told.emit(save_text(&name, "image/svg+xml", &svg(scene, sheet, &drawing_css()))),
+    save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), told);
+}
+
+/// Saves an SVG picture of this size as it is, or as a PNG if `name` asks for one.
+fn save_svg(name: String, text: String, (width, height): (f64, f64), told: Callback<String>) {
+    if name.ends_with(".png") {
+        png(name, text, Pixels::of(width, height), told);
+    } else {
+        told.emit(save_text(&name, "image/svg+xml", &text));
     }
 }
 
@@ -191,9 +202,7 @@ pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
 }
 
 /// Lets the browser draw the SVG onto a canvas.
-fn png(name: String, scene: &Scene, sheet: Sheet, told: Callback<String>) {
-    let size = Pixels::of(scene.width, scene.height);
-    let text = svg(scene, sheet, &drawing_css());
+fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
     let failed = (name.clone(), told.clone());
     let drawn = move |image: &HtmlImageElement| -> Result<(), JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;

@@ -11,11 +11,14 @@ use super::metric::{Costs, Measured, Metric, Milestone, Theory};
 use super::outline::Outline;
 use super::params::{Params, Values};
 use super::phrase::{Phrase, Phrases, find};
+use super::shot::Shot;
 use super::story::{Beat, Cue, Moment};
+use super::storyboard::Storyboard;
 use super::study::Study;
 use super::sweep::Sweep;
 use super::trace::{Look, Trace};
 use super::tree::{Detail, Tree};
+use crate::draw::{Room, Scene};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::{Envelope, Limits};
@@ -324,6 +327,16 @@ pub trait Lesson: Protocol {
     fn outlines(&self, _world: &World<Self>) -> Vec<Outline> {
         Vec::new()
     }
+    /// Its chapters, if it draws a [scene](Lesson::scene).
+    fn storyboard() -> Option<&'static Storyboard> {
+        None
+    }
+    /// Draws one moment. This is called only for a pattern with a [storyboard](Lesson::storyboard).
+    /// The layout may depend on the settings and the room, but not on the moment, so nothing jumps.
+    /// Without a scene, the nodes are shown as [cards](Lesson::card) on a ring.
+    fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
+        None
+    }
     /// Figures of a finished run.
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric>;
     /// What theory, worked out without running the protocol, expects of the metrics.
@@ -364,6 +377,10 @@ pub trait AnyLesson: Sync {
     }
     /// Its what-ifs.
     fn presets(&self) -> &'static [Preset];
+    /// Its [chapters](Lesson::storyboard).
+    fn storyboard(&self) -> Option<&'static Storyboard> {
+        None
+    }
     /// The what-if of this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
         let phrase = find(id, self.phrases().experiments)?;
@@ -477,6 +494,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn presets(&self) -> &'static [Preset] {
         L::presets()
+    }
+
+    fn storyboard(&self) -> Option<&'static Storyboard> {
+        L::storyboard()
     }
 
     fn topics(&self) -> &'static [Phrase] {

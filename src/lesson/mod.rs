@@ -35,8 +35,10 @@ mod recorder;
 mod replay_tests;
 pub mod sample;
 pub mod shiviz;
+mod shot;
 mod spelling;
 pub mod story;
+pub mod storyboard;
 pub mod study;
 pub mod sweep;
 pub mod text;
@@ -67,6 +69,7 @@ pub use phrase::{Elsewhere, Phrase, Phrases, phrase};
 #[cfg(test)]
 pub use recorder::watch;
 pub use sample::Summary;
+pub use shot::{Direction, Sent, Shot};
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;
 pub use sweep::{Figures, Plot, Setting, Spacing, Sweep};

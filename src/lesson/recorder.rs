@@ -173,7 +173,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.book.dials.set(node, (step.index, step.time), &world.slot(node).clock);
         }
         let due = due(&mut self.waiting, &moment);
-        self.play.keep(&step, simulation.world());
+        self.play.keep(&moment);
         self.post(due, &step, simulation);
     }
 

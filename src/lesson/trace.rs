@@ -10,8 +10,10 @@ pub use super::lasted::Bar;
 use super::metric::{Costs, Metric};
 use super::outline::Outline;
 use super::recorded::Kept;
+use super::shot::Direction;
 use super::tree::{Detail, Tree};
 use super::wait::Waits;
+use crate::draw::{Room, Scene};
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::simulation::{End, Loss};
@@ -324,6 +326,10 @@ pub trait Stage {
     fn operator(&self, at: u32, operator: usize) -> Detail;
     /// The run at event `at`, to be walked on from there.
     fn walk(&self, at: u32) -> Box<dyn Walk + '_>;
+    /// The pattern's scene after event `at` of `trace`, which must be the trace of this stage.
+    fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
+        None
+    }
 }
 
 /// A finished run.

@@ -21,6 +21,20 @@ impl Session {
         self.trace.algorithm.present(self.trace.record(self.cursor).lines)
     }
 
+    /// Returns the lines of the handler that holds the [current line](Session::line_now).
+    pub fn running_handler(&self) -> Vec<&Line> {
+        let lines: Vec<&Line> = self.trace.algorithm.lines().collect();
+        let now = self.line_now();
+        let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
+        let is_now = |line: &&Line| now.is_some_and(|now| std::ptr::eq(now, *line));
+        handlers.find(|handler| handler.iter().any(is_now)).unwrap_or_default().to_vec()
+    }
+
+    /// Returns whether the link switches a rule of the algorithm off.
+    pub fn breaks_a_rule(&self) -> bool {
+        ["off", "mistake"].iter().any(|name| self.link.param(name).is_some_and(|it| it != "none"))
+    }
+
     /// Whether the line is switched on.
     pub fn is_on(&self, line: &Line) -> bool {
         !self.trace.algorithm.off.meets(line.line)

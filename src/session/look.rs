@@ -1,5 +1,6 @@
 //! Looking: the view half of a link, what is selected and compared, what is marked everywhere.
 
+use super::chapters::split_part;
 use super::{END, Kind, Session, notes, pointer};
 use crate::lesson::cut::Cut;
 use crate::lesson::lesson::ACTS_MAX;
@@ -86,7 +87,9 @@ fn seen(trace: &Trace, mut link: Link) -> Link {
             *text = other;
         }
     };
-    mend(&mut link.at, &|text| text == END || text.parse::<u32>().is_ok(), &event);
+    let is_moment =
+        |text: &str| text == END || text.parse::<u32>().is_ok() || split_part(text).is_some();
+    mend(&mut link.at, &is_moment, &event);
     mend(&mut link.select, &is_thing, &thing);
     mend(&mut link.with, &is_thing, &thing);
     mend(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
@@ -100,6 +103,7 @@ impl Session {
         self.link = seen(&self.trace, self.link);
         (self.cursor, self.from) = (self.trace.opening, self.trace.opening);
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
+        self.untold = 0;
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let why = "this pattern has no exercise of this name";
@@ -118,10 +122,13 @@ impl Session {
                     self.complaints.push(Complaint::new(&part, &why));
                 }
                 Err(_) if text == END => self.cursor = last,
-                Err(_) => {
-                    let why = "that is not the number of an event; the start is shown";
-                    self.complaints.push(Complaint::new(&part, why));
-                }
+                Err(_) => match self.read_part(text) {
+                    Some(moment) => (self.cursor, self.untold) = moment,
+                    None => {
+                        let why = "that is not the number of an event; the start is shown";
+                        self.complaints.push(Complaint::new(&part, why));
+                    }
+                },
             }
         }
         let whole_page = self.embed().is_none();

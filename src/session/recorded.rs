@@ -31,6 +31,9 @@ impl Session {
             values: Values::default(),
         };
         Session {
+            storyboard: None,
+            chapter: None,
+            untold: 0,
             declared: Rc::new(declared),
             cursor: trace.last().min(1),
             from: trace.last(),

@@ -65,6 +65,7 @@ impl Session {
                 (None, Some(_)) => Link::of(&self.link.pattern),
                 (None, None) => return None,
             },
+            Action::Onward => self.after_chapter()?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
             _ => return None,
         })
@@ -230,10 +231,17 @@ impl Session {
         let fresh = Session::open(catalog, link);
         fresh.map_or_else(
             || self.clone(),
-            |fresh| match fresh.exercise == self.exercise {
-                true => self.followed_by(fresh),
-                // Another exercise is no change of this run.
-                false => Session { previous: None, ..self.followed_by(fresh) },
+            |fresh| {
+                // Another exercise or chapter is no change of this run.
+                if self.chapter.is_some()
+                    && fresh.chapter.is_some_and(|it| Some(it) != self.chapter)
+                {
+                    Session { previous: None, seen: fresh.seen, ..self.followed_by(fresh) }
+                } else if fresh.exercise != self.exercise {
+                    Session { previous: None, ..self.followed_by(fresh) }
+                } else {
+                    self.followed_by(fresh)
+                }
             },
         )
     }

@@ -75,14 +75,14 @@ impl Session {
         part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)
     }
 
-    /// Where the story tells something, in order.
+    /// Where the story tells something, in order. In a chapter, every part is a stop of its own.
     pub fn stops(&self) -> Vec<Stop<'_>> {
         let mut parts: Vec<(u32, &NarratedPart)> =
             self.trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();
         sort_by_key(&mut parts, |(at, part)| (*at, part.place));
         let mut stops: Vec<Stop<'_>> = Vec::new();
         for (at, part) in parts {
-            match stops.last_mut().filter(|stop| stop.at == at) {
+            match stops.last_mut().filter(|stop| stop.at == at && self.chapter.is_none()) {
                 Some(stop) => stop.parts.push(part),
                 None => stops.push(Stop { at, parts: vec![part] }),
             }
@@ -107,15 +107,16 @@ impl Session {
     }
 
     /// The last event that the diagram shows: who follows the story for the first time does not see
-    /// ahead. `None`: the whole run.
+    /// ahead, and nothing ahead of an open question is shown. `None`: the whole run.
     pub fn until(&self) -> Option<u32> {
-        (self.follows() && self.seen < self.trace.last()).then_some(self.seen)
+        let seen = if self.asked() { self.cursor } else { self.seen };
+        (self.follows() && seen < self.trace.last()).then_some(seen)
     }
 
     /// What the story shows now.
     pub fn page(&self) -> Page<'_> {
         let stops = self.stops();
-        let number = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
+        let number = stops.iter().take_while(|stop| stop.at <= self.cursor).count() - self.untold;
         let here = number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.at);
         let mut page = Page {
@@ -132,7 +133,12 @@ impl Session {
         }
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
-            if event > self.from || event >= since {
+            if let Some(reason) = self.quiz_reason(question.told) {
+                // The part after the question answers it.
+                let is_next = question.told.place as usize + 2 == number;
+                let judged = Judged { question, reason: Some(reason.to_string()) };
+                if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
+            } else if event > self.from || event >= since {
                 let reason = self.reason(event, &mut page.parts);
                 page.judged.push(Judged { question, reason });
             } else {
@@ -141,6 +147,12 @@ impl Session {
             }
         }
         page
+    }
+
+    /// Returns the reason that a chapter gives for the answer to this part's question.
+    fn quiz_reason(&self, asked: &NarratedPart) -> Option<&'static str> {
+        let (_, chapter) = self.chapter()?;
+        Some(chapter.parts.get(asked.place as usize)?.quiz?.reason)
     }
 
     /// Why the run answered as it did at this event: what is told there. Of several parts that are

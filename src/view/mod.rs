@@ -2,6 +2,7 @@
 //!
 //! The classes that the shapes carry are listed in [`scene`].
 
+mod arrow_labels;
 mod arrows;
 pub mod aside;
 mod bars;
@@ -36,6 +37,7 @@ mod scale;
 pub mod scene;
 mod small;
 pub mod spacetime;
+pub mod stage;
 mod strip;
 mod stroke;
 pub mod svg;

@@ -175,6 +175,7 @@
 //! [`Tone`]: crate::lesson::Tone
 //! [`Look`]: crate::lesson::Look
 
+pub use crate::draw::{Anchor, Point};
 use crate::sim::time::{NodeId, Time};
 use std::borrow::Cow;
 
@@ -316,44 +317,6 @@ impl Dial {
             _ => self.length() * (1.0 - (left as f64 / whole as f64).min(1.0)),
         }
     }
-}
-
-/// A place in a scene.
-#[derive(Copy, Clone, Debug, Default, PartialEq)]
-pub struct Point {
-    /// To the right.
-    pub x: f64,
-    /// Down.
-    pub y: f64,
-}
-
-impl Point {
-    /// A place.
-    pub const fn new(x: f64, y: f64) -> Point {
-        Point { x, y }
-    }
-
-    /// The place `share` of the way from here to `other`.
-    pub fn toward(self, other: Point, share: f64) -> Point {
-        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
-    }
-
-    /// How far `other` is.
-    pub fn distance(self, other: Point) -> f64 {
-        let (x, y) = (other.x - self.x, other.y - self.y);
-        (x * x + y * y).sqrt()
-    }
-}
-
-/// Which end of a text is at its place.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Anchor {
-    /// The left end.
-    Start,
-    /// The middle.
-    Middle,
-    /// The right end.
-    End,
 }
 
 /// A thing of the run that can be pointed at.

@@ -5,6 +5,7 @@
 //! crashes, partitions, flags and broken properties. So ten thousand events stay below
 //! [`ELEMENTS_MAX`] elements.
 
+use super::arrow_labels;
 use super::arrows::{self, Care};
 use super::bars;
 use super::cuts;
@@ -137,6 +138,16 @@ impl Default for SpacetimeOptions {
 
 /// The run as a diagram, with the playhead at event `cursor`.
 pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
+    with_labels(trace, cursor, options, None)
+}
+
+/// Like [`spacetime`], and labels the messages that were sent between two events, both included.
+pub fn with_labels(
+    trace: &Trace,
+    cursor: u32,
+    options: &SpacetimeOptions,
+    labeled: Option<(u32, u32)>,
+) -> Scene {
     let plot = Plot::new(trace, cursor, options);
     let mut shapes = lanes::axis(&plot);
     let ghost = options.ghost.as_ref().and_then(|other| ghosts::ghost(&plot, other));
@@ -163,6 +174,9 @@ pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scen
     shapes.extend(overlaps::words(&plot, &mut placer));
     bars.iter().for_each(|bar| placer.take(bar.space(&plot)));
     shapes.extend(local::times(&plot, &mut placer));
+    if let Some((first, last)) = labeled {
+        shapes.extend(arrow_labels::labels(&plot, first..=last, &mut placer));
+    }
     shapes.extend(lanes::differs(&plot));
     shapes.extend(playhead(&plot));
     if options.clocks {

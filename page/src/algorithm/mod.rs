@@ -23,6 +23,9 @@ pub struct Props {
     pub panel: Panel,
     /// Whether it can be seen: what is hidden cannot be scrolled.
     pub shown: bool,
+    /// A control beside the title.
+    #[prop_or_default]
+    pub control: Html,
 }
 
 /// What happens to the panel.
@@ -92,11 +95,12 @@ impl Component for Listing {
             1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
             more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
         };
+        let handler = panel.session.running_handler();
         let row = |row: &Row| match row {
             Row::Role(role, who) => html! {
                 <li class="role"><h3>{ role }</h3><span class="soft">{ who }</span></li>
             },
-            Row::Line(line) => self.listed(ctx, line),
+            Row::Line(line) => self.listed(ctx, line, &handler),
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::Optional);
@@ -105,6 +109,7 @@ impl Component for Listing {
                 <div class="title">
                     <h2 id="algorithm-title" tabindex="-1">{ "The algorithm" }</h2>
                     { count }
+                    { ctx.props().control.clone() }
                 </div>
                 <ol class="listing" ref={self.list.clone()}>
                     { for algorithm.rows.iter().map(row) }
@@ -167,7 +172,8 @@ fn is_hidden(session: &Session, line: &Line) -> bool {
 
 impl Listing {
     /// A line: whether it has run, its number, what it says, and its switch.
-    fn listed(&self, ctx: &Context<Self>, line: &Line) -> Html {
+    fn listed(&self, ctx: &Context<Self>, line: &Line, handler: &[&Line]) -> Html {
+        let is_running = handler.iter().any(|other| other.number == line.number);
         let panel = &ctx.props().panel;
         let session = &panel.session;
         let id = line.id;
@@ -190,7 +196,8 @@ impl Listing {
             Part::Param(name) => value(panel, name),
         };
         html! {
-            <li class={classes!("line", class, asked)} data-test={format!("line-{id}")} {hidden}
+            <li class={classes!("line", class, asked, is_running.then_some("running"))}
+                data-test={format!("line-{id}")} {hidden}
                 aria-current={now.then_some("step")}>
                 <span class="sign">{ icon(sign) }</span>
                 if line.rule.is_some() {

@@ -21,9 +21,10 @@ use pane::Pane;
 use patternscope::lesson::Trace;
 use patternscope::lesson::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
+use patternscope::view::spacetime::with_labels;
 use patternscope::view::{
     Axis, Ghost, Grip, SpacetimeOptions, Target, event_near, fold, frontier_at, lane_height,
-    share_at, sides, spacetime, time_at,
+    share_at, sides, time_at,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -117,12 +118,13 @@ pub fn Diagram(props: &Props) -> Html {
     let charts = trace.charts.len();
     let (number, charted) = ((*shown).min(charts.max(1) - 1), charts > 0);
     let shown = shown.setter();
+    let part = session.part_range();
     html! {
         <section class={classes!("diagram", charted.then_some("charted"))}
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={room}>
                 if height > 0.0 {
-                    <Drawing scene={spacetime(trace, session.cursor, &desk.options)}
+                    <Drawing scene={with_labels(trace, session.cursor, &desk.options, part)}
                         layer={Layer::Diagram} player={props.player.clone()}
                         wishes={desk.wishes()} />
                 }

@@ -17,6 +17,8 @@ pub struct Pane {
     /// The event and the run at which the reader last chose or followed.
     cursor: u32,
     run: *const Trace,
+    /// Whether the window was fitted to a chapter's part.
+    follows_part: bool,
 }
 
 impl Pane {
@@ -26,7 +28,7 @@ impl Pane {
         let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
-        Pane { axis, from: 0.0, to, cursor: session.cursor, run }.near(session)
+        Pane { axis, from: 0.0, to, cursor: session.cursor, run, follows_part: false }.near(session)
     }
 
     /// The same, moved as little as shows the playhead, if that has moved.
@@ -37,6 +39,15 @@ impl Pane {
             return self;
         }
         let mut next = Pane { cursor: session.cursor, run, ..self };
+        if self.follows_part && session.until().is_none_or(|_| session.part_range().is_none()) {
+            // The story no longer chooses the window.
+            next = Pane {
+                from: 0.0,
+                to: page(&session.trace, next.axis),
+                follows_part: false,
+                ..next
+            };
+        }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
             // A page of a short run may hold thousands of events of a long one.
             next.to = next.from + page(&session.trace, next.axis);
@@ -45,6 +56,12 @@ impl Pane {
     }
 
     fn near(self, session: &Session) -> Pane {
+        if let Some(range) = session.part_range().filter(|_| session.until().is_some()) {
+            // Nothing has happened at the start, so there is nothing to zoom in on.
+            if session.cursor > 0 {
+                return self.around(&session.trace, range);
+            }
+        }
         let (at, width) = (self.share(session), self.to - self.from);
         let hidden = at < self.from || at > self.to - width * 0.02 && self.to < 1.0;
         if !hidden {
@@ -52,6 +69,14 @@ impl Pane {
         }
         let from = (at - width * 0.15).clamp(0.0, 1.0 - width);
         Pane { from, to: from + width, ..self }
+    }
+
+    /// Zoomed so that the events from `first` to `last` fill about two thirds of the width.
+    fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Pane {
+        let [from, to] = [first, last].map(|event| share_of(trace, self.axis, event));
+        let width = ((to - from) * 1.5).max(least_width(trace, self.axis)).clamp(0.04, 1.0);
+        let from = (from - width * 0.2).clamp(0.0, 1.0 - width);
+        Pane { from, to: from + width, follows_part: true, ..self }
     }
 
     /// The share of the axis at which the playhead is.

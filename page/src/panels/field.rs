@@ -117,7 +117,8 @@ fn switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-fn choice(
+/// A list to choose from. It is described by the element `{id}-hint`.
+pub fn choice(
     editor: Editor,
     words: &'static [(&'static str, &'static str)],
     value: Value,

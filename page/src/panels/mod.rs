@@ -1,5 +1,5 @@
-//! The row of words below the algorithm, and what each slides over it: settings, guarantees, the
-//! state of a node, and everything that is measured or proved. The same word closes it again.
+//! The tool menu and the panels that it opens: settings, guarantees, the state of a node, and
+//! measurements and proofs. The same button closes a panel again.
 
 pub mod cells;
 mod compare;
@@ -18,7 +18,6 @@ mod plot;
 mod settings;
 mod survey;
 
-use crate::algorithm::Listing;
 use crate::algorithm::tree::TreeOfRun;
 use crate::later::{Part, later};
 use crate::panel::Panel;
@@ -95,14 +94,12 @@ pub struct Props {
     pub open: Option<Which>,
     /// Opens something, or closes it.
     pub show: Callback<Option<Which>>,
-    /// Whether the base can be seen.
-    pub base_shown: bool,
 }
 
 /// The column beside the run.
 #[component]
 pub fn Panels(props: &Props) -> Html {
-    let Props { panel, open, show, base_shown } = props;
+    let Props { panel, open, show } = props;
     let session = &panel.session;
     // What is measured is not forgotten when it is closed.
     let measured = use_mut_ref(|| false);
@@ -129,17 +126,15 @@ pub fn Panels(props: &Props) -> Html {
     };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
-            <div class="side base" hidden={!closed}>
-                { match base {
-                    Base::Listing => html! {
-                        <Listing panel={panel.clone()} shown={*base_shown && closed} />
-                    },
-                    Base::Tree(_) => html! { <TreeOfRun ..panel.clone() /> },
-                    Base::State => html! {
+            if base != Base::Listing {
+                <div class="side base" hidden={!closed}>
+                    if base == Base::State {
                         <div class="scroll">{ later(Part::State, panel) }</div>
-                    },
-                } }
-            </div>
+                    } else {
+                        <TreeOfRun ..panel.clone() />
+                    }
+                </div>
+            }
             <div class="side opened" hidden={closed}>
                 { body }
                 if *measured.borrow() {

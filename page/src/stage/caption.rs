@@ -4,6 +4,7 @@ use crate::panel::Panel;
 use crate::words;
 use patternscope::lesson::trace::RecordKind;
 use patternscope::session::Session;
+use patternscope::view::stage::cuts_in_words;
 use yew::prelude::*;
 
 /// A longer text is set smaller: below the stage there is room for two lines.
@@ -11,6 +12,11 @@ const LONG: usize = 130;
 
 /// The sentence of the event that is looked at.
 pub fn caption(panel: &Panel) -> Html {
+    caption_with(panel, Html::default())
+}
+
+/// The caption, with `controls` at its right end.
+pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     let trace = &panel.session.trace;
     let record = trace.record(panel.session.cursor);
     let kind = match record.kind {
@@ -36,6 +42,9 @@ pub fn caption(panel: &Panel) -> Html {
     });
     let letters = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
     let is_long = letters + record.text.len() > LONG;
+    // A scene draws only some connections, so it cannot show every cut.
+    let cuts = panel.session.storyboard().map(|_| cuts_in_words(trace, panel.session.cursor));
+    let cuts = cuts.unwrap_or_default().join("; ");
     html! {
         <section class="caption" aria-label="What happened">
             <p class="mono soft" aria-hidden="true">
@@ -43,6 +52,9 @@ pub fn caption(panel: &Panel) -> Html {
             </p>
             <p class={classes!("sentence", is_long.then_some("long"))} aria-live="polite"
                 data-test="caption">
+                if !cuts.is_empty() {
+                    <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
+                }
                 { &record.text }
                 { for record.notes.iter().map(|note| html! {
                     <span class="note">{ " " }{ sentence(&note.text) }</span>
@@ -52,6 +64,7 @@ pub fn caption(panel: &Panel) -> Html {
                 }) }
                 <span class="hidden">{ beside(&panel.session) }</span>
             </p>
+            { controls }
         </section>
     }
 }
@@ -61,7 +74,7 @@ pub fn caption(panel: &Panel) -> Html {
 fn beside(session: &Session) -> String {
     let mut all = String::new();
     let told = session.trace.beats.iter().filter(|told| told.at == Some(session.cursor));
-    for told in told {
+    for told in told.filter(|told| session.part().is_none_or(|part| part.id == told.name)) {
         all.push_str(&format!(" {}: {}", told.title, told.text));
     }
     for judged in session.page().judged {

@@ -1,12 +1,15 @@
 //! The stage: who is there, what they keep, what is on its way. A line drawn across it splits the
 //! network.
 
+mod animation;
 pub mod caption;
 mod clock;
 pub mod command;
 mod dial;
 mod disk;
+mod key_settings;
 mod partition_gesture;
+mod scene;
 pub mod toolbar;
 
 use crate::later::{Later, Part};
@@ -15,10 +18,13 @@ use crate::panel::Panel;
 use crate::widgets::gesture::{Drag, Phase, Pick, Wishes};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
+use key_settings::key_settings;
 use partition_gesture::{Knife, choice, drawn};
+use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
-use patternscope::view::aside::{aside, beside};
+use patternscope::view::aside::{Side, aside, beside};
 use patternscope::view::{Target, TopologyOptions, enlarged, sides_of_line, topology};
+use scene::{Fitted, SceneView};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -58,17 +64,25 @@ impl Props {
     }
 }
 
-/// The topology with messages in flight.
+/// The pattern's scene, or its nodes on a ring, with the messages in flight.
 #[component]
 pub fn Stage(props: &Props) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room);
     let session = &props.session;
     let line = use_state(|| None::<Knife>);
-    let zoom = use_memo((Rc::as_ptr(&session.trace), [width, height]), |_| {
-        enlarged(&session.trace, (width, height), LARGEST)
-    });
-    let zoom = *zoom;
+    let measured = width > 0.0 && height > 0.0;
+    let moment = (session.trace.digest(), session.link.experiment(), session.cursor);
+    let scene =
+        use_memo((moment, session.direction(), Room::fitting(width, height)), |(.., room)| {
+            session.scene(*room).map(Rc::new)
+        });
+    let fitted = (*scene).clone().filter(|_| measured).map(|it| Fitted::new(it, (width, height)));
+    let ring_zoom =
+        use_memo((Rc::as_ptr(&session.trace), [width, height], scene.is_some()), |_| {
+            if scene.is_some() { 1.0 } else { enlarged(&session.trace, (width, height), LARGEST) }
+        });
+    let zoom = fitted.as_ref().map_or(*ring_zoom, |fitted| fitted.scale);
     let options = TopologyOptions {
         width: width / zoom,
         height: height / zoom,
@@ -93,38 +107,47 @@ pub fn Stage(props: &Props) -> Html {
     };
     let drag = {
         let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
+        let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
             if target.is_some() || phase == Phase::GivenUp {
                 return line.set(None);
             }
-            let sides = sides_of_line(&trace, &options, from, to);
+            let sides = match &fitted {
+                Some(fitted) => fitted.sides(from, to),
+                None => sides_of_line(&trace, &options, from, to),
+            };
             let parts = !sides.0.is_empty() && !sides.1.is_empty();
             let done = phase == Phase::Dropped;
             line.set((parts || !done).then_some(Knife { from, to, sides, done }));
         })
     };
     let wishes = Wishes { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
-    let measured = width > 0.0 && height > 0.0;
     let panel = props.panel();
     let size = (TOOLBAR.0 / zoom, TOOLBAR.1 / zoom);
     // Near what is selected, where it covers least.
-    let place = match session.selected {
-        Some(Target::Node(node)) if measured => {
+    let place = match (session.selected, &fitted) {
+        (Some(target), Some(fitted)) => fitted.menu(target, TOOLBAR),
+        (Some(Target::Node(node)), None) if measured => {
             let at = beside(&session.trace, &options, node, size);
             Some((at.x * zoom, at.y * zoom))
         }
         _ => None,
     };
-    let side = aside(&session.trace, &options, size);
+    let side = if fitted.is_some() { Side::Top } else { aside(&session.trace, &options, size) };
+    let verdict = (*scene).as_ref().and_then(|scene| scene.verdict.as_ref());
     html! {
         <>
+        { key_settings(&panel, verdict) }
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={room}>
-            if measured {
+            if let Some(fitted) = fitted {
+                <SceneView session={session.clone()} {fitted} {wishes} />
+            } else if measured {
                 <Drawing scene={topology(&session.trace, session.cursor, &options)} {zoom}
                     layer={Layer::Stage} player={props.player.clone()} {wishes}
                     reachable={true} />
             }
-            if line.is_none() && session.selected.is_none() && session.cursor == 0 {
+            if line.is_none() && session.selected.is_none() && session.cursor == 0
+                && session.part().is_none() {
                 <p class="tip">{ "Click a node to act on it. Draw a line to split the network." }
                 </p>
             }

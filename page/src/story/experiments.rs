@@ -28,6 +28,7 @@ pub(super) fn current(panel: &Panel) -> Option<&'static Preset> {
 pub fn what_if(panel: &Panel) -> Html {
     let story = Link::of(panel.session.declared.about.name);
     let told = current(panel).filter(|_| panel.session.link.experiment() != story);
+    let told = told.filter(|_| panel.session.chapter().is_none());
     let Some(preset) = told else { return html! {} };
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">

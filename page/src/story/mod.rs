@@ -1,6 +1,7 @@
 //! The story: the part that is told now, the question it asks, and the one button that goes on.
 
 pub mod about;
+mod chapters;
 pub mod experiments;
 mod notices;
 pub mod question;
@@ -62,7 +63,7 @@ pub fn Column(panel: &Panel) -> Html {
                     { progress(panel, &page) }
                     { told(panel, &page) }
                     { question::earlier(panel, &page.earlier) }
-                    if session.cursor == session.trace.last() {
+                    if session.cursor == session.trace.last() && session.chapter().is_none() {
                         { later(Part::End, panel) }
                     }
                 }
@@ -140,7 +141,8 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
         html! {
             <>
                 <h2>{ part.title }</h2>
-                <Worded text={part.text.clone()} />
+                <Worded text={part.text.clone()} panel={panel.clone()} />
+                { for panel.session.part().map(|part| chapters::extras(panel, part)) }
             </>
         }
     };
@@ -173,15 +175,30 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
         let Stands { enter, leave, class: lit } = panel.stands_for(Some(Target::Event(stop.at)));
         html! {
             <i class={classes!(class, lit)} data-test="beat" onpointerenter={enter}
-                onpointerleave={leave} onclick={panel.on(Action::Go(stop.at))}></i>
+                onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
+    // The list beside them leads to the same places.
+    let bars =
+        html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
         <div class="progress">
-            // The list beside them leads to the same places.
-            <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div>
+            if session.storyboard().is_some() {
+                { chapters::chapters(session, &bars) }
+            }
+            if session.chapter().is_none() {
+                { bars }
+            }
             <Parts ..panel.clone() />
         </div>
+    }
+}
+
+/// The action that shows a stop, which may be one of several at its event.
+fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
+    match panel.session.link_to_part(stop.parts[0].name) {
+        Some(link) => Action::Open(Box::new(link)),
+        None => Action::Go(stop.at),
     }
 }
 
@@ -201,16 +218,16 @@ fn Parts(panel: &Panel) -> Html {
     }
     let session = &panel.session;
     let stops = session.stops();
-    let come: Vec<&Stop> = stops.iter().filter(|stop| stop.at <= session.cursor).collect();
-    let item = |(at, part): (u32, &&NarratedPart)| {
-        let (list, send) = (list.clone(), panel.send.clone());
+    let come: Vec<&Stop> = stops.iter().take(session.page().number).collect();
+    let item = |(stop, part): (&Stop, &&NarratedPart)| {
+        let (list, send, action) = (list.clone(), panel.send.clone(), go_to_stop(panel, stop));
         let onclick = move |_: MouseEvent| {
             fold(&list);
-            send.emit(Action::Go(at));
+            send.emit(action.clone());
         };
         html! { <li><button class="plain" {onclick}>{ part.title }</button></li> }
     };
-    let items = come.iter().flat_map(|stop| stop.parts.iter().map(|part| (stop.at, part)));
+    let items = come.iter().flat_map(|stop| stop.parts.iter().map(|part| (*stop, part)));
     let count = match come.len() {
         0 => format!("{} parts", stops.len()),
         number => format!("Part {number} of {}", stops.len()),
@@ -257,6 +274,9 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
     let words = match asks {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
+        None if session.next_chapter().is_some() => "Next chapter",
+        None if session.ends_chapter() => "What you have seen",
+        None if session.has_another_part_here() => "Next part",
         None if over => "What you have seen",
         None if more => "Next part",
         None if next == last => "Play to the end",

@@ -1,18 +1,22 @@
 //! A paragraph in which terms can be tapped: one sentence, and where it is seen happening.
 
+use crate::panel::{Panel, Stands};
 use patternscope::guide::terms::{Piece, Term, pieces};
 use patternscope::guide::write::Place;
+use patternscope::lesson::storyboard::Word;
+use patternscope::view::Target;
 use yew::prelude::*;
 
 /// The properties of a paragraph.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub text: String,
+    pub panel: Panel,
 }
 
 /// The paragraph, and below it what the term means that was tapped last.
 #[component]
-pub fn Worded(Props { text }: &Props) -> Html {
+pub fn Worded(Props { text, panel }: &Props) -> Html {
     let open = use_state(|| None::<&'static Term>);
     {
         let open = open.setter();
@@ -30,9 +34,20 @@ pub fn Worded(Props { text }: &Props) -> Html {
             }
         }
     };
+    let plain = |text: &str| html! { <>{ for pieces(text).into_iter().map(&piece) }</> };
+    let body = match panel.session.part().zip(panel.session.storyboard()) {
+        Some((part, storyboard)) => {
+            let marked = |(text, is_marked): (&str, bool)| {
+                let word = storyboard.word(text).filter(|_| is_marked);
+                word.map_or_else(|| plain(text), |word| colored(panel, word))
+            };
+            part.pieces().map(marked).collect()
+        }
+        None => plain(text),
+    };
     html! {
         <>
-            <p data-test="beat-text">{ for pieces(text).into_iter().map(piece) }</p>
+            <p data-test="beat-text">{ body }</p>
             if let Some(term) = *open {
                 <p class="meaning" role="status" data-test="meaning">
                     <b>{ term.name }</b>{ ": " }{ term.meaning }
@@ -42,5 +57,16 @@ pub fn Worded(Props { text }: &Props) -> Html {
                 </p>
             }
         </>
+    }
+}
+
+/// A word in the color of its thing. Pointing at the name of a node marks that node, and vice versa.
+fn colored(panel: &Panel, word: &Word) -> Html {
+    let target = panel.session.trace.node(word.node).map(Target::Node);
+    let Stands { enter, leave, class } = panel.stands_for(target);
+    let (ink, tint) = (word.color.variable(), word.color.tint().variable());
+    html! {
+        <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
+            style={format!("color:var({ink});background:var({tint})")}>{ word.text }</span>
     }
 }

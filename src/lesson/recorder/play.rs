@@ -3,15 +3,17 @@
 //! A reader goes on event by event and compares each with the one before. So the two clusters that
 //! were looked at last are kept: the older one goes on to the next event, and nothing is copied.
 
+use crate::draw::{Room, Scene};
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::lesson::Lesson;
 use crate::lesson::outline::Outline;
-use crate::lesson::trace::Stage;
+use crate::lesson::shot::{Direction, Shot};
+use crate::lesson::story::Moment;
+use crate::lesson::trace::{Stage, Trace};
 use crate::lesson::tree::{Detail, Tree};
 use crate::sim::random::Random;
 use crate::sim::search::hash;
-use crate::sim::simulation::Step;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, Status, World};
@@ -26,16 +28,26 @@ pub(super) struct Play<L: Lesson> {
     lesson: L,
     frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
+    /// Every note with its event and node, and the content of every message. Only scenes need them.
+    notes: Vec<(u32, NodeId, L::Note)>,
+    payloads: Vec<L::Message>,
     /// The clusters looked at last, each after this event; the latest one last.
     looked: RefCell<Vec<(usize, World<L>)>>,
 }
 
 impl<L: Lesson> Play<L> {
     pub(super) fn new(lesson: L) -> Play<L> {
-        Play { lesson, frames: Vec::new(), log: Vec::new(), looked: RefCell::default() }
+        let (notes, payloads, looked) = (Vec::new(), Vec::new(), RefCell::default());
+        Play { lesson, frames: Vec::new(), log: Vec::new(), notes, payloads, looked }
     }
 
-    pub(super) fn keep(&mut self, step: &Step<L>, after: &World<L>) {
+    pub(super) fn keep(&mut self, moment: &Moment<'_, L>) {
+        let (step, after) = (moment.step, moment.world);
+        if L::storyboard().is_some() {
+            self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
+            let sent = &moment.flights[self.payloads.len()..];
+            self.payloads.extend(sent.iter().map(|flight| flight.message.clone()));
+        }
         let event = step.event.clone().filter(|_| step.touched());
         if self.log.len().is_multiple_of(frame_every(after)) {
             self.frames.push(after.clone());
@@ -199,6 +211,15 @@ impl<L: Lesson> Stage for Play<L> {
     fn operator(&self, at: u32, operator: usize) -> Detail {
         let now = self.time(at);
         self.after(at, |world| self.lesson.operator(operator, world, now))
+    }
+
+    fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
+        L::storyboard()?;
+        let before = &self.after(at.saturating_sub(1), World::clone);
+        let world = &self.after(at, World::clone);
+        let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
+        let shot = Shot { event: at, world, before, trace, direction, notes, payloads };
+        self.lesson.scene(&shot, room)
     }
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {

@@ -21,6 +21,7 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 pub mod coordinator;
 pub mod guarantees;
 pub mod history;
@@ -29,14 +30,18 @@ pub mod measures;
 pub mod message;
 pub mod record;
 pub mod replica;
+mod scene;
 #[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
+use crate::draw::{Room, Scene};
 use crate::lesson::Choice;
+use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
     Look, Metric, Milestone, Moment, Outline, Param, Params, Phrases, Preset, Run, Study, Sweep,
@@ -353,6 +358,14 @@ impl Lesson for Quorum {
 
     fn algorithm(&self) -> Algorithm {
         algorithm::algorithm(self)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

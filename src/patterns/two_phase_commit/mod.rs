@@ -24,6 +24,7 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 pub mod coordinator;
 mod corrections;
 mod direct;
@@ -38,6 +39,7 @@ pub mod record;
 mod refusal;
 pub mod replicas;
 mod saga;
+mod scene;
 #[doc(hidden)]
 pub mod story;
 pub mod termination;
@@ -46,8 +48,11 @@ mod tests;
 mod text;
 mod transit;
 
+use crate::draw::{Room, Scene};
+use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
@@ -349,6 +354,14 @@ impl Lesson for TwoPhaseCommit {
 
     fn algorithm(&self) -> Algorithm {
         algorithm::algorithm(self)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -16,6 +16,7 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 pub mod crdt;
 pub mod feed;
 pub mod guarantees;
@@ -24,6 +25,7 @@ mod laws;
 pub mod likes;
 mod measures;
 pub mod message;
+mod scene;
 pub mod server;
 pub mod slot;
 #[doc(hidden)]
@@ -33,7 +35,10 @@ mod tests;
 mod text;
 mod thread;
 
+use crate::draw::{Room, Scene};
+use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
     Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run, Study, Sweep,
@@ -309,6 +314,14 @@ impl Lesson for VectorClocks {
 
     fn algorithm(&self) -> Algorithm {
         algorithm::algorithm(self)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -1,0 +1,114 @@
+//! A pattern's scene on the stage: scaled to fit, and ready to be clicked and cut.
+
+use super::animation::{Animation, Handle};
+use crate::widgets::gesture::{Phase, Wishes, use_hands};
+use patternscope::draw::{Point, Progress, Rect, Scene};
+use patternscope::session::{Lit, NodeId, Session, Status};
+use patternscope::view::stage::{menu_position, sides_of_line};
+use patternscope::view::{Target, number, words};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A scene is shown at most this many times its own size.
+const SCALE_MAX: f64 = 1.6;
+/// The length of a transition after a single step, in ms.
+const STEP_MS: f64 = 800.0;
+/// While playing, a transition takes until the next event, but no longer than this.
+const PLAYING_MS: f64 = 1_100.0;
+
+/// A scene, centered in a stage.
+#[derive(Clone, PartialEq)]
+pub struct Fitted {
+    pub scene: Rc<Scene>,
+    /// CSS pixels per unit of the scene.
+    pub scale: f64,
+    /// The whole stage in the scene's coordinates.
+    pub frame: Rect,
+}
+
+impl Fitted {
+    pub fn new(scene: Rc<Scene>, (width, height): (f64, f64)) -> Fitted {
+        let scale = scene.room.scale_in(width, height).min(SCALE_MAX);
+        let frame = Rect::around(scene.room.area().center(), width / scale, height / scale);
+        Fitted { scene, scale, frame }
+    }
+
+    /// Returns the nodes on either side of a line whose ends are measured from the stage's corner.
+    pub fn sides(&self, from: Point, to: Point) -> (Vec<NodeId>, Vec<NodeId>) {
+        sides_of_line(&self.scene, self.frame.at(from.x, from.y), self.frame.at(to.x, to.y))
+    }
+
+    /// Returns the position of a menu about `target` that does not cover it, in CSS pixels.
+    pub fn menu(&self, target: Target, (width, height): (f64, f64)) -> Option<(f64, f64)> {
+        let subject = match target {
+            Target::Node(node) => self.scene.node(node)?.bounds,
+            Target::Letter(id) => {
+                self.scene.visible_capsules().find(|it| it.flight.id == id)?.bounds()
+            }
+            Target::Event(_) => return None,
+        };
+        let size = (width / self.scale, height / self.scale);
+        let at = menu_position(&self.scene, subject, size, self.frame);
+        Some(((at.x - self.frame.x) * self.scale, (at.y - self.frame.y) * self.scale))
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub session: Rc<Session>,
+    pub fitted: Fitted,
+    pub wishes: Wishes,
+}
+
+#[component]
+pub fn SceneView(Props { session, fitted, wishes }: &Props) -> Html {
+    let root = use_node_ref();
+    let Fitted { scene, frame, .. } = fitted;
+    let hands = use_hands(&root, frame.width, wishes.clone());
+    let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
+    let duration_ms = if session.playing { session.gap_ms().min(PLAYING_MS) } else { STEP_MS };
+    html! {
+        <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}
+            viewBox={view_box} onclick={hands.click()} onkeydown={hands.key()}
+            onpointerdown={hands.down()} onpointermove={hands.moved()}
+            onpointerup={hands.up(Phase::Dropped)} onpointercancel={hands.up(Phase::GivenUp)}
+            onpointerover={hands.over()} onpointerleave={hands.leave()}>
+            <Animation scene={scene.clone()} handles={handles(session, scene)} {duration_ms}
+                position={(session.cursor, session.page().number)} />
+        </svg>
+    }
+}
+
+fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
+    let (trace, cursor) = (&session.trace, session.cursor);
+    let handle = |target: Target, kind: &str, label: String| {
+        let mark = match session.lit(target) {
+            Some(Lit::Selected) => " selected",
+            Some(Lit::Hovered) => " hovered",
+            None => "",
+        };
+        Handle { target, class: format!("{kind}{mark}"), label }
+    };
+    let states = trace.stage().glances(cursor).into_iter().zip(trace.stage().statuses(cursor));
+    let nodes = (0..).map(NodeId).zip(states).map(|(node, (card, status))| {
+        let kind = match status {
+            Status::Up => "node",
+            Status::Paused => "node paused",
+            Status::Down => "node down",
+        };
+        let since = words::stopped_at(trace, node, cursor).unwrap_or_default();
+        handle(Target::Node(node), kind, words::node(trace, node, &card, status, since))
+    });
+    let messages = scene.visible_capsules().map(|capsule| {
+        let (flight, now) = (capsule.flight, trace.record(cursor).time);
+        let message = &trace.letters[flight.id as usize];
+        let label = if flight.is_under_way() {
+            words::letter_so_far(trace, message, now, flight.progress == Progress::Waiting)
+        } else {
+            words::letter(trace, message)
+        };
+        let kind = if flight.progress == Progress::Held { "letter held" } else { "letter" };
+        handle(Target::Letter(flight.id), kind, label)
+    });
+    nodes.chain(messages).collect()
+}

@@ -1,0 +1,273 @@
+//! Messages on their tracks: how they look, and where they rest between two events.
+
+use super::color::Color;
+use super::geometry::{Anchor, Point, Rect};
+use super::item::{Item, Subject};
+use super::shape::{Dash, Shape};
+use super::sign::Sign;
+use super::text::{self, MIN_SIZE};
+use super::track::Track;
+
+const HEIGHT: f64 = 28.0;
+const DOT: f64 = 12.0;
+const CELL: f64 = 20.0;
+/// Room for the arrowhead or the cross in front of a capsule.
+const TIP: f64 = 17.0;
+/// Number of resting places that are tried along a track.
+const PLACES: u32 = 24;
+
+/// How far a message has come.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub enum Progress {
+    /// In flight, with this share of its travel time behind it.
+    Moving(f64),
+    /// Held by the user.
+    Held,
+    /// At a receiver that is paused.
+    Waiting,
+    /// Delivered by the current event.
+    Arrived,
+    /// Lost.
+    Lost,
+}
+
+/// A message that is visible at a moment, without its content.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub struct Flight {
+    /// Its index in the trace.
+    pub id: u32,
+    /// Whether it answers a request. Requests are filled and replies are outlined.
+    pub is_reply: bool,
+    /// How far it has come.
+    pub progress: Progress,
+}
+
+impl Flight {
+    /// Returns whether the message has neither arrived nor been lost.
+    pub fn is_under_way(&self) -> bool {
+        !matches!(self.progress, Progress::Arrived | Progress::Lost)
+    }
+}
+
+/// The content that a capsule shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cargo {
+    /// The full label. Routine traffic has none and is drawn as a dot.
+    pub label: String,
+    /// The label to use when the full one does not fit.
+    pub short: String,
+    /// A sign before the label.
+    pub sign: Option<Sign>,
+    /// Small cells after the full label, such as the entries of a vector.
+    pub cells: Vec<(String, Color)>,
+    /// Replaces the usual color of a request or a reply.
+    pub color: Option<Color>,
+}
+
+impl Cargo {
+    /// Creates cargo with a full and a short label.
+    pub fn new(label: impl Into<String>, short: impl Into<String>) -> Cargo {
+        Cargo { label: label.into(), short: short.into(), ..Cargo::default() }
+    }
+
+    /// Sets the color.
+    pub fn colored(self, color: Color) -> Cargo {
+        Cargo { color: Some(color), ..self }
+    }
+}
+
+/// How much of its cargo a capsule has room for.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// The full label and the cells.
+    Full,
+    /// The short label.
+    Short,
+    /// Nothing: a dot.
+    Dot,
+}
+
+/// A message on its track.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Capsule {
+    /// The message.
+    pub flight: Flight,
+    /// Its path from the sender to the receiver.
+    pub track: Track,
+    /// Its content.
+    pub cargo: Cargo,
+    /// How much of the content is shown.
+    pub form: Form,
+    /// Its position, as a share of the track's length.
+    pub share: f64,
+    /// From 0 (invisible) to 1.
+    pub opacity: f64,
+}
+
+impl Capsule {
+    /// Creates a capsule at its preferred position, which leaves it clear of both ends.
+    pub(super) fn new(flight: Flight, track: Track, cargo: Cargo) -> Capsule {
+        let share = match flight.progress {
+            Progress::Moving(elapsed) => track.rest().unwrap_or(0.45 + 0.35 * elapsed),
+            Progress::Held => track.rest().unwrap_or(0.5),
+            Progress::Arrived => track.rest().unwrap_or(1.0),
+            Progress::Waiting | Progress::Lost => 1.0,
+        };
+        let form = if cargo.label.is_empty() { Form::Dot } else { Form::Full };
+        Capsule { flight, track, cargo, form, share, opacity: 1.0 }
+    }
+
+    /// Returns whether its receiver has absorbed it, so that it is seen only while it arrives.
+    pub fn is_absorbed(&self) -> bool {
+        self.opacity == 0.0
+    }
+
+    /// Moves to the nearest free position on the track in the first of `forms` that has one.
+    /// Returns whether there was one; otherwise the capsule becomes a dot where it is.
+    pub(super) fn settle(&mut self, forms: &[Form], is_free: impl Fn(Rect) -> bool) -> bool {
+        let preferred = self.share;
+        let steps = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES));
+        let shares = steps.flat_map(|step| [preferred + step, preferred - step]);
+        let shares = shares.filter(|share| (0.0..=1.0).contains(share));
+        for &form in forms {
+            self.form = form;
+            let size = self.body();
+            for share in shares.clone() {
+                self.share = share;
+                let body = Rect::around(self.track.at(share), size.width, size.height);
+                if is_free(body) && is_free(self.with_tip(body)) {
+                    return true;
+                }
+            }
+        }
+        (self.form, self.share) = (Form::Dot, preferred.min(0.9));
+        false
+    }
+
+    /// Returns the box of its body and its tip.
+    pub fn bounds(&self) -> Rect {
+        self.with_tip(self.body())
+    }
+
+    fn with_tip(&self, body: Rect) -> Rect {
+        match self.form {
+            Form::Dot => body,
+            Form::Full | Form::Short => body.union(Rect::around(self.tip(body), 12.0, 12.0)),
+        }
+    }
+
+    /// Returns the part of the track that it has traveled.
+    pub fn trail(&self) -> Item {
+        let key = format!("trail-{}", self.flight.id);
+        let trail = Item::new(key, self.body()).shape(self.track.trail(self.share, self.color()));
+        let strength = if self.form == Form::Dot { 0.3 } else { 1.0 };
+        Item { opacity: self.opacity * strength, ..trail.backdrop() }
+    }
+
+    /// Returns the capsule as an item.
+    pub fn item(&self) -> Item {
+        let (body, color) = (self.body(), self.color());
+        let is_filled = !self.flight.is_reply && !self.is_stopped();
+        let mut hull = Shape::rect(body, body.height / 2.0).tinted(color).stroke(color, 1.8);
+        if is_filled {
+            hull = hull.fill(color);
+        } else if self.is_stopped() {
+            hull = hull.dash(Dash::Dashed);
+        }
+        let mut item = Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(hull);
+        if self.form != Form::Dot {
+            let ink = if is_filled { Color::On } else { color };
+            item = item.shape(self.tip_shape()).shapes(self.content(body, ink));
+        }
+        Item { subject: Some(Subject::Message(self.flight.id)), opacity: self.opacity, ..item }
+    }
+
+    fn is_stopped(&self) -> bool {
+        matches!(self.flight.progress, Progress::Held | Progress::Waiting | Progress::Lost)
+    }
+
+    fn color(&self) -> Color {
+        let usual = if self.flight.is_reply { Color::Answer } else { Color::Request };
+        match self.flight.progress {
+            Progress::Lost => Color::Bad,
+            Progress::Held | Progress::Waiting => Color::Warn,
+            Progress::Moving(_) | Progress::Arrived => self.cargo.color.unwrap_or(usual),
+        }
+    }
+
+    fn label(&self) -> String {
+        match (self.form, self.flight.progress) {
+            (Form::Full, Progress::Held) => format!("{} (held)", self.cargo.label),
+            (Form::Full, _) => self.cargo.label.clone(),
+            _ => self.cargo.short.clone(),
+        }
+    }
+
+    fn cells(&self) -> impl Iterator<Item = (&str, Color, f64)> {
+        let cells = self.cargo.cells.iter().filter(|_| self.form == Form::Full);
+        cells.map(|(value, color)| {
+            (value.as_str(), *color, (text::width(value, MIN_SIZE) + 6.0).max(CELL))
+        })
+    }
+
+    fn padding(&self) -> f64 {
+        if self.form == Form::Full { 12.0 } else { 8.0 }
+    }
+
+    fn body(&self) -> Rect {
+        let center = self.track.at(self.share);
+        if self.form == Form::Dot {
+            return Rect::around(center, DOT, DOT);
+        }
+        let sign = if self.cargo.sign.is_some() { 19.0 } else { 0.0 };
+        let cells: f64 = self.cells().map(|(.., width)| width + 2.0).sum();
+        let cells = if cells > 0.0 { cells + 3.0 } else { 0.0 };
+        let width = 2.0 * self.padding() + sign + text::width(&self.label(), MIN_SIZE) + cells;
+        Rect::around(center, width.max(HEIGHT), HEIGHT)
+    }
+
+    fn content(&self, body: Rect, ink: Color) -> Vec<Shape> {
+        let mut at = body.at(self.padding(), HEIGHT / 2.0);
+        let mut shapes = Vec::new();
+        if let Some(sign) = self.cargo.sign {
+            shapes.push(sign.shape(at.offset(7.0, 0.0), ink, 0.85));
+            at.x += 19.0;
+        }
+        let label = self.label();
+        let width = text::width(&label, MIN_SIZE);
+        shapes.push(Shape::label(at, label, MIN_SIZE).anchor(Anchor::Start).fill(ink));
+        at.x += width + 5.0;
+        for (value, color, width) in self.cells() {
+            let cell = Rect::new(at.x, at.y - CELL / 2.0, width, CELL);
+            shapes.push(Shape::rect(cell, 5.0).tinted(color));
+            shapes.push(Shape::label(cell.center(), value, MIN_SIZE).fill(color));
+            at.x += width + 2.0;
+        }
+        shapes
+    }
+
+    /// Returns the center of the tip, just outside the body in the direction of travel.
+    fn tip(&self, body: Rect) -> Point {
+        let along = self.track.direction(self.share);
+        let to_edge = |half: f64, step: f64| half / step.abs().max(1e-6);
+        let reach = to_edge(body.width / 2.0, along.x).min(to_edge(body.height / 2.0, along.y));
+        body.center().offset(along.x * (reach + TIP / 2.0), along.y * (reach + TIP / 2.0))
+    }
+
+    fn tip_shape(&self) -> Shape {
+        let (tip, along, color) =
+            (self.tip(self.body()), self.track.direction(self.share), self.color());
+        let corner = |ahead: f64, aside: f64| {
+            tip.offset(along.x * ahead - along.y * aside, along.y * ahead + along.x * aside)
+        };
+        match self.flight.progress {
+            Progress::Lost => Sign::Cross.shape(tip.offset(along.x, along.y), color, 0.9),
+            Progress::Held => Sign::Pause.shape(tip, color, 0.8),
+            Progress::Waiting => Sign::Wait.shape(tip, color, 0.8),
+            Progress::Moving(_) | Progress::Arrived => {
+                let corners = [corner(5.0, 0.0), corner(-4.0, 6.0), corner(-4.0, -6.0)];
+                Shape::polygon(&corners).solid(color)
+            }
+        }
+    }
+}

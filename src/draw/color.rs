@@ -1,0 +1,84 @@
+//! The colors of a scene, by meaning. `static/drawing.css` and `static/style.css` hold their light
+//! and dark values.
+
+/// A color of the palette.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Color {
+    /// Text and outlines.
+    Ink,
+    /// Secondary text.
+    Soft,
+    /// Thin lines and idle tracks. Too pale for text.
+    Edge,
+    /// The surface of a thing.
+    Panel,
+    /// Text on a filled shape.
+    On,
+    /// Requests, and the focus.
+    Request,
+    /// Replies, and good outcomes.
+    Answer,
+    /// Waiting and doubt.
+    Warn,
+    /// Crashes, losses and wrong results.
+    Bad,
+    /// The identity of a node or a role. There are five; higher numbers use [`Color::Ink`].
+    Id(u16),
+    /// A material, by the name of its CSS variable: `--wall`, `--roof`, `--metal`, `--skin`,
+    /// `--gold`, `--banknote` or `--wood`.
+    Material(&'static str),
+}
+
+const IDS: [(&str, &str); 5] = [
+    ("--id0", "--id0-bg"),
+    ("--id1", "--id1-bg"),
+    ("--id2", "--id2-bg"),
+    ("--id3", "--id3-bg"),
+    ("--id4", "--id4-bg"),
+];
+
+impl Color {
+    /// Walls of buildings, and log records.
+    pub const WALL: Color = Color::Material("--wall");
+    /// Roofs.
+    pub const ROOF: Color = Color::Material("--roof");
+    /// Racks, phones and clips.
+    pub const METAL: Color = Color::Material("--metal");
+    /// Faces.
+    pub const SKIN: Color = Color::Material("--skin");
+    /// Padlocks and the sun.
+    pub const GOLD: Color = Color::Material("--gold");
+    /// Banknotes and hills.
+    pub const BANKNOTE: Color = Color::Material("--banknote");
+    /// Doors and crates.
+    pub const WOOD: Color = Color::Material("--wood");
+
+    /// Returns the name of its CSS variable.
+    pub fn variable(self) -> &'static str {
+        match self {
+            Color::Ink => "--ink",
+            Color::Soft => "--soft",
+            Color::Edge => "--edge",
+            Color::Panel => "--panel",
+            Color::On => "--on",
+            Color::Request => "--request",
+            Color::Answer => "--answer",
+            Color::Warn => "--warn",
+            Color::Bad => "--bad",
+            Color::Id(id) => IDS.get(usize::from(id)).map_or("--ink", |id| id.0),
+            Color::Material(name) => name,
+        }
+    }
+
+    /// Returns a pale background on which text of this color is readable.
+    pub fn tint(self) -> Color {
+        Color::Material(match self {
+            Color::Request => "--accent-bg",
+            Color::Answer => "--good-bg",
+            Color::Warn => "--warn-bg",
+            Color::Bad => "--bad-bg",
+            Color::Id(id) => IDS.get(usize::from(id)).map_or("--panel", |id| id.1),
+            _ => "--panel",
+        })
+    }
+}

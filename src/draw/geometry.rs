@@ -1,0 +1,135 @@
+//! Points and rectangles, in the units of a scene.
+
+/// A position in a drawing.
+#[derive(Copy, Clone, Debug, Default, PartialEq)]
+pub struct Point {
+    /// Distance from the left edge.
+    pub x: f64,
+    /// Distance from the top edge.
+    pub y: f64,
+}
+
+impl Point {
+    /// Creates a point.
+    pub const fn new(x: f64, y: f64) -> Point {
+        Point { x, y }
+    }
+
+    /// Interpolates linearly: `share` 0 gives this point and 1 gives `other`.
+    pub fn toward(self, other: Point, share: f64) -> Point {
+        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
+    }
+
+    /// Returns the Euclidean distance to `other`.
+    pub fn distance(self, other: Point) -> f64 {
+        let (x, y) = (other.x - self.x, other.y - self.y);
+        (x * x + y * y).sqrt()
+    }
+
+    /// Returns this point moved right by `dx` and down by `dy`.
+    pub const fn offset(self, dx: f64, dy: f64) -> Point {
+        Point::new(self.x + dx, self.y + dy)
+    }
+}
+
+/// Horizontal alignment of a text at its position.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Anchor {
+    /// The left end.
+    Start,
+    /// The middle.
+    Middle,
+    /// The right end.
+    End,
+}
+
+/// An axis-aligned rectangle.
+#[derive(Copy, Clone, Debug, Default, PartialEq)]
+pub struct Rect {
+    /// The left edge.
+    pub x: f64,
+    /// The top edge.
+    pub y: f64,
+    /// The width.
+    pub width: f64,
+    /// The height.
+    pub height: f64,
+}
+
+/// Rectangles that share less than this only touch.
+const TOLERANCE: f64 = 0.5;
+
+impl Rect {
+    /// Creates a rectangle from its top left corner and its size.
+    pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Rect {
+        Rect { x, y, width, height }
+    }
+
+    /// Creates a rectangle from its center and its size.
+    pub const fn around(center: Point, width: f64, height: f64) -> Rect {
+        Rect::new(center.x - width / 2.0, center.y - height / 2.0, width, height)
+    }
+
+    /// Returns the right edge.
+    pub const fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    /// Returns the bottom edge.
+    pub const fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    /// Returns the center.
+    pub const fn center(self) -> Point {
+        self.at(self.width / 2.0, self.height / 2.0)
+    }
+
+    /// Returns the point at this offset from the top left corner.
+    pub const fn at(self, dx: f64, dy: f64) -> Point {
+        Point::new(self.x + dx, self.y + dy)
+    }
+
+    /// Returns a rectangle of this size at this offset from the top left corner.
+    pub const fn part(self, dx: f64, dy: f64, width: f64, height: f64) -> Rect {
+        Rect::new(self.x + dx, self.y + dy, width, height)
+    }
+
+    /// Returns this rectangle with every edge moved outward by `margin`.
+    pub const fn grown(self, margin: f64) -> Rect {
+        self.part(-margin, -margin, self.width + 2.0 * margin, self.height + 2.0 * margin)
+    }
+
+    /// Returns the smallest rectangle that contains both.
+    pub fn union(self, other: Rect) -> Rect {
+        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        Rect::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
+    }
+
+    /// Returns the area that both cover.
+    pub fn overlap(self, other: Rect) -> f64 {
+        let width = self.right().min(other.right()) - self.x.max(other.x);
+        let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
+        if width > TOLERANCE && height > TOLERANCE { width * height } else { 0.0 }
+    }
+
+    /// Returns whether both cover a common area.
+    pub fn overlaps(self, other: Rect) -> bool {
+        self.overlap(other) > 0.0
+    }
+
+    /// Returns whether `other` lies entirely inside.
+    pub fn contains(self, other: Rect) -> bool {
+        let outer = self.grown(TOLERANCE);
+        let wide_enough = other.x >= outer.x && other.right() <= outer.right();
+        wide_enough && other.y >= outer.y && other.bottom() <= outer.bottom()
+    }
+
+    /// Interpolates position and size linearly.
+    pub fn toward(self, other: Rect, share: f64) -> Rect {
+        let corner = self.at(0.0, 0.0).toward(other.at(0.0, 0.0), share);
+        let size = Point::new(self.width, self.height);
+        let size = size.toward(Point::new(other.width, other.height), share);
+        Rect::new(corner.x, corner.y, size.x, size.y)
+    }
+}

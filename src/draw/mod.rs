@@ -1,0 +1,39 @@
+//! The building blocks of a scene: keyed shapes, the shared things, tracks and capsules.
+//!
+//! A [`Scene`] is plain data about one moment. A pattern builds it in
+//! [`Lesson::scene`](crate::lesson::Lesson::scene) and contains no animation code:
+//! [`view::stage`](crate::view::stage) interpolates between two scenes by the keys of their
+//! [`Item`]s.
+//!
+//! ```
+//! use patternscope::draw::{Color, Point, Rect, Room, Scene, things};
+//! use patternscope::sim::Status;
+//!
+//! let mut scene = Scene::new(Room::Wide);
+//! let frame = Rect::new(40.0, 20.0, 240.0, 100.0);
+//! let server = things::server("leader", frame, "Node A", Color::Id(0), Status::Up);
+//! let role = things::chip("role", Point::new(160.0, 86.0), "leader", Color::Answer, None);
+//! scene.add(server.child(role));
+//! assert!(scene.layout_problems().is_empty());
+//! ```
+
+mod capsule;
+mod check;
+mod color;
+mod geometry;
+mod item;
+mod scene;
+mod shape;
+mod sign;
+pub mod text;
+pub mod things;
+mod track;
+
+pub use capsule::{Capsule, Cargo, Flight, Form, Progress};
+pub use color::Color;
+pub use geometry::{Anchor, Point, Rect};
+pub use item::{Item, Subject};
+pub use scene::{Room, Scene};
+pub use shape::{Dash, Geometry, Shape, Text};
+pub use sign::Sign;
+pub use track::Track;

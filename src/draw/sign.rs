@@ -1,0 +1,50 @@
+//! Small pictograms, about 18 units wide.
+
+use super::color::Color;
+use super::geometry::Point;
+use super::shape::Shape;
+
+/// A pictogram that accompanies a word, so that color is never the only cue.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Sign {
+    /// A check mark.
+    Check,
+    /// A cross.
+    Cross,
+    /// An hourglass.
+    Wait,
+    /// A disk.
+    Disk,
+    /// Two bars.
+    Pause,
+    /// A warning triangle.
+    Alert,
+    /// A lightning bolt, for a crash.
+    Bolt,
+    /// A heart.
+    Heart,
+    /// A medical cross.
+    Plus,
+}
+
+impl Sign {
+    /// Returns the sign centered on `at`.
+    pub fn shape(self, at: Point, color: Color, scale: f64) -> Shape {
+        let line = |d: &'static str, width: f64| Shape::path(at, d).stroke(color, width * scale);
+        let filled = |d: &'static str| Shape::path(at, d).solid(color);
+        let shape = match self {
+            Sign::Check => line("M-6 0l4 5 8-10", 2.6),
+            Sign::Cross => line("M-5-5L5 5M5-5L-5 5", 2.6),
+            Sign::Wait => line("M-5-7h10M-5 7h10M-4-7c0 6 8 8 8 14M4-7c0 6-8 8-8 14", 1.7),
+            Sign::Disk => {
+                line("M-7-5c0-4 14-4 14 0s-14 4-14 0v10c0 4 14 4 14 0v-10M-7 0c0 4 14 4 14 0", 1.4)
+            }
+            Sign::Pause => line("M-3-6v12M3-6v12", 2.8),
+            Sign::Alert => line("M0-8L9 7H-9zM0-2v4M0 4.6v.1", 1.8),
+            Sign::Bolt => filled("M3-10L-6 2h5l-2 8 9-12H1z"),
+            Sign::Heart => filled("M0 8C-13-1-7-11 0-4 7-11 13-1 0 8z"),
+            Sign::Plus => line("M0-5v10M-5 0h10", 3.4),
+        };
+        shape.scaled(scale)
+    }
+}

@@ -1,0 +1,113 @@
+//! The paths along which messages travel.
+
+use super::color::Color;
+use super::geometry::{Point, Rect};
+use super::item::Item;
+use super::shape::{Dash, Shape};
+
+/// Number of straight segments that approximate one curve.
+const SEGMENTS: u32 = 20;
+
+/// A path from a sender to a receiver.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Track {
+    points: Vec<Point>,
+    /// The distance of each point from the start, along the track.
+    distances: Vec<f64>,
+    /// The share of its length at which messages in flight rest.
+    rest: Option<f64>,
+}
+
+impl Track {
+    /// Starts a track at `point`.
+    pub fn from(point: Point) -> Track {
+        Track { points: vec![point], distances: vec![0.0], rest: None }
+    }
+
+    /// Continues in a straight line.
+    pub fn line_to(mut self, end: Point) -> Track {
+        self.distances.push(self.length() + self.points[self.points.len() - 1].distance(end));
+        self.points.push(end);
+        self
+    }
+
+    /// Continues with a cubic Bézier curve.
+    pub fn curve_to(mut self, first: Point, second: Point, end: Point) -> Track {
+        let start = self.points[self.points.len() - 1];
+        for step in 1..=SEGMENTS {
+            let t = f64::from(step) / f64::from(SEGMENTS);
+            let middle = first.toward(second, t);
+            let (left, right) = (start.toward(first, t), second.toward(end, t));
+            self = self.line_to(left.toward(middle, t).toward(middle.toward(right, t), t));
+        }
+        self
+    }
+
+    /// Makes messages in flight rest at this distance from its end, whatever their progress. Where
+    /// tracks fan out, their capsules then stand side by side.
+    pub fn resting_before_end(mut self, distance: f64) -> Track {
+        self.rest = Some(1.0 - distance / self.length());
+        self
+    }
+
+    /// Returns the share of its length at which messages in flight rest, if it has such a place.
+    pub fn rest(&self) -> Option<f64> {
+        self.rest
+    }
+
+    /// Returns the same path in the other direction.
+    pub fn reversed(mut self) -> Track {
+        let length = self.length();
+        self.points.reverse();
+        self.distances = self.distances.iter().rev().map(|distance| length - distance).collect();
+        self.rest = self.rest.map(|share| 1.0 - share);
+        self
+    }
+
+    /// Returns its length.
+    pub fn length(&self) -> f64 {
+        self.distances[self.distances.len() - 1]
+    }
+
+    /// Returns the point at this share of its length.
+    pub fn at(&self, share: f64) -> Point {
+        self.locate(share).1
+    }
+
+    /// Returns the unit vector of the direction of travel at this share of its length.
+    pub fn direction(&self, share: f64) -> Point {
+        let (from, to) = (self.at(share - 0.02), self.at(share + 0.02));
+        let length = from.distance(to).max(1e-6);
+        Point::new((to.x - from.x) / length, (to.y - from.y) / length)
+    }
+
+    /// Returns a solid line from its start to this share of its length.
+    pub fn trail(&self, share: f64, color: Color) -> Shape {
+        let (passed, end) = self.locate(share);
+        Shape::line(&[&self.points[..passed], &[end]].concat()).stroke(color, 2.5)
+    }
+
+    /// Returns the track as a dotted line.
+    pub fn idle(&self, key: impl Into<String>) -> Item {
+        self.item(key, Shape::line(&self.points).stroke(Color::Edge, 2.0).dash(Dash::Dotted))
+    }
+
+    /// Returns the track as a solid line, to show that it was used.
+    pub fn used(&self, key: impl Into<String>, color: Color) -> Item {
+        self.item(key, Shape::line(&self.points).stroke(color, 2.5))
+    }
+
+    fn item(&self, key: impl Into<String>, shape: Shape) -> Item {
+        let dots = self.points.iter().map(|point| Rect::around(*point, 0.0, 0.0));
+        Item::new(key, dots.reduce(Rect::union).unwrap_or_default()).shape(shape).backdrop()
+    }
+
+    /// Returns the number of vertices before this share of the length, and the point there.
+    fn locate(&self, share: f64) -> (usize, Point) {
+        let distance = self.length() * share.clamp(0.0, 1.0);
+        let passed = self.distances.partition_point(|before| *before <= distance);
+        let Some(next) = self.points.get(passed) else { return (passed, self.points[passed - 1]) };
+        let (from, to) = (self.distances[passed - 1], self.distances[passed]);
+        (passed, self.points[passed - 1].toward(*next, (distance - from) / (to - from)))
+    }
+}

@@ -1,0 +1,182 @@
+//! The story of a pattern that draws a scene: its chapters and their parts.
+//!
+//! A chapter is a link, so its run is fixed and its parts are tied to event numbers. Any other run
+//! of the pattern is narrated by [`Lesson::beats`](super::Lesson::beats), which fit every run.
+
+use super::link::Link;
+use super::trace::{NarratedPart, Question};
+use crate::draw::Color;
+
+/// The chapters of a pattern, and the settings that stand above its scene.
+#[derive(Copy, Clone, Debug)]
+pub struct Storyboard {
+    /// The chapters, in order.
+    pub chapters: &'static [Chapter],
+    /// The settings above the scene: the parameter's name and a short label.
+    pub settings: &'static [(&'static str, &'static str)],
+    /// The words that texts mark as `[[word]]`.
+    pub words: &'static [Word],
+}
+
+/// A word of the story in the color of the thing that it names.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Word {
+    /// The word as it stands between the brackets.
+    pub text: &'static str,
+    /// Its color.
+    pub color: Color,
+    /// The code of the node that it names, or `""`.
+    pub node: &'static str,
+}
+
+impl Word {
+    /// Creates a word that names no node.
+    pub const fn new(text: &'static str, color: Color) -> Word {
+        Word { text, color, node: "" }
+    }
+
+    /// Creates a word that names the node with this code.
+    pub const fn node(text: &'static str, color: Color, node: &'static str) -> Word {
+        Word { text, color, node }
+    }
+}
+
+/// One run of a pattern, told in parts.
+#[derive(Copy, Clone, Debug)]
+pub struct Chapter {
+    /// Its title, such as "The problem".
+    pub title: &'static str,
+    /// Its link without the pattern's name: `r=1&w=1`.
+    pub query: &'static str,
+    /// Cues that the scene gets throughout the chapter.
+    pub cues: &'static [&'static str],
+    /// Settings that do not stand above the scene, because they are not introduced yet.
+    pub hidden_settings: &'static [&'static str],
+    /// Its parts, in order. The first one is at event 0.
+    pub parts: &'static [Part],
+}
+
+/// One stop of a chapter. Two parts may share an event and differ in their cues.
+#[derive(Copy, Clone, Debug)]
+pub struct Part {
+    /// An id that is unique in the storyboard.
+    pub id: &'static str,
+    /// The event at which it is told.
+    pub event: u32,
+    /// Its title.
+    pub title: &'static str,
+    /// Its text, with `[[words]]` marked.
+    pub text: &'static str,
+    /// The keys of the scene's items that it is about.
+    pub focus: &'static [&'static str],
+    /// Cues that the scene gets at this part only.
+    pub cues: &'static [&'static str],
+    /// A question that the next part answers.
+    pub quiz: Option<Quiz>,
+    /// The text behind "More detail", or `""`.
+    pub detail: &'static str,
+    /// Other runs to offer: a button's label and a link without the pattern's name.
+    pub runs: &'static [(&'static str, &'static str)],
+}
+
+/// A question with its answer.
+#[derive(Copy, Clone, Debug)]
+pub struct Quiz {
+    /// The question.
+    pub question: &'static str,
+    /// The answers to choose from.
+    pub options: &'static [&'static str],
+    /// The index of the right one.
+    pub answer: usize,
+    /// The reason for it.
+    pub reason: &'static str,
+}
+
+impl Part {
+    /// Creates a part with a text and nothing else.
+    pub const fn new(
+        id: &'static str,
+        event: u32,
+        title: &'static str,
+        text: &'static str,
+    ) -> Part {
+        Part { id, event, title, text, focus: &[], cues: &[], quiz: None, detail: "", runs: &[] }
+    }
+
+    /// Sets the items that it is about.
+    pub const fn about(self, focus: &'static [&'static str]) -> Part {
+        Part { focus, ..self }
+    }
+
+    /// Sets its cues.
+    pub const fn cued(self, cues: &'static [&'static str]) -> Part {
+        Part { cues, ..self }
+    }
+
+    /// Sets its question.
+    pub const fn asking(self, quiz: Quiz) -> Part {
+        Part { quiz: Some(quiz), ..self }
+    }
+
+    /// Sets the text behind "More detail".
+    pub const fn detailed(self, detail: &'static str) -> Part {
+        Part { detail, ..self }
+    }
+
+    /// Sets the runs that it offers.
+    pub const fn offering(self, runs: &'static [(&'static str, &'static str)]) -> Part {
+        Part { runs, ..self }
+    }
+
+    /// Splits the text into pieces, each with whether it is a marked word.
+    pub fn pieces(&self) -> impl Iterator<Item = (&'static str, bool)> + use<> {
+        let pieces = self.text.split("[[").flat_map(|piece| match piece.split_once("]]") {
+            Some((word, rest)) => [(word, true), (rest, false)],
+            None => [(piece, false), ("", false)],
+        });
+        pieces.filter(|(piece, _)| !piece.is_empty())
+    }
+}
+
+impl Storyboard {
+    /// Returns the index of the chapter whose run `link` asks for, whatever the order of its
+    /// parameters.
+    pub fn chapter_of(&self, link: &Link) -> Option<usize> {
+        self.chapters.iter().position(|chapter| {
+            let own = chapter.link(&link.pattern);
+            let same_params = own.params.len() == link.params.len()
+                && own.params.iter().all(|param| link.params.contains(param));
+            same_params && Link { params: link.params.clone(), ..own }.same_experiment(link)
+        })
+    }
+
+    /// Returns the marked word with this text.
+    pub fn word(&self, text: &str) -> Option<&'static Word> {
+        self.words.iter().find(|word| word.text == text)
+    }
+}
+
+impl Chapter {
+    /// Returns its link.
+    pub fn link(&self, pattern: &str) -> Link {
+        Link::parse(&format!("{pattern}?{}", self.query))
+    }
+
+    /// Returns its parts in the form in which a trace holds its story.
+    pub(crate) fn narrated(&self) -> Vec<NarratedPart> {
+        let narrate = |(place, part): (usize, &Part)| NarratedPart {
+            name: part.id,
+            title: part.title,
+            text: part.pieces().map(|(piece, _)| piece).collect(),
+            at: Some(part.event),
+            place: place as u32,
+            predict: part.quiz.map(|quiz| Question {
+                question: quiz.question,
+                options: quiz.options,
+                answer: self.parts.get(place + 1).map(|next| (quiz.answer, next.event)),
+                elsewhere: Vec::new(),
+            }),
+        };
+        self.parts.iter().enumerate().map(narrate).collect()
+    }
+}

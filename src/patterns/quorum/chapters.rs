@@ -1,0 +1,237 @@
+//! The three chapters: a stale read, quorums that overlap, and a read that goes back in time.
+
+use super::scene::{NO_OVERLAP, NO_QUORUMS, WRITE_BACK};
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[("n", "N"), ("w", "W"), ("r", "R")],
+    words: &[
+        Word::new("Doctor 1", Color::Id(0)),
+        Word::new("Doctor 2", Color::Id(1)),
+        Word::new("write quorum", Color::Id(0)),
+        Word::new("read quorum", Color::Id(1)),
+        Word::new("both", Color::Answer),
+        Word::new("crashed", Color::Bad),
+        Word::new("“No allergies”", Color::Bad),
+        Word::node("Clinic A", Color::Ink, "A"),
+        Word::node("Clinic B", Color::Ink, "B"),
+        Word::node("Clinic D", Color::Ink, "D"),
+        Word::node("Clinic E", Color::Ink, "E"),
+    ],
+};
+
+const CLINICS: &[&str] = &["clinic-A", "clinic-B", "clinic-C", "clinic-D", "clinic-E"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "r=1&w=1&read_repair=off&seed=2",
+    cues: &[NO_QUORUMS],
+    hidden_settings: &["n", "w", "r"],
+    parts: &[
+        Part::new(
+            "five-charts",
+            0,
+            "One patient, five charts",
+            "Five clinics each keep a copy of a patient’s chart, so one outage cannot stop \
+             treatment. Every copy is at version 1 (v1): no allergies.",
+        )
+        .about(CLINICS),
+        Part::new(
+            "records-allergy",
+            8,
+            "A doctor records an allergy",
+            "[[Doctor 1]] records a penicillin allergy. Her clinic coordinates the write and \
+             reports success after the first reply. [[Clinic E]] is down, and the message to \
+             [[Clinic D]] is slow.",
+        )
+        .about(&["writer"]),
+        Part::new(
+            "another-clinic",
+            12,
+            "The patient visits another clinic",
+            "[[Clinic E]] is back. At [[Clinic D]], [[Doctor 2]] wants to prescribe penicillin and \
+             opens the chart. She will see the first copy that arrives.",
+        )
+        .about(&["reader"])
+        .asking(Quiz {
+            question: "Doctor 1 was told that the allergy is saved. Is Doctor 2 sure to see it?",
+            options: &["Yes, because it was saved", "Yes, because most clinics have it", "No"],
+            answer: 2,
+            reason: "She sees only the first reply, and two of the five clinics still have the old \
+                     chart.",
+        }),
+        Part::new(
+            "dangerous-answer",
+            18,
+            "A dangerous answer",
+            "The first reply comes from [[Clinic D]], which does not have the write yet. \
+             [[Doctor 2]] sees [[“No allergies”]], although the allergy was saved.",
+        )
+        .about(&["reader", "clinic-D"]),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "three-of-five",
+            0,
+            "Wait for three of five",
+            "N\u{a0}=\u{a0}5 clinics keep a patient’s chart. A write waits for W\u{a0}=\u{a0}3 \
+             acknowledgments (ACKs), and a read waits for R\u{a0}=\u{a0}3 replies. Such a group is \
+             called a quorum.",
+        ),
+        Part::new(
+            "to-every-clinic",
+            2,
+            "The write goes to every clinic",
+            "[[Clinic E]] has [[crashed]]. [[Doctor 1]] records a penicillin allergy as version 2 \
+             (v2). Her coordinator sends it to all five clinics and starts counting.",
+        )
+        .about(&["writer"])
+        .detailed(
+            "The coordinator is the part of her clinic that runs her request. Versions are ordered \
+             by timestamp, then by number, then by clinic. The scene shows only the number.",
+        ),
+        Part::new(
+            "three-acks",
+            10,
+            "Three ACKs confirm the write",
+            "Clinics A, B, and C have stored the allergy. They form the [[write quorum]]. \
+             [[Doctor 1]] does not wait for the slow clinic or the [[crashed]] one.",
+        )
+        .about(&["write-row"]),
+        Part::new(
+            "asks-every-clinic",
+            12,
+            "A read asks every clinic",
+            "[[Clinic E]] is back with its old chart. [[Doctor 2]] opens the chart at \
+             [[Clinic D]], whose copy is old, too. Her coordinator asks all five clinics.",
+        )
+        .about(&["reader"])
+        .asking(Quiz {
+            question: "Could all three replies say “No allergies”?",
+            options: &["Yes, if the old clinics are fastest", "No"],
+            answer: 1,
+            reason: "Only two clinics lack the write. Any three replies must include one from A, \
+                     B, or C. This holds whenever R\u{a0}+\u{a0}W\u{a0}>\u{a0}N.",
+        }),
+        Part::new(
+            "replies-disagree",
+            19,
+            "The replies disagree",
+            "[[Clinic A]] replies with v2, and [[Clinic D]] with v1. That is two replies out of \
+             the three required, so [[Doctor 2]] keeps waiting.",
+        )
+        .about(&["read-row"]),
+        Part::new(
+            "newest-wins",
+            20,
+            "The newest version wins",
+            "The third reply completes the [[read quorum]]. The coordinator returns the newest \
+             version among the replies. This is not a vote: one v2 would be enough.",
+        )
+        .about(&["reader", "read-row"])
+        .cued(&[NO_OVERLAP]),
+        Part::new(
+            "quorums-overlap",
+            20,
+            "The quorums overlap",
+            "Three clinics stored the write, and three replied to the read. There are only five, \
+             so at least one is in [[both]]. Here, A and C are.",
+        )
+        .about(&["overlap-A", "overlap-C"]),
+        Part::new(
+            "read-repairs",
+            24,
+            "The read repairs old copies",
+            "The coordinator saw old charts at [[Clinic D]] and [[Clinic E]], so it sends them v2. \
+             This is called read repair. All five charts now agree.",
+        )
+        .about(&["clinic-D", "clinic-E"])
+        .cued(&[NO_OVERLAP]),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "read_repair=off&latency=constant&skip=all&do=0.delay.A-D.2.30ms~0.delay.C-D.1.20ms~\
+            0.delay.A-D.3.30ms~0.delay.B-D.2.20ms~1ms.crash.C~2ms.crash.D~3ms.crash.E~\
+            6ms.write.A.penicillin~120ms.restart.C~121ms.restart.D~122ms.restart.E~130ms.read.D~\
+            180ms.read.D",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "same-quorums",
+            0,
+            "The same quorums, a worse day",
+            "All five charts say “No allergies” again, and a write still needs three ACKs. Read \
+             repair is off in this run.",
+        )
+        .about(CLINICS),
+        Part::new(
+            "three-down",
+            8,
+            "Three clinics are down",
+            "[[Doctor 1]] records the allergy after three clinics have [[crashed]]. Only two can \
+             answer, and the write needs three.",
+        )
+        .about(&["writer"]),
+        Part::new(
+            "not-undone",
+            16,
+            "The write fails but is not undone",
+            "Without a quorum, the write times out. Nothing rolls it back: [[Clinic A]] and \
+             [[Clinic B]] keep v2. [[Doctor 1]] cannot tell whether it was saved.",
+        )
+        .about(&["writer", "clinic-A", "clinic-B"]),
+        Part::new(
+            "finds-allergy",
+            28,
+            "One read finds the allergy",
+            "The clinics are back. [[Doctor 2]] opens the chart, and B, D, and E reply first. \
+             [[Clinic B]] has v2, so she sees the allergy.",
+        )
+        .about(&["reader"])
+        .asking(Quiz {
+            question: "Doctor 2 has seen the allergy, and R\u{a0}+\u{a0}W\u{a0}>\u{a0}N. Is her \
+                       next read sure to show it?",
+            options: &["No", "Yes, because quorums overlap", "Yes, because she has seen it"],
+            answer: 0,
+            reason: "The write reached only two clinics. The other three can form a read quorum \
+                     without them.",
+        }),
+        Part::new(
+            "disappears-again",
+            39,
+            "The second read",
+            "[[Doctor 2]] reads again. Now C, D, and E reply first, and she sees \
+             [[“No allergies”]]. R\u{a0}+\u{a0}W\u{a0}>\u{a0}N protects only writes that were \
+             confirmed.",
+        )
+        .about(&["reader", "second-read-row"]),
+        Part::new(
+            "write-back-first",
+            41,
+            "Write back before answering",
+            "Quorums alone are not linearizable: reads can go back in time. To prevent that, a \
+             read first writes its result to W clinics and only then answers. The ABD algorithm \
+             works this way.",
+        )
+        .about(&["write-row"])
+        .cued(&[WRITE_BACK])
+        .offering(&[(
+            "See reads that write back",
+            "read_repair=off&write_back=on&latency=constant&skip=all&do=0.drop.A-C.2~0.drop.A-D.2~\
+             0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~6ms.write.A.penicillin~\
+             130ms.read.D~180ms.read.D",
+        )]),
+    ],
+};

@@ -1,0 +1,121 @@
+//! A clinic with the patient's chart on a clipboard.
+
+use super::chart::{self, fitting};
+use super::{NO_QUORUMS, Set, WRITE};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
+use crate::patterns::quorum::record::{Copy, clinic as name, letter};
+use crate::sim::{NodeId, Status};
+
+/// A clinic that is at least this wide has a full name, a window and a door.
+const FULL_WIDTH: f64 = 140.0;
+
+pub(super) fn clinic(set: &Set<'_>, id: NodeId) -> Item {
+    let (frame, status) = (set.layout.clinic(id), set.shot.status(id));
+    let outage = things::outage(status);
+    let paint = |shape: Shape, fill: Color| match outage {
+        Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
+        None => shape.fill(fill),
+    };
+    let (ink, sign) = outage.map_or((Color::Ink, Sign::Plus), |(_, color, sign)| (color, sign));
+    let emblem = |at| sign.shape(at, if outage.is_some() { ink } else { Color::Bad }, 0.8);
+    let (roof, eave) = if set.layout.room == Room::Wide { (46.0, 5.0) } else { (25.0, 1.0) };
+    let (middle, width) = (frame.width / 2.0, frame.width);
+    let walls = frame.part(eave, roof, width - 2.0 * eave, frame.height - roof);
+    let (outline, heading) = if set.layout.room == Room::Wide {
+        let gable = (middle - 12.0).min(24.0);
+        let half = [(0.0, roof), (11.0, 22.0), (middle - gable, 22.0), (middle, 0.0)];
+        let words = fitting(&[name(id), letter(id.0).to_string()], (width - 16.0) * 0.9);
+        let title = Shape::label(frame.at(middle, 35.0), words, 15.0).fill(ink);
+        (half.to_vec(), [emblem(frame.at(middle, 15.0)), title])
+    } else {
+        let title = Shape::label(frame.at(middle + 6.0, 15.5), letter(id.0), 14.0).fill(ink);
+        (
+            vec![(0.0, roof), (3.0, 7.0), (middle, 0.0)],
+            [emblem(frame.at(middle - 7.0, 15.5)), title],
+        )
+    };
+    let left = outline.iter().map(|(x, y)| frame.at(*x, *y));
+    let right = outline.iter().rev().map(|(x, y)| frame.at(width - x, *y));
+    let outline: Vec<_> = left.chain(right).collect();
+    let item = Item::new(format!("clinic-{}", letter(id.0)), frame)
+        .shape(paint(Shape::rect(walls, 0.0), Color::WALL))
+        .shape(paint(Shape::polygon(&outline), Color::ROOF))
+        .shapes(heading);
+    let inside = match outage {
+        Some((word, ..)) => {
+            let short = if status == Status::Down { "off" } else { "idle" };
+            let words = fitting(&[word.to_string(), short.to_string()], walls.width - 2.0);
+            vec![Item::of_text(word, Shape::label(walls.center(), words, MIN_SIZE).fill(ink))]
+        }
+        None => furnishings(set, id, walls),
+    };
+    item.children(inside).node(id)
+}
+
+fn furnishings(set: &Set<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
+    if set.layout.clinic(id).width < FULL_WIDTH {
+        let margin = if walls.width > 60.0 { 5.0 } else { 1.0 };
+        let board = walls.part(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
+        return vec![clipboard(set, id, board)];
+    }
+    let entrance = walls.part(walls.width - 26.0, 10.0, 20.0, walls.height - 10.0);
+    let entrance = Item::new("entrance", entrance).shapes([
+        Shape::rect(entrance.part(0.0, 0.0, 20.0, 16.0), 2.0).fill(Color::Request.tint()),
+        Shape::rect(entrance.part(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
+        Shape::circle(entrance.at(5.0, 43.0), 1.3).solid(Color::Ink),
+    ]);
+    vec![clipboard(set, id, walls.part(5.0, 11.0, 100.0, 52.0)), entrance]
+}
+
+/// Returns whether `copy` holds the latest write that has left.
+pub(super) fn is_current(set: &Set<'_>, copy: &Copy) -> bool {
+    let latest = set.requests.write.as_ref().and_then(|write| write.version);
+    latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, set.lesson.conflict))
+}
+
+fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
+    let clinic = set.shot.world.node(id);
+    let hints: String = clinic.hints.keys().map(|owner| letter(owner.0)).collect();
+    let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
+    let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
+    let read = set.requests.read.as_ref().filter(|_| set.shot.has_cue(NO_QUORUMS));
+    let color = match &clinic.copy {
+        _ if read.is_some_and(|it| it.counts(id) && it.is_stale(set.lesson, set.shot)) => {
+            Color::Bad
+        }
+        _ if !set.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
+        copy if is_current(set, copy) => WRITE,
+        _ => Color::Soft,
+    };
+    let room = frame.width - 4.0;
+    let (value, version) = if set.lesson.is_replica(id) {
+        let version = chart::version(&clinic.copy);
+        let with_hints =
+            hints.iter().take(1).chain(hints.last()).map(|it| format!("{version}, {it}"));
+        let plain = [version.clone(), chart::short_version(&clinic.copy)];
+        let versions: Vec<String> = with_hints.chain(plain).collect();
+        (chart::capitalized(&chart::allergies(&clinic.copy)), fitting(&versions, room))
+    } else {
+        (fitting(&["Fallback".to_string(), "Spare".to_string()], room), fitting(hints, room))
+    };
+    let value = if frame.height > 45.0 { fitting(&[value], room) } else { String::new() };
+    let warns = color == WRITE && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < room;
+    let (middle, shift) = (frame.width / 2.0, if warns { 9.0 } else { 0.0 });
+    let alert = frame.at(middle - text::width(&value, MIN_SIZE) / 2.0 - 1.0, 20.0);
+    let version_at =
+        frame.at(middle, if value.is_empty() { frame.height / 2.0 + 1.0 } else { 39.0 });
+    let ink = if color == Color::Soft { Color::Ink } else { color };
+    let clip = (frame.width * 0.3).min(26.0);
+    Item::new("chart", frame)
+        .shapes([
+            Shape::rect(frame, 5.0).tinted(color).stroke(color, 1.4),
+            Shape::rect(frame.part(middle - clip / 2.0, -4.0, clip, 8.0), 3.0).fill(Color::METAL),
+            Shape::label(frame.at(middle + shift, 20.0), value, MIN_SIZE).fill(ink),
+            Shape::label(version_at, version, MIN_SIZE).fill(color),
+        ])
+        .children(warns.then(|| {
+            let sign = Sign::Alert.shape(alert, color, 0.75);
+            Item::new("alert", Rect::around(alert, 14.0, 14.0)).shape(sign)
+        }))
+}

@@ -1,0 +1,182 @@
+//! The inset below the clinics: a row for each quorum, and a frame around clinics that are in both.
+
+use super::chart::{self, fitting};
+use super::clinic::is_current;
+use super::requests::Request;
+use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE, WRITE_BACK};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::patterns::quorum::Quorum;
+use crate::patterns::quorum::message::Message;
+use crate::patterns::quorum::record::{Copy, letter};
+use crate::sim::NodeId;
+
+/// One row of the ground.
+struct Row<'s> {
+    key: &'static str,
+    title: &'static str,
+    color: Color,
+    request: Option<&'s Request>,
+}
+
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let mut items: Vec<Item> = legend(set).into_iter().collect();
+    if set.shot.has_cue(NO_QUORUMS) {
+        items.extend(set.nodes().filter_map(|id| whereabouts(set, id)));
+        return items;
+    }
+    let rows = rows(set);
+    items.extend(overlaps(set, &rows));
+    items.extend(rows.iter().enumerate().map(|(index, it)| row(set, index, it)));
+    if set.layout.room == Room::Wide {
+        items.extend(results(set, &rows));
+    }
+    items
+}
+
+fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
+    let (write, read) = (set.requests.write.as_ref(), set.requests.read.as_ref());
+    let title = match write {
+        _ if set.shot.has_cue(WRITE_BACK) => "Write-back",
+        Some(write) if write.has_failed() => "Failed write",
+        _ => "Write quorum",
+    };
+    let mut rows = vec![Row { key: "write-row", title, color: WRITE, request: write }];
+    let reads = match &set.requests.earlier_read {
+        Some(earlier) => vec![("Earlier read", Some(earlier)), ("Latest read", read)],
+        None if read.is_some_and(Request::has_failed) => vec![("Failed read", read)],
+        None => vec![("Read quorum", read)],
+    };
+    let keyed = ["read-row", "second-read-row"].into_iter().zip(reads);
+    rows.extend(keyed.map(|(key, (title, request))| Row { key, title, color: READ, request }));
+    rows
+}
+
+fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
+    let earlier = set.requests.earlier_read.as_ref();
+    let write_back = earlier.filter(|_| index == 0 && set.shot.has_cue(WRITE_BACK));
+    let cell = |id: NodeId| {
+        let frame = set.layout.cell(id, index);
+        let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
+        let hull = Shape::rect(frame, 6.0);
+        let (state, hull, wordings, ink) = match counted {
+            _ if write_back.is_some_and(|read| read.counts(id)) => {
+                let hull = hull.tinted(row.color).dash(Dash::Dashed);
+                ("proposed", hull, vec!["write back".into(), "W".into()], row.color)
+            }
+            Some((_, copy)) => ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On),
+            None => {
+                let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
+                ("empty", hull, Vec::new(), Color::Soft)
+            }
+        };
+        let label = Shape::label(frame.center(), fitting(&wordings, frame.width - 6.0), MIN_SIZE);
+        Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([hull, label.fill(ink)])
+    };
+    let mut cells: Vec<Item> = set.nodes().map(cell).collect();
+    if set.layout.room == Room::Wide {
+        let first = cells[0].bounds;
+        let title = Shape::label(first.at(-16.0, first.height / 2.0), row.title, 14.0);
+        cells.push(Item::of_text(row.title, title.anchor(Anchor::End).fill(row.color)));
+    }
+    let bounds = cells.iter().map(|cell| cell.bounds).reduce(Rect::union).unwrap_or_default();
+    Item::new(row.key, bounds).children(cells)
+}
+
+fn reply(copy: Option<&Copy>) -> Vec<String> {
+    let Some(copy) = copy else { return vec!["ACK".into(), "W".into()] };
+    let version = chart::short_version(copy);
+    vec![format!("replied {version}"), format!("read {version}"), version, "R".into()]
+}
+
+/// Frames the clinics that acknowledged the write and replied to the read in the row below.
+fn overlaps(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    let is_hidden = set.shot.has_cue(NO_OVERLAP) || set.shot.has_cue(WRITE_BACK);
+    let (Some(write), Some(read), false) = (rows[0].request, rows[1].request, is_hidden) else {
+        return Vec::new();
+    };
+    let frame = |id: NodeId| {
+        let top = if rows.len() == 2 { set.layout.clinic(id) } else { set.layout.cell(id, 0) };
+        let margin = if set.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
+        let bounds = top.union(set.layout.cell(id, 1)).grown(margin);
+        let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
+        Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
+    };
+    let in_both = |id: &NodeId| read.answer().is_some() && write.counts(*id) && read.counts(*id);
+    set.nodes().filter(in_both).map(frame).collect()
+}
+
+/// Returns the column right of the rows: the inequality once a read is answered, or what each
+/// request got where the inequality does not explain it.
+fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    const ROOM: f64 = 112.0;
+    let last = set.nodes().last().unwrap_or(NodeId(0));
+    let line = |index: usize, words: String, color: Color| {
+        let cell = set.layout.cell(last, index);
+        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), words, 16.0);
+        Item::of_text(format!("result-{index}"), text.anchor(Anchor::Start).fit(ROOM).fill(color))
+    };
+    let failed = rows[0].request.filter(|write| write.has_failed());
+    if rows.len() == 2 && failed.is_none() {
+        let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
+        let Quorum { r, w, n, .. } = set.lesson;
+        let (relation, words, color) = if set.lesson.quorums_meet() {
+            ('>', "must overlap", Color::Answer)
+        } else {
+            ('≤', "can miss", Color::Bad)
+        };
+        let lines =
+            [line(0, format!("{r} + {w} {relation} {n}"), color), line(1, words.into(), color)];
+        return lines
+            .into_iter()
+            .filter(|_| is_answered && !set.shot.has_cue(NO_OVERLAP))
+            .collect();
+    }
+    let shortfall = failed
+        .filter(|_| !set.shot.has_cue(WRITE_BACK))
+        .map(|write| line(0, format!("{} of {}", write.counted.len(), write.needs), Color::Warn));
+    let answers = rows.iter().enumerate().filter_map(|(index, row)| {
+        let copy = row.request?.answer()?;
+        let wordings = [chart::capitalized(&chart::allergies(copy)), chart::version(copy)];
+        let color = if is_current(set, copy) { WRITE } else { Color::Soft };
+        Some(line(index, fitting(&wordings, ROOM), color))
+    });
+    shortfall.into_iter().chain(answers).collect()
+}
+
+/// Says below a clinic what became of the write, once the doctor was told that it is saved.
+fn whereabouts(set: &Set<'_>, id: NodeId) -> Option<Item> {
+    set.requests.write.as_ref().filter(|write| !write.is_open())?;
+    let is_on_its_way = set.shot.flights().iter().any(|(flight, sent)| {
+        flight.is_under_way() && sent.to == id && matches!(sent.message, Message::Write { .. })
+    });
+    let (long, short, color, sign) = match is_current(set, &set.shot.world.node(id).copy) {
+        true => ("has the write", "has it", WRITE, Sign::Check),
+        false if is_on_its_way => ("write is slow", "slow", Color::Warn, Sign::Wait),
+        false => ("missed it", "missed", Color::Warn, Sign::Cross),
+    };
+    let (key, center) = (format!("{short}-{}", id.0), set.layout.cell(id, 0).center());
+    Some(match set.layout.room {
+        Room::Wide => things::chip(&key, center.offset(0.0, 6.0), long, color, Some(sign)),
+        Room::Narrow => Item::of_text(key, Shape::label(center, short, MIN_SIZE).fill(color)),
+    })
+}
+
+/// Returns what the versions mean, where a chart has room only for its version.
+fn legend(set: &Set<'_>) -> Option<Item> {
+    let copies = || set.lesson.replicas().map(|id| &set.shot.world.node(id).copy);
+    let newest = copies().max_by_key(|copy| copy.newest())?;
+    let oldest = copies().min_by_key(|copy| copy.newest())?;
+    let entry = |copy: &Copy| format!("{}: {}", chart::short_version(copy), chart::allergies(copy));
+    let both = format!("{}  ·  {}", entry(newest), entry(oldest));
+    let wordings = [both, entry(newest)];
+    let wordings = &wordings[usize::from(newest == oldest)..];
+    let (center, room) = match set.layout.room {
+        Room::Wide if set.layout.clinic(NodeId(0)).width >= 106.0 => return None,
+        Room::Wide if set.requests.earlier_read.is_some() => return None,
+        Room::Wide => (Point::new(520.0, 424.0), 800.0),
+        Room::Narrow => (Point::new(180.0, 310.0), 350.0),
+    };
+    let text = Shape::label(center, fitting(wordings, room), MIN_SIZE).fill(Color::Soft);
+    Some(Item::of_text("legend", text))
+}

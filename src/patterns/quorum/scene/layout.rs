@@ -1,0 +1,87 @@
+//! Positions: the doctors and coordinators on top, and the clinics in one row, so that an overlap
+//! is always a column.
+
+use crate::draw::{Point, Rect, Room, Track};
+use crate::patterns::quorum::message::Ask;
+use crate::sim::NodeId;
+
+/// A phone has room for this many clinics.
+const NARROW_MAX: u16 = 9;
+
+pub(super) struct Layout {
+    pub(super) room: Room,
+    /// The number of clinics, including fallback nodes.
+    count: u16,
+}
+
+impl Layout {
+    pub(super) fn new(count: u16, room: Room) -> Option<Layout> {
+        (room == Room::Wide || count <= NARROW_MAX).then_some(Layout { room, count })
+    }
+
+    /// Returns the box of a coordinator. A phone has one box for both.
+    pub(super) fn seat(&self, ask: Ask) -> Rect {
+        match (self.room, ask) {
+            (Room::Wide, Ask::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
+            (Room::Wide, Ask::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
+            (Room::Narrow, _) => Rect::new(72.0, 42.0, 216.0, 54.0),
+        }
+    }
+
+    pub(super) fn clinic(&self, node: NodeId) -> Rect {
+        let (span, widest, gap, top, height) = match self.room {
+            Room::Wide => (796.0, 158.0, 12.0, 224.0, 116.0),
+            Room::Narrow => (356.0, 90.0, 7.0, 168.0, 70.0),
+        };
+        let step = (span / f64::from(self.count)).min(widest);
+        let x = self.room.area().center().x + step * self.place(node);
+        Rect::around(Point::new(x, top + height / 2.0), step - gap, height)
+    }
+
+    /// Returns the box below a clinic in a row of the ground.
+    pub(super) fn cell(&self, node: NodeId, row: usize) -> Rect {
+        let clinic = self.clinic(node);
+        let (margin, pitch, height) = match self.room {
+            Room::Wide => (7.0, 30.0, 25.0),
+            Room::Narrow => (4.0, 20.0, 17.0),
+        };
+        let inset = if clinic.width > 100.0 { 5.0 } else { 0.0 };
+        let top = clinic.height + margin + pitch * row as f64;
+        clinic.part(inset, top, clinic.width - 2.0 * inset, height)
+    }
+
+    /// Returns the path from a coordinator to a clinic. It ends in a straight drop, so that the
+    /// capsules for all clinics rest side by side.
+    pub(super) fn to_clinic(&self, ask: Ask, node: NodeId) -> Track {
+        let (seat, end) = (self.seat(ask), self.roof(node));
+        let spread = (seat.width - 50.0) / f64::from(self.count.max(5));
+        let start = seat.at(seat.width / 2.0 + spread * self.place(node), seat.height);
+        let knee = Point::new(
+            end.x,
+            start.y + (end.y - start.y) * if self.room == Room::Wide { 0.52 } else { 0.42 },
+        );
+        // Far tracks turn early, so they stay above the near ones.
+        let bend = (knee.y - start.y) * (0.85 - (end.x - start.x).abs() / 1_400.0);
+        let curve =
+            Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
+        curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
+    }
+
+    /// Returns an arc from one clinic to another, or to itself.
+    pub(super) fn between(&self, from: NodeId, to: NodeId) -> Track {
+        let side = if from < to { 8.0 } else { -8.0 };
+        let (start, end) = (self.roof(from).offset(side, 0.0), self.roof(to).offset(-side, 0.0));
+        let rise = if self.room == Room::Wide { -76.0 } else { -52.0 };
+        Track::from(start).curve_to(start.offset(0.0, rise), end.offset(0.0, rise), end)
+    }
+
+    fn roof(&self, node: NodeId) -> Point {
+        let clinic = self.clinic(node);
+        clinic.at(clinic.width / 2.0, -3.0)
+    }
+
+    /// Returns how many columns right of the middle a clinic is.
+    fn place(&self, node: NodeId) -> f64 {
+        f64::from(node.0) - f64::from(self.count - 1) / 2.0
+    }
+}

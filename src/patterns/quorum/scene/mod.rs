@@ -1,0 +1,93 @@
+//! The scene: two doctors with their coordinators, a row of clinics, and the quorums below them.
+//!
+//! The left seat belongs to the latest write and is purple; the right seat belongs to the latest
+//! read and is teal.
+
+mod chart;
+mod clinic;
+mod ground;
+mod layout;
+mod messages;
+mod requests;
+mod seat;
+
+use super::Quorum;
+use super::message::Ask;
+use super::record::clinic;
+use crate::draw::{Color, Room, Scene, things};
+use crate::lesson::Shot;
+use crate::sim::NodeId;
+use layout::Layout;
+use requests::Requests;
+
+/// Cue: show no quorums, because they have not been introduced.
+pub(super) const NO_QUORUMS: &str = "no-quorums";
+/// Cue: do not mark the overlap yet.
+pub(super) const NO_OVERLAP: &str = "no-overlap";
+/// Cue: show where the earlier read could have written its result back.
+pub(super) const WRITE_BACK: &str = "write-back";
+
+const WRITE: Color = Color::Id(0);
+const READ: Color = Color::Id(1);
+
+fn color(ask: Ask) -> Color {
+    match ask {
+        Ask::Write => WRITE,
+        Ask::Read => READ,
+    }
+}
+
+/// A moment of the pattern, with its layout and its latest requests.
+struct Set<'s> {
+    lesson: &'s Quorum,
+    shot: &'s Shot<'s, Quorum>,
+    layout: Layout,
+    requests: Requests,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many clinics.
+pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
+    let layout = Layout::new(shot.world.slots().len() as u16, room)?;
+    let set = Set { lesson, shot, layout, requests: Requests::of(lesson, shot) };
+    let mut scene = Scene::new(room);
+    messages::add_tracks(&set, &mut scene);
+    scene.items.extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| seat::items(&set, ask)));
+    scene.items.extend(set.nodes().map(|id| clinic::clinic(&set, id)));
+    scene.items.extend(ground::items(&set));
+    messages::add_messages(&set, &mut scene);
+    scene.summary = set.summary();
+    scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
+    Some(scene)
+}
+
+fn verdict(lesson: &Quorum) -> (String, Color) {
+    let Quorum { r, w, n, .. } = lesson;
+    if lesson.quorums_meet() {
+        (format!("{r} + {w} > {n}: quorums overlap"), Color::Answer)
+    } else {
+        (format!("{r} + {w} ≤ {n}: a read can miss a write"), Color::Bad)
+    }
+}
+
+impl Set<'_> {
+    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.shot.world.slots().len() as u16).map(NodeId)
+    }
+
+    fn summary(&self) -> String {
+        let state = |id: NodeId| {
+            let chart = chart::contents(&self.shot.world.node(id).copy);
+            let outage = things::outage(self.shot.status(id));
+            format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
+        };
+        let says = |(ask, doctor): (Ask, &str)| {
+            Some(format!(
+                "{doctor} says: {}",
+                seat::speech(self, ask)?.wordings[0].replace('\n', " ")
+            ))
+        };
+        let doctors = [(Ask::Write, "Doctor 1"), (Ask::Read, "Doctor 2")].into_iter();
+        let sentences = self.lesson.replicas().map(state).chain(doctors.filter_map(says));
+        sentences.collect::<Vec<_>>().join(" ")
+    }
+}

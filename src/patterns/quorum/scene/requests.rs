@@ -1,0 +1,182 @@
+//! The latest write and reads, with the replies that their coordinators counted.
+//!
+//! A coordinator forgets a finished request, so these are rebuilt from the notes and deliveries.
+
+use crate::lesson::Shot;
+use crate::lesson::trace::StretchKind;
+use crate::patterns::quorum::Quorum;
+use crate::patterns::quorum::algorithm::Line;
+use crate::patterns::quorum::message::{Ask, Message, Note};
+use crate::patterns::quorum::record::{Copy, Version};
+use crate::sim::{NodeId, OpId};
+
+/// How far a request has come.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum State {
+    /// A write asks for the newest version first.
+    Asking,
+    /// The coordinator waits for replies.
+    Waiting,
+    /// A read writes its result back before it answers.
+    WritingBack,
+    Saved,
+    Answered(Copy),
+    TimedOut,
+    /// The coordinator crashed before it answered.
+    Lost,
+}
+
+pub(super) struct Request {
+    pub(super) op: OpId,
+    pub(super) state: State,
+    /// The value of a write.
+    pub(super) value: String,
+    /// The version of a write that has left.
+    pub(super) version: Option<Version>,
+    /// The number of replies that it waits for.
+    pub(super) needs: u16,
+    /// The clinics whose replies were counted, in order, each with the copy that it sent to a read.
+    pub(super) counted: Vec<(NodeId, Option<Copy>)>,
+    began: u32,
+    /// The last event at which a reply could count.
+    closed: u32,
+}
+
+pub(super) struct Requests {
+    pub(super) write: Option<Request>,
+    pub(super) read: Option<Request>,
+    /// The read before the latest one, if it began after the latest write and was answered.
+    pub(super) earlier_read: Option<Request>,
+}
+
+impl Requests {
+    pub(super) fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>) -> Requests {
+        let newest_first = || shot.notes().iter().rev().map(|(.., note)| note);
+        let write = newest_first().find_map(|note| match note {
+            Note::Asking { op, .. } => Some(*op),
+            Note::Writing { op, .. } if !lesson.keeps(Line::AskFirst) => Some(*op),
+            _ => None,
+        });
+        let mut reads = newest_first().filter_map(|note| match note {
+            Note::Reading { op, .. } => Some(*op),
+            _ => None,
+        });
+        let rebuild = |op: Option<OpId>, ask| Some(Request::of(lesson, shot, op?, ask));
+        let (write, read) = (rebuild(write, Ask::Write), rebuild(reads.next(), Ask::Read));
+        let earlier_read = rebuild(reads.next(), Ask::Read).filter(|earlier| {
+            earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
+        });
+        Requests { write, read, earlier_read }
+    }
+
+    pub(super) fn latest(&self, ask: Ask) -> Option<&Request> {
+        match ask {
+            Ask::Write => self.write.as_ref(),
+            Ask::Read => self.read.as_ref(),
+        }
+    }
+
+    /// Returns the seat of the request that began last.
+    pub(super) fn active(&self) -> Ask {
+        let began = |ask| self.latest(ask).map(|request| request.began);
+        if began(Ask::Read) > began(Ask::Write) { Ask::Read } else { Ask::Write }
+    }
+}
+
+impl Request {
+    fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>, op: OpId, ask: Ask) -> Request {
+        let mut request = Request {
+            op,
+            state: State::Waiting,
+            value: String::new(),
+            version: None,
+            needs: if ask == Ask::Write { lesson.acks_needed() } else { lesson.answers_needed() },
+            counted: Vec::new(),
+            began: u32::MAX,
+            closed: shot.event,
+        };
+        for (event, _, note) in shot.notes() {
+            request.apply(*event, note);
+        }
+        let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(op.at));
+        let crash = crashes.map(|it| it.from).find(|at| (request.began..=shot.event).contains(at));
+        if let Some(crash) = crash.filter(|_| request.is_open()) {
+            (request.state, request.closed) = (State::Lost, request.closed.min(crash));
+        }
+        request.count(lesson, shot, ask);
+        request
+    }
+
+    fn apply(&mut self, event: u32, note: &Note) {
+        let state = match note {
+            Note::Reading { op, .. } if *op == self.op => State::Waiting,
+            Note::Asking { op, value, .. } if *op == self.op => {
+                self.value.clone_from(value);
+                State::Asking
+            }
+            Note::Writing { op, value, version, .. } if *op == self.op => {
+                (self.value, self.version) = (value.clone(), Some(*version));
+                State::Waiting
+            }
+            Note::WritingBack { op, .. } if *op == self.op => State::WritingBack,
+            Note::Saved { op, .. } if *op == self.op => State::Saved,
+            Note::Answered { op, copy, .. } if *op == self.op => State::Answered(copy.clone()),
+            Note::Refused { op, .. } if *op == self.op => State::TimedOut,
+            _ => return,
+        };
+        self.began = self.began.min(event);
+        if !matches!(state, State::Asking | State::Waiting) {
+            self.closed = self.closed.min(event);
+        }
+        self.state = state;
+    }
+
+    fn count(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, ask: Ask) {
+        let while_open = self.began..=self.closed;
+        for (_, sent) in shot.deliveries().filter(|(event, _)| while_open.contains(event)) {
+            let reply = match (sent.message, ask) {
+                (Message::Ack { op, .. }, Ask::Write) if *op == self.op => (sent.from, None),
+                (Message::Has { op, copy, .. }, Ask::Read) if *op == self.op => {
+                    (sent.from, Some(copy.clone()))
+                }
+                _ => continue,
+            };
+            // A fallback node replies on behalf of other clinics, so it may count several times.
+            let is_repeat = lesson.is_replica(sent.from) && self.counts(sent.from);
+            let has_room = self.counted.len() < usize::from(self.needs);
+            if has_room && !(is_repeat && lesson.keeps(Line::CountOnce)) {
+                self.counted.push(reply);
+            }
+        }
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        matches!(self.state, State::Asking | State::Waiting | State::WritingBack)
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        matches!(self.state, State::TimedOut | State::Lost)
+    }
+
+    pub(super) fn answer(&self) -> Option<&Copy> {
+        match &self.state {
+            State::Answered(copy) => Some(copy),
+            _ => None,
+        }
+    }
+
+    /// Returns whether a reply from `node` was counted.
+    pub(super) fn counts(&self, node: NodeId) -> bool {
+        self.counted.iter().any(|(from, _)| *from == node)
+    }
+
+    /// Returns whether a read was answered without a write that was confirmed before it began.
+    pub(super) fn is_stale(&self, lesson: &Quorum, shot: &Shot<'_, Quorum>) -> bool {
+        let history = shot.world.history();
+        let entry = history.entries().find(|(op, _)| *op == self.op);
+        let answered = self.answer().zip(entry);
+        answered.is_some_and(|(copy, (_, it))| {
+            !history.missed(copy, it.began, lesson.conflict).is_empty()
+        })
+    }
+}

@@ -1,0 +1,188 @@
+//! A doctor, what she says, and the coordinator that counts the replies to her request.
+
+use super::chart::{allergies, capitalized, is_blank, version};
+use super::requests::{Request, State};
+use super::{NO_QUORUMS, Set, color};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape};
+use crate::patterns::quorum::message::Ask;
+use crate::patterns::quorum::record::{Copy, letter};
+use crate::sim::Status;
+
+/// What a doctor says, in wordings from long to short. The last one has no text typed by a user.
+pub(super) struct Speech {
+    pub(super) wordings: Vec<String>,
+    mood: Mood,
+    color: Color,
+}
+
+pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
+    let (key, name, tail) = match ask {
+        Ask::Write => ("writer", "Doctor 1", Tail::Left),
+        Ask::Read => ("reader", "Doctor 2", Tail::Right),
+    };
+    let (feet, slot, lines) = match (set.layout.room, ask) {
+        (Room::Wide, Ask::Write) => (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3),
+        (Room::Wide, Ask::Read) => (Point::new(1e3, 80.0), Rect::new(786.0, 12.0, 172.0, 72.0), 3),
+        (Room::Narrow, Ask::Write) => {
+            (Point::new(32.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
+        }
+        (Room::Narrow, Ask::Read) => {
+            (Point::new(328.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
+        }
+    };
+    let speech = speech(set, ask);
+    let mood = speech.as_ref().map_or(Mood::Plain, |speech| speech.mood);
+    let mut items = vec![things::person(key, feet, name, (color(ask), Outfit::Doctor), mood)];
+    if set.layout.room == Room::Narrow && ask != set.requests.active() {
+        return items;
+    }
+    if let Some(Speech { wordings, color, .. }) = speech {
+        let room = slot.width - 12.0;
+        let fits = |words: &&String| {
+            let wrapped = text::wrap(words, 14.0, room);
+            wrapped.len() <= lines && wrapped.iter().all(|line| text::width(line, 14.0) <= room)
+        };
+        let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
+        items.push(things::bubble(&format!("{key}-speech"), slot, words, color, tail));
+    }
+    let key = if set.layout.room == Room::Wide { format!("{key}-seat") } else { "seat".into() };
+    items.push(coordinator(set, ask, &key));
+    items
+}
+
+pub(super) fn speech(set: &Set<'_>, ask: Ask) -> Option<Speech> {
+    let request = set.requests.latest(ask)?;
+    let say = |wordings: &[&str], mood, color| {
+        Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
+    };
+    let allergy = format!("{} allergy", capitalized(&request.value));
+    match (&request.state, ask) {
+        (State::Saved, _) => say(
+            &[&format!("{allergy}\nis saved."), &format!("{allergy} is saved."), "It is saved."],
+            Mood::Glad,
+            Color::Answer,
+        ),
+        (State::Answered(copy), _) => Some(answered(set, request, copy)),
+        (State::TimedOut, Ask::Write) => {
+            say(&["Timed out.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
+        }
+        (State::Lost, Ask::Write) => {
+            say(&["No reply.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
+        }
+        (State::TimedOut | State::Lost, Ask::Read) => {
+            say(&["I cannot open the chart."], Mood::Sad, Color::Warn)
+        }
+        (_, Ask::Write) => {
+            let long = format!("Saving a {} allergy", request.value);
+            let long = if request.value.starts_with(['a', 'e', 'i', 'o', 'u']) {
+                long.replacen(" a ", " an ", 1)
+            } else {
+                long
+            };
+            say(&[&long, "Saving an allergy"], Mood::Plain, Color::Ink)
+        }
+        (_, Ask::Read) => say(&["Any allergies?"], Mood::Plain, Color::Ink),
+    }
+}
+
+fn answered(set: &Set<'_>, read: &Request, copy: &Copy) -> Speech {
+    let seen = allergies(copy);
+    let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
+    let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), set.lesson.conflict));
+    let is_stale = read.is_stale(set.lesson, set.shot);
+    let missed = set.requests.write.as_ref().filter(|_| is_stale && is_blank(copy));
+    let plain =
+        if is_blank(copy) { "No allergies.".into() } else { format!("Allergic to {seen}!") };
+    let mut wordings = vec![plain, format!("The chart has {}.", version(copy))];
+    if let Some(earlier) = undone {
+        wordings.insert(0, format!("First {},\nnow {seen}?", allergies(earlier)));
+        wordings.insert(1, format!("Now {seen}?"));
+    } else if let Some(write) = missed {
+        wordings.insert(0, format!("No allergies. I can\ngive {}.", write.value));
+    }
+    let (mood, color) = match (undone, is_stale) {
+        (Some(_), _) => (Mood::Sad, Color::Bad),
+        (None, true) => (Mood::Plain, Color::Bad),
+        (None, false) if is_blank(copy) => (Mood::Plain, Color::Ink),
+        (None, false) => (Mood::Glad, Color::Answer),
+    };
+    Speech { wordings, mood, color }
+}
+
+fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
+    let (frame, request) = (set.layout.seat(ask), set.requests.latest(ask));
+    let home = request.map(|request| request.op.at);
+    let status = home.map_or(Status::Up, |home| set.shot.status(home));
+    let (item, body) = match set.layout.room {
+        Room::Wide => {
+            let place = home.map(|home| format!(" at {}", letter(home.0))).unwrap_or_default();
+            let item =
+                things::server(key, frame, &format!("Coordinator{place}"), color(ask), status);
+            (item, frame.part(0.0, 34.0, frame.width, 56.0))
+        }
+        Room::Narrow => {
+            let outage = things::outage(status);
+            let panel = Shape::rect(frame, 10.0);
+            let panel =
+                outage.map_or(panel.clone(), |(_, it, _)| panel.tinted(it).dash(Dash::Dashed));
+            (Item::new(key, frame).shape(panel), frame)
+        }
+    };
+    let note = match (request.map(|request| &request.state), ask) {
+        (Some(State::Lost), _) => Some("A crash lost the request"),
+        (Some(State::Asking), _) => Some("Reads the versions first"),
+        (_, Ask::Write) if set.shot.has_cue(NO_QUORUMS) => Some("Done after the first reply"),
+        (_, Ask::Read) if set.shot.has_cue(NO_QUORUMS) => Some("Shows the first reply"),
+        _ => None,
+    };
+    let item = item.children(match note {
+        Some(note) => {
+            vec![Item::of_text(note, Shape::label(body.center(), note, 14.0).fill(Color::Soft))]
+        }
+        None => counter(set, ask, body),
+    });
+    match home {
+        Some(home) => item.part_of(home),
+        None => item,
+    }
+}
+
+/// Returns "ACKs: 2 of W = 3" above a circle for each reply that the request needs.
+fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
+    let request = set.requests.latest(ask);
+    let (noun, symbol, setting, needs) = match ask {
+        Ask::Write => ("ACKs", "W", set.lesson.w, set.lesson.acks_needed()),
+        Ask::Read => ("Replies", "R", set.lesson.r, set.lesson.answers_needed()),
+    };
+    let counted = request.map_or(&[][..], |request| &request.counted);
+    let target = if needs == setting { format!("{symbol} = {needs}") } else { needs.to_string() };
+    let tally = match request {
+        Some(request) if request.state == State::WritingBack => {
+            "Writes the newest back".to_string()
+        }
+        _ => format!("{noun}: {} of {target}", counted.len()),
+    };
+    let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
+    let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
+    let step = ((body.width - 8.0) / f64::from(needs.max(1))).min(30.0);
+    let pip = |place: u16| {
+        let offset = step * (f64::from(place) - f64::from(needs - 1) / 2.0);
+        let center = body.at(body.width / 2.0 + offset, 38.0);
+        let ring = Shape::circle(center, 11.0);
+        let (key, shapes) = match counted.get(usize::from(place)) {
+            Some((from, _)) => {
+                let name = letter(from.0).to_string();
+                let label = Shape::label(center, &name, MIN_SIZE).fill(Color::On);
+                (format!("{noun}-{place}-{name}"), vec![ring.solid(color(ask)), label])
+            }
+            None => {
+                let ring = ring.hollow().stroke(Color::Soft, 1.3).dash(Dash::Dashed);
+                (format!("{noun}-{place}"), vec![ring])
+            }
+        };
+        Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
+    };
+    std::iter::once(Item::of_text(noun, tally)).chain((0..needs).map(pip)).collect()
+}

@@ -1,0 +1,231 @@
+//! The three chapters: money is lost, two-phase commit keeps it, and the protocol blocks.
+
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[("amount", "Amount"), ("participants", "Nodes"), ("protocol", "Protocol")],
+    words: &[
+        Word::new("customer", Color::Id(3)),
+        Word::node("coordinator", Color::Ink, "C"),
+        Word::node("Node 1", Color::Id(0), "N1"),
+        Word::node("Node 2", Color::Id(1), "N2"),
+        Word::new("prepare", Color::Request),
+        Word::new("PREPARED", Color::Ink),
+        Word::new("COMMIT", Color::Request),
+        Word::new("ABORT", Color::Warn),
+        Word::new("yes", Color::Answer),
+        Word::new("acknowledged", Color::Answer),
+        Word::new("in doubt", Color::Warn),
+        Word::new("crashed", Color::Bad),
+        Word::new("crashes", Color::Bad),
+        Word::new("$4,000", Color::Bad),
+        Word::new("$5,000", Color::Answer),
+    ],
+};
+
+const BANKS: &[&str] = &["bank-1", "bank-2"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "two-accounts",
+            0,
+            "Two accounts, two nodes",
+            "Account A is stored on [[Node 1]], and account B on [[Node 2]]. Each holds $2,500, so \
+             the bank has [[$5,000]] in all.",
+        )
+        .about(BANKS),
+        Part::new(
+            "debit",
+            2,
+            "One transfer, two steps",
+            "A [[customer]] sends $1,000 from A to B. The [[coordinator]] first tells [[Node 1]] \
+             to take the money from A.",
+        )
+        .about(&["bank-1"]),
+        Part::new(
+            "disappears",
+            5,
+            "$1,000 disappears",
+            "[[Node 1]] took the money from A. Then the coordinator [[crashed]] before it told \
+             [[Node 2]] to add it to B.",
+        )
+        .about(&["total"])
+        .asking(Quiz {
+            question: "The coordinator is about to restart. What happens to the $1,000?",
+            options: &["It is added to B", "It goes back to A", "It stays lost"],
+            answer: 2,
+            reason: "Only the coordinator’s memory said that B was still owed the money. Node 1 \
+                     has done its part, and Node 2 never heard of the transfer.",
+        }),
+        Part::new(
+            "audit",
+            13,
+            "A restart does not help",
+            "The [[coordinator]] is back but remembers nothing. An audit finds [[$4,000]] instead \
+             of $5,000. A transfer has to change both accounts or neither.",
+        )
+        .about(&["total"]),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "start",
+            0,
+            "Two accounts, one transfer",
+            "Accounts A and B are on different nodes, and each holds $2,500. With two-phase \
+             commit, the [[coordinator]] makes sure that a transfer changes both accounts or \
+             neither.",
+        )
+        .about(&["coordinator"]),
+        Part::new(
+            "ask-first",
+            1,
+            "Phase 1: ask first",
+            "A [[customer]] sends $1,000 from A to B. Before any money moves, the [[coordinator]] \
+             asks both nodes to [[prepare]] their part.",
+        )
+        .about(&["coordinator"]),
+        Part::new(
+            "check-and-lock",
+            3,
+            "Check and lock",
+            "[[Node 1]] checks that A has enough money. Each node locks its account and writes \
+             [[PREPARED]] to its log. No balance has changed yet.",
+        )
+        .about(BANKS),
+        Part::new(
+            "promise",
+            5,
+            "A yes is a promise",
+            "Once PREPARED is on disk, each node votes [[yes]]. It has promised to commit if told \
+             to, even after a crash. Until it hears the decision, it is [[in doubt]].",
+        )
+        .about(BANKS),
+        Part::new(
+            "every-vote",
+            7,
+            "Every vote counts",
+            "The [[coordinator]] has a yes from both nodes, so it writes [[COMMIT]] to its log. A \
+             single no, or a vote missing after 300\u{a0}ms, would abort the transfer.",
+        )
+        .about(&["coordinator"])
+        .asking(Quiz {
+            question: "Both nodes have voted yes. From which moment is the transfer certain to \
+                       commit?",
+            options: &[
+                "It already is",
+                "When COMMIT is on the coordinator’s disk",
+                "When both nodes have received COMMIT",
+            ],
+            answer: 1,
+            reason: "After a crash before that, the coordinator would find no decision in its log \
+                     and abort. Once the record is on disk, it resends COMMIT after any crash.",
+        }),
+        Part::new(
+            "point-of-commit",
+            8,
+            "The commit point",
+            "Both nodes voted [[yes]], and [[COMMIT]] is on the coordinator’s disk. From now on no \
+             crash can undo the transfer.",
+        )
+        .about(&["coordinator"]),
+        Part::new(
+            "commit",
+            10,
+            "Phase 2: commit",
+            "Each node makes its change and unlocks its account. A now has $1,500 and B has $3,500.",
+        )
+        .about(BANKS)
+        .detailed(
+            "B changed a few milliseconds before A. An audit could not have seen that, because it \
+             has to wait for the lock on A.",
+        ),
+        Part::new(
+            "both-or-neither",
+            14,
+            "Both or neither",
+            "Both nodes have saved the decision and [[acknowledged]] it, so the coordinator can \
+             forget the transfer. The bank still has [[$5,000]].",
+        )
+        .about(&["total"]),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "latency=constant&do=30ms.crash.C~400ms.restart.C",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "once-more",
+            0,
+            "The same transfer once more",
+            "Both accounts hold $2,500 again, and the bank still uses two-phase commit. Every \
+             decision depends on one machine, the [[coordinator]].",
+        )
+        .about(&["coordinator"]),
+        Part::new(
+            "crash-after-votes",
+            8,
+            "A crash after the votes",
+            "Both nodes have locked their accounts and voted [[yes]]. Then the coordinator \
+             [[crashes]], and the votes are lost.",
+        )
+        .about(&["coordinator"])
+        .asking(Quiz {
+            question: "Node 1 has voted yes and hears nothing more. What may it do?",
+            options: &[
+                "Keep the lock and keep asking",
+                "Commit, because it voted yes",
+                "Abort after a timeout",
+            ],
+            answer: 0,
+            reason: "Node 1 cannot know what the coordinator decided before the crash. Node 2 may \
+                     have been told to commit, or it may have voted no. Either guess could be \
+                     wrong.",
+        }),
+        Part::new(
+            "blocking",
+            12,
+            "Both accounts stay locked",
+            "The coordinator [[crashed]] after the votes. Both nodes are [[in doubt]]: they may \
+             not guess, so they wait. This is called blocking.",
+        )
+        .about(BANKS),
+        Part::new(
+            "abort",
+            27,
+            "Only the coordinator can end it",
+            "The [[coordinator]] restarts, finds no decision in its log and answers [[ABORT]]. No \
+             money is lost, but both accounts were locked for 430\u{a0}ms.",
+        )
+        .about(BANKS),
+        Part::new(
+            "remedies",
+            31,
+            "How systems avoid the wait",
+            "Databases replicate the [[coordinator]] with Paxos or Raft, so that a backup can \
+             decide. Microservices often use a saga instead: no locks across services, and a \
+             compensating step for each change.",
+        )
+        .about(&["coordinator"])
+        .offering(&[
+            ("Replicate the coordinator", "coordinators=3&latency=constant&do=30ms.crash.C"),
+            ("Use a saga", "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C"),
+        ]),
+    ],
+};

@@ -1,0 +1,182 @@
+//! A participant as a bank: its balance, banknotes, padlock, log and state.
+
+use super::{Set, log};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::patterns::two_phase_commit::guarantees::{opening, view};
+use crate::patterns::two_phase_commit::participant::{Bank, Stage};
+use crate::patterns::two_phase_commit::record::{account, money, node, signed};
+use crate::sim::{NodeId, Status};
+
+/// All money in the bank is this many banknotes.
+const NOTES: i64 = 10;
+
+/// Returns the color of a participant.
+pub(super) fn color(id: NodeId) -> Color {
+    Color::Id(id.0 - 1)
+}
+
+/// Returns an amount in full, or in thousands or millions if it would not fit into `room`.
+pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
+    let sign: String = full.chars().take_while(|c| *c != '$').collect();
+    let rounded = match amount.abs() {
+        _ if text::width(&full, MIN_SIZE) <= room => return full,
+        small @ ..999_500 => format!("{}k", (small + 500) / 1_000),
+        large => format!("{}.{}M", (large + 50_000) / 1_000_000, (large + 50_000) / 100_000 % 10),
+    };
+    format!("{sign}${rounded}{}", if full.ends_with('?') { "?" } else { "" })
+}
+
+/// Returns the state of a participant in wordings from long to short, with its color and sign.
+pub(super) fn state(set: &Set<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
+    let plain = |words: &[&str]| words.iter().map(ToString::to_string).collect::<Vec<_>>();
+    if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {
+        return Some((plain(&[word]), color, sign));
+    }
+    let bank = view(set.lesson, set.shot.world, id);
+    if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.in_doubt()) {
+        let mut wordings = plain(&["in doubt"]);
+        let deed = set.shot.world.history().deeds().find(|(of, _)| of == tx);
+        if let Some(stay) =
+            deed.and_then(|(_, deed)| deed.doubt.get(&id)).filter(|_| set.has_asked(id, *tx))
+        {
+            wordings.insert(0, format!("in doubt {}", stay.until(set.shot.now())));
+        }
+        return Some((wordings, Color::Warn, Sign::Wait));
+    }
+    if bank.held.values().any(|hold| hold.stage == Stage::Precommitted) {
+        return Some((plain(&["ready to commit", "ready"]), Color::Request, Sign::Check));
+    }
+    let waits = !bank.queue.is_empty();
+    waits.then(|| (plain(&["another waits", "queue"]), Color::Warn, Sign::Wait))
+}
+
+/// Returns the change that is prepared, or in a saga the money that cannot be spent yet.
+fn open_change(set: &Set<'_>, bank: &Bank, room: f64) -> Option<String> {
+    let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
+    let pending: i64 = set.lesson.pending(bank).values().sum();
+    if prepared != 0 {
+        return Some(amount_within(format!("{}?", signed(prepared)), prepared, room));
+    }
+    let wordings = [format!("{} pending", money(pending)), "pending".to_string()];
+    (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, room).to_string())
+}
+
+pub(super) fn bank(set: &Set<'_>, id: NodeId) -> Item {
+    let bank = view(set.lesson, set.shot.world, id);
+    let item = if set.layout.is_spacious() { large(set, id, &bank) } else { small(set, id, &bank) };
+    item.node(id)
+}
+
+/// Draws the roof with the name, the hall and the base. Returns the hall and the base, too.
+fn building(set: &Set<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
+    let (frame, [roof, base]) = (set.layout.node(id), heights);
+    let outage = things::outage(set.shot.status(id));
+    let paint = |shape: Shape, fill: Color| match outage {
+        Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
+        None => shape.fill(fill),
+    };
+    let (eave, column) = match frame.width {
+        300.0.. => (8.0, 14.0),
+        140.0.. => (4.0, 7.0),
+        _ => (1.0, 0.0),
+    };
+    let hall = frame.part(eave, roof, frame.width - 2.0 * eave, frame.height - roof - base);
+    let base = frame.part(0.0, frame.height - base, frame.width, base);
+    let shoulder = if frame.width >= 300.0 { roof } else { roof * 0.45 };
+    let gable = [
+        frame.at(0.0, roof),
+        frame.at(0.0, shoulder),
+        frame.at(frame.width / 2.0, 0.0),
+        frame.at(frame.width, shoulder),
+        frame.at(frame.width, roof),
+    ];
+    let pillar = |x| paint(Shape::rect(hall.part(x, 0.0, column, hall.height), 0.0), Color::WALL);
+    let name = Shape::text(frame.at(frame.width / 2.0, roof - 6.0), node(id), 15.0).bold();
+    let name_color = if set.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
+    let item = Item::new(format!("bank-{}", id.0), frame).shapes([
+        paint(Shape::polygon(&gable), Color::WALL),
+        name.anchor(Anchor::Middle).fit(frame.width - 14.0).fill(name_color),
+        paint(Shape::rect(hall, 0.0), Color::Panel),
+        pillar(0.0),
+        pillar(hall.width - column),
+        paint(Shape::rect(base, 4.0), Color::WALL),
+    ]);
+    (item, hall.part(column, 0.0, hall.width - 2.0 * column, hall.height), base)
+}
+
+fn large(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
+    let (item, hall, base) = building(set, id, [46.0, 44.0]);
+    let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
+    let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit(112.0);
+    let change = open_change(set, bank, 96.0).map(|words| {
+        let words = Shape::text(hall.at(128.0, 55.0), words, 16.0).bold().fit(96.0);
+        Item::of_text("change", words.fill(Color::Warn))
+    });
+    let chip = state(set, id).map(|(wordings, color, sign)| {
+        let words = text::first_fitting(&wordings, MIN_SIZE, 140.0);
+        let width = things::chip_width(words, Some(sign));
+        let center = base.at(base.width - 8.0 - width / 2.0, base.height / 2.0);
+        things::chip("state", center, words, color, Some(sign))
+    });
+    let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
+    item.shapes([title.fill(Color::Soft), balance.counting()])
+        .children(change)
+        .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
+        .children(banknotes(set, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
+        .children(log::tail(set, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
+        .children(chip)
+}
+
+/// Returns the banknotes of an account. Those that will leave are amber; those that will arrive are
+/// dashed.
+fn banknotes(set: &Set<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
+    let total = opening(set.lesson).max(1);
+    let count = |amount: i64| ((2 * amount * NOTES + total) / (2 * total)).clamp(0, NOTES);
+    let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
+    let (now, then) = (count(bank.balance), count(bank.balance + prepared));
+    let step = (row.width / now.max(then).max(1) as f64).min(36.0);
+    let note = |index: i64| {
+        let frame = row.part(step * index as f64, 0.0, step - 3.0, row.height);
+        let paper = Shape::rect(frame, 3.0).fill(Color::BANKNOTE).stroke(Color::Ink, 1.2);
+        let (paper, face) = if index >= now {
+            (paper.fill(Color::Panel).stroke(Color::Warn, 1.4).dash(Dash::Dashed), "")
+        } else if index >= then {
+            (paper.tinted(Color::Warn).stroke(Color::Warn, 2.2), "$")
+        } else {
+            (paper, "$")
+        };
+        let face = Shape::label(frame.center(), face, MIN_SIZE);
+        Item::new(format!("note-{index}"), frame).shapes([paper, face])
+    };
+    (0..now.max(then)).map(note).collect()
+}
+
+/// A bank without banknotes, as narrow as 66 units.
+fn small(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
+    let (heights, size) = match set.layout.room {
+        Room::Wide => ([32.0, 52.0], 26.0),
+        Room::Narrow => ([24.0, 46.0], 19.0),
+    };
+    let (item, hall, base) = building(set, id, heights);
+    let room = hall.width - 4.0;
+    let line = |share: f64| Point::new(hall.center().x, hall.y + hall.height * share);
+    let titles = [format!("Account {}", account(id)), account(id).to_string()];
+    let title = text::first_fitting(&titles, MIN_SIZE, room - 40.0);
+    let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
+    let balance = amount_within(money(bank.balance), bank.balance, room);
+    let balance = Shape::label(line(0.51), balance, size).fit(room).counting();
+    let change = open_change(set, bank, room).map(|words| {
+        Item::of_text("change", Shape::label(line(0.84), words, MIN_SIZE).fill(Color::Warn))
+    });
+    let state = state(set, id).map(|(wordings, color, _)| {
+        let words = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
+        let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
+        Item::of_text("state", Shape::label(center, words, MIN_SIZE).fill(color).counting())
+    });
+    item.shapes([title, balance])
+        .children(change)
+        .children(bank.lock.map(|_| things::padlock("lock", hall.at(room - 7.0, 10.0), 0.85)))
+        .children(log::tail(set, id, base.part(4.0, 3.0, base.width - 8.0, 26.0)))
+        .children(state)
+}

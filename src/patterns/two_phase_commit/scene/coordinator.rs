@@ -1,0 +1,177 @@
+//! The coordinator with its tally of votes, and the backups that keep its decisions.
+
+use super::{Set, log};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::things::{self, TITLE_HEIGHT};
+use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
+use crate::patterns::two_phase_commit::Variant;
+use crate::patterns::two_phase_commit::coordinator::{Deal, Phase};
+use crate::patterns::two_phase_commit::guarantees::view;
+use crate::patterns::two_phase_commit::message::Note;
+use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
+use crate::patterns::two_phase_commit::record::{Decision, account, money, node};
+use crate::sim::{NodeId, Status};
+
+pub(super) fn coordinator(set: &Set<'_>) -> Item {
+    let (frame, status) = (set.layout.coordinator(), set.shot.status(COORDINATOR));
+    let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
+    let desk = set.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
+    let deal = desk.and_then(|desk| desk.deals.values().next());
+    let children = match set.layout.room {
+        Room::Wide => {
+            let row = frame.part(12.0, TITLE_HEIGHT + 13.0, frame.width - 24.0, 26.0);
+            let mut children = deal.map_or_else(|| vec![remark(set, row)], |it| tally(it, row));
+            children.extend(log::tail_or_empty(set, COORDINATOR, row.part(0.0, 46.0, 256.0, 26.0)));
+            children
+        }
+        Room::Narrow => {
+            let row = frame.part(8.0, TITLE_HEIGHT + 5.0, frame.width - 16.0, 26.0);
+            let mut children = deal.map_or_else(Vec::new, |deal| pips(deal, row.at(0.0, 13.0)));
+            let taken = children.last().map_or(0.0, |pip| pip.bounds.right() - row.x + 6.0);
+            let rest = row.part(taken, 0.0, row.width - taken, row.height);
+            children.extend(log::tail_or_empty(set, COORDINATOR, rest));
+            children
+        }
+    };
+    item.children(children).node(COORDINATOR)
+}
+
+/// Returns the first account that never got its credit, when no protocol is used.
+fn uncredited(set: &Set<'_>) -> Option<NodeId> {
+    if set.lesson.variant != Variant::None || set.missing() <= 0 {
+        return None;
+    }
+    let (tx, deed) = set.shot.world.history().deeds().last()?;
+    let is_done = |id: NodeId| view(set.lesson, set.shot.world, id).done.contains_key(&tx);
+    deed.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
+}
+
+/// Returns a label on the track that the forgotten credit should have taken.
+pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
+    let is_down = set.shot.status(COORDINATOR) == Status::Down;
+    let to = uncredited(set).filter(|_| is_down && set.layout.is_spacious())?;
+    let at = set.layout.track(COORDINATOR, to).at(0.2);
+    let at = Point::new(at.x + (at.x - 520.0) * 0.5, at.y);
+    Some(things::chip("no-credit", at, "No CREDIT arrived", Color::Bad, Some(Sign::Cross)))
+}
+
+/// Returns a line about a coordinator that has no open transaction in memory.
+fn remark(set: &Set<'_>, row: Rect) -> Item {
+    let (lesson, world) = (set.lesson, set.shot.world);
+    let in_doubt = |id| view(lesson, world, id).held.values().any(|hold| hold.in_doubt());
+    let decides_alone = matches!(lesson.variant, Variant::Basic | Variant::PresumedAbort)
+        && !lesson.is_replicated();
+    let latest = set.shot.notes().iter().rev().find_map(|(.., note)| match note {
+        Note::Audited { sum, .. } => Some(Some(*sum)),
+        Note::Begun { .. } => Some(None),
+        _ => None,
+    });
+    let (words, color) = match (set.shot.status(COORDINATOR), uncredited(set), latest.flatten()) {
+        (Status::Down, Some(id), _) => {
+            (format!("Forgot the credit for {}", account(id)), Color::Bad)
+        }
+        (Status::Down, ..) if decides_alone && lesson.banks().any(in_doubt) => {
+            ("The nodes wait for its decision".to_string(), Color::Bad)
+        }
+        (Status::Down, ..) => ("Its memory is lost".to_string(), Color::Bad),
+        (_, _, Some(sum)) => (format!("The audit found {}", money(sum)), Color::Ink),
+        _ => ("No open transfer".to_string(), Color::Soft),
+    };
+    Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))
+}
+
+/// Returns what the coordinator is collecting, and each node's answer: yes, no or none yet.
+fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
+    let has_votes = !deal.yes.is_empty() || !deal.no.is_empty();
+    let title = match deal.phase {
+        Phase::Telling(_) if !deal.answered.is_empty() || !has_votes => "ACKs",
+        Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => "Done",
+        Phase::Releasing => "Done",
+        Phase::Undoing(_) => "Undone",
+        Phase::Readying => "Ready",
+        _ => "Votes",
+    };
+    let answer = |id: &NodeId| {
+        let has_answered = match title {
+            "Votes" | "Done" => deal.yes.contains_key(id),
+            _ => deal.answered.contains(id),
+        };
+        (*id, if deal.no.contains(id) { Some(false) } else { has_answered.then_some(true) })
+    };
+    (title, deal.changes.keys().map(answer).collect())
+}
+
+fn look(answer: Option<bool>) -> (Color, Option<Sign>) {
+    match answer {
+        Some(true) => (Color::Answer, Some(Sign::Check)),
+        Some(false) => (Color::Bad, Some(Sign::Cross)),
+        None => (Color::Soft, None),
+    }
+}
+
+fn tally(deal: &Deal, row: Rect) -> Vec<Item> {
+    let (title, answers) = answers(deal);
+    let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::Soft);
+    let mut items = vec![Item::of_text(title, label)];
+    if answers.len() > 2 {
+        items.extend(pips(deal, row.at(62.0, 13.0)));
+        return items;
+    }
+    for (place, (id, answer)) in (0..).zip(answers) {
+        let (color, sign) = look(answer);
+        let center = row.at(106.0 + 96.0 * f64::from(place), 13.0);
+        let key = format!("{title}-{}-{answer:?}", id.0);
+        let mut slot = things::chip(&key, center, &node(id), color, sign.or(Some(Sign::Wait)));
+        if answer.is_none() {
+            slot.shapes[0].dash = Dash::Dashed;
+        }
+        items.push(slot);
+    }
+    items
+}
+
+/// Returns a row of circles that starts at `left`: a node's number until it has answered.
+fn pips(deal: &Deal, left: Point) -> Vec<Item> {
+    let (title, answers) = answers(deal);
+    let pip = |(place, (id, answer)): (u32, (NodeId, Option<bool>))| {
+        let center = left.offset(11.0 + 25.0 * f64::from(place), 0.0);
+        let (color, sign) = look(answer);
+        let ring = Shape::circle(center, 11.0).tinted(color).stroke(color, 1.2);
+        let shapes = match sign {
+            Some(sign) => [ring, sign.shape(center, color, 0.8)],
+            None => [ring.dash(Dash::Dashed), Shape::label(center, id.0.to_string(), MIN_SIZE)],
+        };
+        let key = format!("{title}-{}-{answer:?}", id.0);
+        Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
+    };
+    (0..).zip(answers).map(pip).collect()
+}
+
+/// Returns a node that keeps the coordinator's decisions.
+pub(super) fn backup(set: &Set<'_>, id: NodeId) -> Item {
+    let (frame, status) = (set.layout.node(id), set.shot.status(id));
+    let names = [node(id), format!("N{}", id.0)];
+    let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);
+    let log = set.shot.world.node(id).journal();
+    let latest = log.durable().last().map(|record| record.tx());
+    let leads = match set.shot.world.node(id) {
+        Node::Backup(backup) => backup.leads.values().any(|lead| lead.ballot > 0),
+        Node::Desk(_) | Node::Bank(_) => false,
+    };
+    let (state, color) = match (things::outage(status), latest.and_then(|tx| log.decided(tx))) {
+        (Some((word, color, _)), _) => (word, color),
+        _ if leads => ("leads", Color::Request),
+        (_, Some(Decision::Commit)) => ("commit", Color::Request),
+        (_, Some(Decision::Abort)) => ("abort", Color::Warn),
+        (_, None) => ("standby", Color::Soft),
+    };
+    let line = |down: f64| frame.at(frame.width / 2.0, TITLE_HEIGHT + down);
+    let roles = ["Backup coordinator", "Backup"];
+    let role = text::first_fitting(&roles, MIN_SIZE, frame.width - 8.0);
+    let shelf = frame.part(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
+    things::server(&format!("backup-{}", id.0), frame, name, Color::Ink, status)
+        .shape(Shape::label(line(18.0), role, MIN_SIZE))
+        .child(Item::of_text("state", Shape::label(line(42.0), state, MIN_SIZE).fill(color)))
+        .children(log::tail_or_empty(set, id, shelf))
+        .node(id)
+}

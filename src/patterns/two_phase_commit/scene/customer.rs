@@ -1,0 +1,64 @@
+//! The customer, who says what the latest transfer means to her.
+
+use super::Set;
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Color, Item, Point, Rect, Room, Track};
+use crate::patterns::two_phase_commit::guarantees::view;
+use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account, money};
+
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let (feet, slot) = match set.layout.room {
+        Room::Wide => (Point::new(60.0, 104.0), Rect::new(104.0, 38.0, 190.0, 56.0)),
+        Room::Narrow => (Point::new(36.0, 62.0), Rect::new(80.0, 2.0, 150.0, 52.0)),
+    };
+    let speech = speech(set);
+    let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood, _)| *mood);
+    let look = (Color::Id(3), Outfit::Casual);
+    let mut items = vec![things::person("customer", feet, "Customer", look, mood)];
+    if let Some((words, _, color)) = speech {
+        items.push(things::bubble("speech", slot, &words, color, Tail::Left));
+        if set.layout.room == Room::Wide {
+            let line = Track::from(Point::new(302.0, 66.0)).line_to(Point::new(378.0, 66.0));
+            items.push(line.idle("order"));
+        }
+    }
+    items
+}
+
+fn speech(set: &Set<'_>) -> Option<(String, Mood, Color)> {
+    let (lesson, world) = (set.lesson, set.shot.world);
+    let transfers = world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer);
+    let (tx, deed) = transfers.last()?;
+    let banks: Vec<_> = deed.changes.keys().map(|id| view(lesson, world, *id)).collect();
+    let done = |decision| banks.iter().filter(|it| it.done.get(&tx) == Some(&decision)).count();
+    let is_open = banks.iter().any(|bank| bank.held.contains_key(&tx));
+    let is_blocked = deed
+        .changes
+        .keys()
+        .zip(&banks)
+        .any(|(id, bank)| bank.lock.is_some_and(|holder| set.has_asked(*id, holder)));
+    Some(match set.missing() {
+        missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
+        ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
+        _ if is_blocked => ("Why is my\naccount locked?".to_string(), Mood::Sad, Color::Warn),
+        _ if done(Decision::Commit) == banks.len() => {
+            ("The money\nhas arrived.".to_string(), Mood::Glad, Color::Answer)
+        }
+        _ if done(Decision::Commit) == 0 && done(Decision::Abort) > 0 && !is_open => {
+            ("Canceled. I still\nhave my money.".to_string(), Mood::Plain, Color::Ink)
+        }
+        _ => (order(&deed.changes), Mood::Plain, Color::Ink),
+    })
+}
+
+fn order(changes: &Changes) -> String {
+    let side = |sign: i64| {
+        let mut accounts = changes.iter().filter(|(_, change)| change.signum() == sign);
+        match (accounts.next(), accounts.next()) {
+            (Some((id, _)), None) => account(*id).to_string(),
+            _ => "others".to_string(),
+        }
+    };
+    let amount: i64 = changes.values().filter(|change| **change > 0).sum();
+    format!("Send {}\nfrom {} to {}", money(amount), side(-1), side(1))
+}

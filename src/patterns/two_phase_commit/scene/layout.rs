@@ -1,0 +1,99 @@
+//! Positions: the coordinator on top, and every other node in one row below it.
+
+use crate::draw::{Point, Rect, Room, Track};
+use crate::patterns::two_phase_commit::TwoPhaseCommit;
+use crate::patterns::two_phase_commit::nodes::COORDINATOR;
+use crate::sim::NodeId;
+
+/// A phone has room for this many nodes besides the coordinator.
+const NARROW_MAX: u16 = 5;
+
+pub(super) struct Layout {
+    pub(super) room: Room,
+    /// The number of nodes in the row.
+    count: u16,
+}
+
+impl Layout {
+    pub(super) fn new(lesson: &TwoPhaseCommit, room: Room) -> Option<Layout> {
+        let count = lesson.participants + lesson.coordinators - 1;
+        (room == Room::Wide || count <= NARROW_MAX).then_some(Layout { room, count })
+    }
+
+    /// Returns whether there are just two banks, drawn at full size.
+    pub(super) fn is_spacious(&self) -> bool {
+        self.room == Room::Wide && self.count == 2
+    }
+
+    pub(super) fn coordinator(&self) -> Rect {
+        match self.room {
+            Room::Wide => Rect::new(380.0, 14.0, 280.0, 134.0),
+            Room::Narrow => Rect::new(78.0, 60.0, 204.0, 68.0),
+        }
+    }
+
+    /// Returns the frame of a bank or a backup.
+    pub(super) fn node(&self, node: NodeId) -> Rect {
+        let place = f64::from(node.0 - 1);
+        if self.is_spacious() {
+            return Rect::new(42.0 + 640.0 * place, 222.0, 316.0, 202.0);
+        }
+        let (margin, gap, widest, top, height) = match self.room {
+            Room::Wide => (10.0, 12.0, 250.0, 264.0, 164.0),
+            Room::Narrow => (1.0, 4.0, 160.0, 192.0, 126.0),
+        };
+        let column = (self.room.area().width - 2.0 * margin) / f64::from(self.count);
+        let center = Point::new(margin + column * (place + 0.5), top + height / 2.0);
+        Rect::around(center, (column - gap).min(widest), height)
+    }
+
+    /// Returns the path of a message.
+    pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
+        match (from, to) {
+            _ if from > to => self.track(to, from).reversed(),
+            (COORDINATOR, COORDINATOR) => self.arc(self.port(0.0), self.port(1.0), 1.0),
+            (COORDINATOR, _) => self.down_to(to),
+            _ if self.is_spacious() && from != to => {
+                Track::from(Point::new(358.0, 372.0)).line_to(Point::new(682.0, 372.0))
+            }
+            _ => {
+                self.arc(self.roof(from).offset(14.0, 0.0), self.roof(to).offset(-14.0, 0.0), -1.0)
+            }
+        }
+    }
+
+    fn down_to(&self, node: NodeId) -> Track {
+        let start = self.port(f64::from(node.0 - 1) / f64::from(self.count - 1));
+        if self.is_spacious() {
+            let side = if node.0 == 1 { -1.0 } else { 1.0 };
+            let end = Point::new(520.0 + side * 162.0, 324.0);
+            let bend = Point::new(start.x + side * 20.0, end.y);
+            return Track::from(start).curve_to(start.offset(0.0, 100.0), bend, end);
+        }
+        // It ends in a straight drop, so that the capsules for all nodes rest side by side.
+        let end = self.roof(node);
+        let knee = Point::new(end.x, start.y + (end.y - start.y) * 0.5);
+        let bend = (knee.y - start.y) * 0.7;
+        let curve =
+            Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
+        curve.line_to(end).resting_before_end(30.0)
+    }
+
+    /// Returns a curve that bulges down (`side` 1) or up (−1).
+    fn arc(&self, from: Point, to: Point, side: f64) -> Track {
+        let bulge = side * if self.room == Room::Wide { 76.0 } else { 50.0 };
+        Track::from(from).curve_to(from.offset(0.0, bulge), to.offset(0.0, bulge), to)
+    }
+
+    /// Returns a point on the lower edge of the coordinator, from left (0) to right (1).
+    fn port(&self, share: f64) -> Point {
+        let frame = self.coordinator();
+        let spread = if self.is_spacious() { 150.0 } else { frame.width * 0.6 };
+        frame.at(frame.width / 2.0 + spread * (share - 0.5), frame.height)
+    }
+
+    fn roof(&self, node: NodeId) -> Point {
+        let frame = self.node(node);
+        frame.at(frame.width / 2.0, -2.0)
+    }
+}

@@ -1,0 +1,71 @@
+//! The tail of a node's log. Records that are only in memory are dashed.
+
+use super::Set;
+use crate::draw::things::{self, CHIP_HEIGHT, Storage};
+use crate::draw::{Color, Item, Rect, Shape, Sign, text};
+use crate::patterns::two_phase_commit::record::Record;
+use crate::sim::{NodeId, Status};
+
+const GAP: f64 = 5.0;
+const DISK_WIDTH: f64 = 22.0;
+
+fn look(record: &Record) -> (String, Color) {
+    let color = match record {
+        Record::Commit { .. } => Color::Request,
+        Record::Abort { .. } | Record::Refused { .. } | Record::Compensated { .. } => Color::Warn,
+        _ => Color::Ink,
+    };
+    (record.to_string().split(' ').next().unwrap_or_default().to_string(), color)
+}
+
+/// Returns a disk sign and as many of the newest records as fit into one row of `slot`.
+pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+    let is_down = set.shot.status(node) == Status::Down;
+    let lines = set.shot.world.node(node).journal().lines();
+    let has_disk = slot.width >= 118.0;
+    let indent = if has_disk { DISK_WIDTH } else { 0.0 };
+    let (mut newest, mut used) = (Vec::new(), indent - GAP);
+    for (number, line, is_durable) in lines.rev().filter(|(.., durable)| *durable || !is_down) {
+        let (words, color) = look(&line.record);
+        used += things::record_width(&words) + GAP;
+        if used > slot.width {
+            break;
+        }
+        let storage = if is_durable { Storage::Disk } else { Storage::Memory };
+        newest.push((number, words, color, storage));
+    }
+    let mut items = Vec::new();
+    if has_disk && !newest.is_empty() {
+        items.push(disk(slot));
+    }
+    let mut corner = slot.at(indent, (slot.height - CHIP_HEIGHT) / 2.0);
+    for (number, words, color, storage) in newest.into_iter().rev() {
+        items.push(things::record(
+            &format!("log-{number}-{words}"),
+            corner,
+            &words,
+            color,
+            storage,
+        ));
+        corner.x += things::record_width(&words) + GAP;
+    }
+    items
+}
+
+/// Like [`tail`], but says so when the disk is empty.
+pub(super) fn tail_or_empty(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+    const EMPTY: &str = "nothing on disk";
+    let items = tail(set, node, slot);
+    let has_room = text::width(EMPTY, 14.0) + DISK_WIDTH <= slot.width;
+    let is_empty = set.shot.world.node(node).journal().durable().next().is_none();
+    if !(items.is_empty() && is_empty && has_room) {
+        return items;
+    }
+    let at = slot.at(DISK_WIDTH + 2.0, slot.height / 2.0 + 5.0);
+    vec![disk(slot), Item::of_text("empty", Shape::text(at, EMPTY, 14.0).fill(Color::Soft))]
+}
+
+fn disk(slot: Rect) -> Item {
+    let frame = Rect::around(slot.at(8.0, slot.height / 2.0), 16.0, 18.0);
+    Item::new("disk", frame).shape(Sign::Disk.shape(frame.center(), Color::Soft, 1.0))
+}

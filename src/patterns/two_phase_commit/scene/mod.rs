@@ -1,0 +1,92 @@
+//! The scene: a customer, the coordinator, the banks, and an inset that adds up all the money.
+
+mod bank;
+mod cargo;
+mod coordinator;
+mod customer;
+mod layout;
+mod log;
+mod total;
+
+use super::guarantees::{audited, opening, view};
+use super::message::Note;
+use super::nodes::COORDINATOR;
+use super::record::{Tx, account, money, node};
+use super::{TwoPhaseCommit, Variant};
+use crate::draw::{Room, Scene, things};
+use crate::lesson::Shot;
+use crate::sim::NodeId;
+use layout::Layout;
+
+/// A moment of the pattern, with its layout.
+struct Set<'s> {
+    lesson: &'s TwoPhaseCommit,
+    shot: &'s Shot<'s, TwoPhaseCommit>,
+    layout: Layout,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many nodes.
+pub(super) fn draw(
+    lesson: &TwoPhaseCommit,
+    shot: &Shot<'_, TwoPhaseCommit>,
+    room: Room,
+) -> Option<Scene> {
+    let set = Set { lesson, shot, layout: Layout::new(lesson, room)? };
+    let mut scene = Scene::new(room);
+    set.add_tracks(&mut scene);
+    scene.items.extend(customer::items(&set));
+    scene.add(coordinator::coordinator(&set));
+    scene.add(total::inset(&set));
+    scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));
+    scene.items.extend(lesson.backups().map(|id| coordinator::backup(&set, id)));
+    scene.items.extend(coordinator::missing_credit(&set));
+    for (flight, sent) in shot.flights() {
+        scene.send(flight, set.layout.track(sent.from, sent.to), cargo::cargo(&set, sent.message));
+    }
+    scene.summary = set.summary();
+    Some(scene)
+}
+
+impl Set<'_> {
+    /// Returns how much money is missing from the bank; negative if there is too much.
+    fn missing(&self) -> i64 {
+        opening(self.lesson) - audited(self.lesson, self.shot.world)
+    }
+
+    /// Returns whether a participant that is in doubt has begun to ask for the decision.
+    fn has_asked(&self, node: NodeId, about: Tx) -> bool {
+        let mut notes = self.shot.notes().iter().rev().filter(|(_, who, _)| *who == node);
+        notes.any(|(.., note)| matches!(note, Note::InDoubt { tx, .. } if *tx == about))
+    }
+
+    fn add_tracks(&self, scene: &mut Scene) {
+        let nodes = || self.lesson.banks().chain(self.lesson.backups());
+        let peers_talk = self.lesson.is_replicated()
+            || matches!(self.lesson.variant, Variant::Cooperative | Variant::ThreePhase);
+        for to in nodes() {
+            let peers = nodes().filter(|peer| peers_talk && *peer < to);
+            for from in peers.chain([COORDINATOR]) {
+                let key = format!("track-{}-{}", from.0, to.0);
+                if self.shot.is_cut(from, to) {
+                    scene.add_cut(&key, &self.layout.track(from, to));
+                } else if from == COORDINATOR {
+                    scene.add(self.layout.track(from, to).idle(key));
+                }
+            }
+        }
+    }
+
+    fn summary(&self) -> String {
+        let state = |id: NodeId| {
+            let bank = view(self.lesson, self.shot.world, id);
+            let lock = if bank.lock.is_some() { ", locked" } else { "" };
+            let state = bank::state(self, id).map(|(words, ..)| format!(", {}", words[0]));
+            let (name, account, balance) = (node(id), account(id), money(bank.balance));
+            format!("{name}: account {account} has {balance}{lock}{}.", state.unwrap_or_default())
+        };
+        let banks: Vec<String> = self.lesson.banks().map(state).collect();
+        let status = things::outage(self.shot.status(COORDINATOR)).map_or("running", |it| it.0);
+        let total = total::verdict(self);
+        format!("Coordinator: {status}. {} All money in the bank: {total}.", banks.join(" "))
+    }
+}

@@ -1,0 +1,92 @@
+//! The inset that adds up all money in the bank. It turns red only when the sum is wrong.
+
+use super::Set;
+use super::bank::{amount_within, color};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
+use crate::patterns::two_phase_commit::guarantees::{opening, view};
+use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
+
+/// One segment of the bar.
+struct Segment {
+    label: String,
+    amount: i64,
+    color: Color,
+    dash: Dash,
+}
+
+/// Returns the sum, and how it compares with the start.
+pub(super) fn verdict(set: &Set<'_>) -> String {
+    let sum = money(opening(set.lesson) - set.missing());
+    match set.missing() {
+        0 => format!("{sum}, as before"),
+        missing @ 1.. => format!("{sum}: {} is gone", money(missing)),
+        extra => format!("{sum}: {} too much", money(-extra)),
+    }
+}
+
+pub(super) fn inset(set: &Set<'_>) -> Item {
+    let (border, ink, sign) = match set.missing() {
+        0 => (Color::Edge, Color::Answer, Sign::Check),
+        _ => (Color::Bad, Color::Bad, Sign::Cross),
+    };
+    let (frame, title, words, size) = match set.layout.room {
+        Room::Wide => {
+            (Rect::new(736.0, 14.0, 288.0, 108.0), "All money in the bank", verdict(set), 17.0)
+        }
+        Room::Narrow => {
+            let sum = opening(set.lesson) - set.missing();
+            let words = amount_within(money(sum), sum, 76.0);
+            (Rect::new(238.0, 2.0, 120.0, 52.0), "All money", words, 16.0)
+        }
+    };
+    let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
+    let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
+    let item = things::inset("total", frame, title, border)
+        .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), words.fill(ink).counting()]);
+    match set.layout.room {
+        Room::Wide => item.children(bar(set, frame.part(12.0, 36.0, frame.width - 24.0, 24.0))),
+        Room::Narrow => item,
+    }
+}
+
+/// Returns the accounts, the money on its way and the money that is gone. A change that is
+/// committed at one node counts as made at the others, where it is drawn dashed.
+fn segments(set: &Set<'_>) -> Vec<Segment> {
+    let (lesson, world) = (set.lesson, set.shot.world);
+    let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();
+    let is_committed =
+        |tx: &Tx| banks.iter().any(|(_, bank)| bank.done.get(tx) == Some(&Decision::Commit));
+    let mut all = Vec::new();
+    for (id, bank) in &banks {
+        let held = bank.held.iter().filter(|(tx, _)| is_committed(tx));
+        let due: i64 = held.map(|(_, hold)| hold.change).sum();
+        let dash = if due == 0 { Dash::Solid } else { Dash::Dashed };
+        let label = account(*id).to_string();
+        all.push(Segment { label, amount: bank.balance + due, color: color(*id), dash });
+    }
+    let in_accounts: i64 = all.iter().map(|segment| segment.amount).sum();
+    let moving = opening(lesson) - set.missing() - in_accounts;
+    for (label, amount, color) in [("$", moving, Color::Warn), ("?", set.missing(), Color::Bad)] {
+        all.push(Segment { label: label.to_string(), amount, color, dash: Dash::Dashed });
+    }
+    all.retain(|segment| segment.amount > 0);
+    all
+}
+
+fn bar(set: &Set<'_>, frame: Rect) -> Vec<Item> {
+    let segments = segments(set);
+    let whole: i64 = segments.iter().map(|segment| segment.amount).sum();
+    let mut left = 0.0;
+    let draw = |Segment { label, amount, color, dash }| {
+        let part = frame.part(left, 0.0, frame.width * amount as f64 / whole as f64, frame.height);
+        left += part.width;
+        let shown = if part.width >= 14.0 { label.as_str() } else { "" };
+        let shapes = [
+            Shape::rect(part, 4.0).tinted(color).dash(dash),
+            Shape::label(part.center(), shown, MIN_SIZE).fill(color),
+        ];
+        Item::new(label, part).shapes(shapes)
+    };
+    segments.into_iter().map(draw).collect()
+}

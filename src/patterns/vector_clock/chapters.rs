@@ -1,0 +1,233 @@
+//! The three chapters: a like is lost, vector clocks keep it, and a bad merge counts it twice.
+
+use super::scene::cue::{COMPARE, NO_CLOCKS, SAFE_MERGE, SEEN};
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")],
+    words: &[
+        Word::node("Server 1", Color::Id(0), "S1"),
+        Word::node("Server 2", Color::Id(1), "S2"),
+        Word::node("S1", Color::Id(0), "S1"),
+        Word::node("S2", Color::Id(1), "S2"),
+        Word::new("User B", Color::Id(0)),
+        Word::new("User C", Color::Id(1)),
+        Word::new("User D", Color::Id(0)),
+        Word::new("overwritten", Color::Bad),
+        Word::new("concurrent", Color::Warn),
+        Word::new("newer", Color::Answer),
+        Word::new("equal", Color::Ink),
+        Word::new("2 likes", Color::Answer),
+        Word::new("3 likes", Color::Answer),
+        Word::new("counts it twice", Color::Bad),
+    ],
+};
+
+const SERVERS: &[&str] = &["server-1", "server-2"];
+const INSET: &[&str] = &["inset"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "merge=last-writer-wins&gossip=off&skip=all&\
+            do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2",
+    cues: &[NO_CLOCKS],
+    hidden_settings: &["merge"],
+    parts: &[
+        Part::new(
+            "two-servers",
+            0,
+            "One post, two servers",
+            "User A posts an update. [[Server 1]] and [[Server 2]] each keep a copy, so every user \
+             gets a fast answer from a server nearby.",
+        )
+        .about(SERVERS),
+        Part::new(
+            "two-likes",
+            2,
+            "Two likes at almost the same time",
+            "[[User B]] likes the post on [[Server 1]]. Two milliseconds later, [[User C]] likes \
+             it on [[Server 2]]. Each server counts 1.",
+        )
+        .about(SERVERS)
+        .asking(Quiz {
+            question: "The servers exchange counts and keep the one written last. What will the \
+                       phones show?",
+            options: &["2 likes on both", "A different count on each", "1 like on both"],
+            answer: 2,
+            reason: "Each server wrote a count of 1. Keeping either write throws the other away, \
+                     however accurate the timestamps are.",
+        }),
+        Part::new(
+            "later-write",
+            4,
+            "The later write wins",
+            "[[Server 2]] receives a count of 1 and already has a count of 1. Its own was written \
+             later, so it keeps that one.",
+        )
+        .about(&["server-2"]),
+        Part::new(
+            "lost-like",
+            6,
+            "The servers agree",
+            "Both servers keep the count that was written last, so the like from [[User B]] is \
+             [[overwritten]]. Two users liked the post, but the count says 1.",
+        )
+        .about(INSET),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "counters",
+            0,
+            "One counter for each server",
+            "Now every copy of the post has a vector clock: one counter for each server. It \
+             records how many changes from each server this copy has seen.",
+        )
+        .about(SERVERS),
+        Part::new(
+            "own-entry",
+            1,
+            "A server counts in its own entry",
+            "[[User B]] likes the post. [[Server 1]] adds one to its own entry and answers right \
+             away. Its clock is now [1,\u{a0}0].",
+        )
+        .about(&["server-1"]),
+        Part::new(
+            "other-entry",
+            2,
+            "The other server does the same",
+            "[[User C]] likes the post on [[Server 2]], whose clock becomes [0,\u{a0}1]. Both \
+             phones show 1 like, but the clocks show that these are different likes.",
+        )
+        .about(INSET),
+        Part::new(
+            "travels",
+            3,
+            "The clock travels with the count",
+            "[[Server 1]] sends its count with the clock [1,\u{a0}0]. The clock says: this copy \
+             has one like from [[S1]] and none from [[S2]].",
+        )
+        .about(&["server-1"])
+        .asking(Quiz {
+            question: "Server 2 has [0,\u{a0}1] and receives [1,\u{a0}0]. Which copy is newer?",
+            options: &["Neither of them", "The one from Server 1", "The one at Server 2"],
+            answer: 0,
+            reason: "A copy is newer only if none of its entries is smaller. Here, each clock is \
+                     smaller in one entry.",
+        }),
+        Part::new(
+            "compare",
+            4,
+            "The two clocks are compared",
+            "[[Server 2]] compares entry by entry. Each clock is larger in one place, so each copy \
+             has something that the other lacks. The copies are [[concurrent]].",
+        )
+        .about(INSET)
+        .cued(&[COMPARE])
+        .detailed(
+            "This clock counts only changes to the post, so it is also called a version vector. A \
+             classic vector clock counts every event, including sends and receives. Here, that \
+             clock is [2,\u{a0}0] on the message and [2,\u{a0}2] at Server 2 afterward. Both kinds \
+             are compared in the same way.",
+        ),
+        Part::new(
+            "maximum",
+            4,
+            "Merge: the maximum of each entry",
+            "The copies are [[concurrent]], so [[Server 2]] keeps the larger number in each entry: \
+             [1,\u{a0}1]. One like from each server makes [[2 likes]].",
+        )
+        .about(INSET),
+        Part::new(
+            "catch-up",
+            7,
+            "A copy travels back",
+            "[[Server 1]] receives [1,\u{a0}1]. No entry is smaller than in its own [1,\u{a0}0], \
+             and one is larger. This copy is [[newer]], so Server 1 catches up.",
+        )
+        .about(INSET),
+        Part::new(
+            "repeat",
+            10,
+            "A repeat changes nothing",
+            "[[Server 2]] receives [1,\u{a0}1], which it already has. The clocks are [[equal]], so \
+             nothing is counted twice. Both phones show [[2 likes]], and no user had to wait for \
+             the other server.",
+        )
+        .about(INSET),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "merge=add&users=4&gossip=off&skip=all&\
+            do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1",
+    cues: &[],
+    hidden_settings: &[],
+    parts: &[
+        Part::new(
+            "add-totals",
+            0,
+            "The same clocks, another merge",
+            "Three users are about to like the post. The servers still compare vector clocks, but \
+             this time they merge two copies by adding their totals.",
+        )
+        .about(SERVERS),
+        Part::new(
+            "shared-like",
+            3,
+            "A like that both servers know",
+            "[[User D]] likes the post, and [[Server 1]] tells [[Server 2]]. Both servers have now \
+             seen this like, and both show 1.",
+        )
+        .about(INSET)
+        .cued(&[SEEN]),
+        Part::new(
+            "two-more",
+            5,
+            "Two more likes",
+            "[[User B]] and [[User C]] like the post on different servers. Each server now shows \
+             2 likes. In all, three people have liked the post.",
+        )
+        .about(INSET)
+        .asking(Quiz {
+            question: "Server 2 receives the copy from Server 1 and adds the totals. What will it \
+                       show?",
+            options: &["3 likes", "4 likes", "Still 2 likes"],
+            answer: 1,
+            reason: "2 + 2 = 4. A total does not say which likes it contains, so the shared like \
+                     is counted again.",
+        }),
+        Part::new(
+            "counted-twice",
+            7,
+            "The totals are added",
+            "The clocks correctly say [[concurrent]]. But both totals include the like from \
+             [[User D]], so adding them [[counts it twice]].",
+        )
+        .about(INSET),
+        Part::new(
+            "safe-merge",
+            7,
+            "Use a merge that is safe to repeat",
+            "Vector clocks detect a conflict but do not resolve it. Keeping one count for each \
+             server and taking each maximum would give [[3 likes]]. This counter is a CRDT \
+             (conflict-free replicated data type).",
+        )
+        .about(INSET)
+        .cued(&[SAFE_MERGE])
+        .offering(&[(
+            "Play it with the safe merge",
+            "users=4&gossip=off&skip=all&do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~\
+             42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",
+        )]),
+    ],
+};

@@ -1,0 +1,40 @@
+//! The content of messages in the scene.
+
+use super::cells::number;
+use super::{Set, color};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::{Cargo, Color, Flight, Progress, Sign};
+use crate::patterns::vector_clock::likes::Likes;
+use crate::patterns::vector_clock::message::Body;
+
+/// The widest comment that a capsule quotes.
+const QUOTE_WIDTH: f64 = 170.0;
+
+pub(super) fn cargo(set: &Set<'_>, flight: Flight, body: &Body) -> Cargo {
+    match body {
+        Body::State { feed, .. } => {
+            let count = number(feed.post.likes.count(), 48.0);
+            let mut cargo = Cargo { sign: Some(Sign::Heart), ..Cargo::new(&count, &count) };
+            if set.shows_clocks() {
+                let entries = feed.post.clock.slots().into_iter();
+                cargo.cells =
+                    entries.map(|(it, value)| (value.to_string(), color(it.server))).collect();
+            } else if let Likes::Register(Some(register)) = &feed.post.likes {
+                cargo.label = format!("{count}, {}", register.written);
+            }
+            cargo
+        }
+        Body::Have { .. } => {
+            // Among many servers, labeled ACKs would take the room of the copies.
+            let is_routine =
+                set.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
+            let label = if is_routine { "" } else { "ACK" };
+            Cargo::new(label, label).colored(Color::Soft)
+        }
+        Body::Comment(comment) => {
+            let kind = if comment.answers.is_some() { "Reply" } else { "Comment" };
+            let wordings: [&str; 2] = [&format!("“{}”", comment.text), kind];
+            Cargo::new(first_fitting(&wordings, MIN_SIZE, QUOTE_WIDTH), kind)
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! The entries of a clock as a row of cells, and numbers and words that fit their room.
+
+use super::color;
+use crate::draw::text::{self, MIN_SIZE, first_fitting};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::patterns::vector_clock::slot::{PostClock, Slot};
+use crate::sim::sorted::SortedSet;
+
+/// The narrowest cell.
+const CELL_MIN: f64 = 20.0;
+
+/// The columns in which the entries of one or more clocks line up.
+pub(super) struct Columns {
+    /// The entries that have a column.
+    pub(super) slots: Vec<Slot>,
+    /// The number of entries without room. One more column then says how many.
+    omitted: usize,
+    left: f64,
+    width: f64,
+    gap: f64,
+}
+
+/// Returns the entries of all `clocks` and the `own` ones, which may still be unused.
+pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
+    let used = clocks.iter().flat_map(|clock| clock.slots()).map(|(slot, _)| slot);
+    used.chain(own.iter().copied()).collect::<SortedSet<Slot>>().into_iter().collect()
+}
+
+impl Columns {
+    /// Centers columns of at most `widest` in the width of `area`.
+    pub(super) fn new(clocks: &[&PostClock], own: &[Slot], area: Rect, widest: f64) -> Columns {
+        let mut slots = slots(clocks, own);
+        let values = clocks.iter().flat_map(|clock| clock.counts().entries());
+        let largest = values.map(|(_, value)| value).max().unwrap_or_default();
+        let least = (text::width(&largest.to_string(), MIN_SIZE) + 4.0).max(CELL_MIN);
+        let places = slots.len().min(((area.width + 2.0) / (least + 2.0)) as usize).max(1);
+        let omitted = if places < slots.len() { slots.len() + 1 - places } else { 0 };
+        slots.truncate(slots.len() - omitted);
+        let places = places as f64;
+        let spare = (area.width - places * widest) / (places - 1.0).max(1.0);
+        let gap = spare.clamp(2.0, 10.0);
+        let width = ((area.width + gap) / places - gap).min(widest);
+        let left = area.center().x - (places * (width + gap) - gap) / 2.0;
+        Columns { slots, omitted, left, width, gap }
+    }
+
+    /// Returns each entry with its cell in a row.
+    pub(super) fn cells(&self, top: f64, height: f64) -> impl Iterator<Item = (Slot, Rect)> {
+        let slots = self.slots.iter().enumerate();
+        slots.map(move |(place, slot)| (*slot, self.cell(place, top, height)))
+    }
+
+    fn cell(&self, place: usize, top: f64, height: f64) -> Rect {
+        Rect::new(self.left + place as f64 * (self.width + self.gap), top, self.width, height)
+    }
+
+    /// Returns the names of the entries, centered on `y`, after `prefix` if that fits.
+    pub(super) fn names(&self, prefix: &str, y: f64) -> Vec<Item> {
+        let name = |(slot, cell): (Slot, Rect)| {
+            let new = if slot.life > 0 { "new" } else { "" };
+            let wordings: [&str; 4] = [&format!("{prefix}{slot}"), &slot.to_string(), new, ""];
+            let name = first_fitting(&wordings, MIN_SIZE, self.width + self.gap - 2.0);
+            let name = Shape::label(cell.center(), name, MIN_SIZE).fill(color(slot.server));
+            Item::of_text(format!("name-{slot}"), name)
+        };
+        self.cells(y, 0.0).map(name).collect()
+    }
+
+    /// Returns the cells of `clock` as a row.
+    pub(super) fn row(
+        &self,
+        key: &str,
+        clock: &PostClock,
+        is_filled: &dyn Fn(Slot) -> bool,
+        top: f64,
+        height: f64,
+    ) -> Vec<Item> {
+        let draw = |(slot, frame): (Slot, Rect)| {
+            let (value, color) = (clock.counts().get(slot), color(slot.server));
+            let (fill, ink) =
+                if is_filled(slot) { (color, Color::On) } else { (color.tint(), color) };
+            let size = (0.56 * height).round().max(15.0);
+            let value = Shape::label(frame.center(), value.to_string(), size);
+            Item::new(format!("{key}-{slot}"), frame).shapes([
+                Shape::rect(frame, 6.0).fill(fill).stroke(color, 1.3),
+                value.fit(frame.width - 4.0).fill(ink).counting(),
+            ])
+        };
+        self.cells(top, height).map(draw).chain(self.more(key, top, height)).collect()
+    }
+
+    /// Returns the number of omitted entries at the end of a row, if there are any.
+    pub(super) fn more(&self, key: &str, top: f64, height: f64) -> Option<Item> {
+        let center = self.cell(self.slots.len(), top, height).center();
+        let wordings: [&str; 2] = [&format!("+{}", self.omitted), "+"];
+        let more = Shape::label(center, first_fitting(&wordings, MIN_SIZE, self.width), MIN_SIZE);
+        (self.omitted > 0).then(|| Item::of_text(format!("{key}-more"), more.fill(Color::Soft)))
+    }
+}
+
+/// Returns `count` in at most `room` at the smallest font size. Adding totals again and again
+/// gives numbers of any length.
+pub(super) fn number(count: i128, room: f64) -> String {
+    let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
+    let digits = size.to_string();
+    let mut wordings = vec![format!("{sign}{digits}")];
+    for (unit, letter) in [(1_000, 'k'), (1_000_000, 'M')] {
+        wordings.extend((size >= unit).then(|| format!("{sign}{}{letter}", size / unit)));
+    }
+    if size >= 10_000_000 {
+        wordings.push(format!("{sign}{}e{}", &digits[..1], digits.len() - 1));
+    }
+    first_fitting(&wordings, MIN_SIZE, room).to_string()
+}
+
+/// Returns "2 likes", or just the number if that is all that fits into `room`.
+pub(super) fn likes_within(count: i128, room: f64) -> String {
+    let number = number(count, room);
+    let unit = if count == 1 { "like" } else { "likes" };
+    first_fitting(&[format!("{number} {unit}"), number], MIN_SIZE, room).to_string()
+}
+
+/// Returns bold text that starts at `start` and is vertically centered on it.
+pub(super) fn caption(start: Point, words: impl Into<String>, size: f64) -> Shape {
+    Shape::label(start, words, size).anchor(Anchor::Start)
+}
+
+/// Returns a thin line across an inset, `y` below its top.
+pub(super) fn rule(frame: Rect, y: f64) -> Item {
+    let line = Shape::line(&[frame.at(14.0, y), frame.at(frame.width - 14.0, y)]);
+    Item::new("rule", frame).shape(line.stroke(Color::Edge, 1.0)).backdrop()
+}

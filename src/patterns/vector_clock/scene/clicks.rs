@@ -1,0 +1,131 @@
+//! Likes and unlikes, and the hearts that stand for them.
+
+use super::{Set, color};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
+use crate::lesson::Shot;
+use crate::patterns::vector_clock::VectorClocks;
+use crate::patterns::vector_clock::message::Note;
+use crate::patterns::vector_clock::slot::{PostClock, Slot};
+use crate::sim::NodeId;
+use crate::sim::sorted::SortedMap;
+
+/// The smallest heart that holds a letter.
+pub(super) const HEART_MIN: f64 = 26.0;
+
+/// A like or an unlike that a server has counted.
+pub(super) struct Click<'s> {
+    /// Its position among all clicks.
+    pub(super) index: usize,
+    pub(super) event: u32,
+    pub(super) user: &'s str,
+    pub(super) server: NodeId,
+    pub(super) slot: Slot,
+    /// The value to which it raised its entry.
+    pub(super) ordinal: u64,
+    pub(super) is_like: bool,
+}
+
+pub(super) fn all<'s>(shot: &Shot<'s, VectorClocks>) -> Vec<Click<'s>> {
+    let mut clicks = Vec::new();
+    for (event, server, note) in shot.notes() {
+        if let Note::Liked(counted) | Note::Unliked(counted) = note {
+            clicks.push(Click {
+                index: clicks.len(),
+                event: *event,
+                user: &counted.user,
+                server: *server,
+                slot: counted.slot,
+                ordinal: counted.clock.counts().get(counted.slot),
+                is_like: matches!(note, Note::Liked(_)),
+            });
+        }
+    }
+    clicks
+}
+
+impl<'s> Set<'s> {
+    /// Returns the clicks that a clock of `holder` counts, by entry.
+    pub(super) fn clicks_in(&self, clock: &PostClock, holder: NodeId) -> Vec<&Click<'s>> {
+        let mut found = SortedMap::new();
+        for click in self.clicks.iter().filter(|it| it.ordinal <= clock.counts().get(it.slot)) {
+            // With a broken rule two clicks can share a number. A server then has its own.
+            let dot = (click.slot, click.ordinal);
+            if click.server == holder || !found.contains_key(&dot) {
+                found.insert(dot, click);
+            }
+        }
+        found.into_values().collect()
+    }
+
+    /// Returns the last click at a server, unless something other than a click has followed.
+    pub(super) fn fresh_click(&self, id: NodeId) -> Option<&Click<'s>> {
+        let is_click = |note: &Note| matches!(note, Note::Liked(_) | Note::Unliked(_));
+        let other = self.shot.notes().iter().rfind(|(.., note)| !is_click(note));
+        let click = self.clicks.iter().rfind(|click| click.server == id)?;
+        (other.is_none_or(|(event, ..)| *event < click.event) && !self.is_down(id)).then_some(click)
+    }
+}
+
+impl Click<'_> {
+    /// Returns the key with which its heart slides from one view of the inset to the next.
+    pub(super) fn key(&self) -> String {
+        format!("like-{}", self.index)
+    }
+
+    /// Returns its heart in the color of its server. That of an unlike is dashed, with a minus.
+    pub(super) fn heart(&self, key: String, center: Point, size: f64) -> Item {
+        let color = color(self.server);
+        if self.is_like {
+            heart(key, center, size, self.user, color, Dash::Solid)
+        } else {
+            heart(key, center, size, &format!("−{}", self.user), color, Dash::Dashed)
+        }
+    }
+}
+
+/// Returns a heart that is filled or dashed, with `label` in it if that fits.
+pub(super) fn heart(
+    key: String,
+    center: Point,
+    size: f64,
+    label: &str,
+    color: Color,
+    dash: Dash,
+) -> Item {
+    let scale = (size - 2.0) / 15.2;
+    let outline = Sign::Heart.shape(center.offset(0.0, -0.8 * scale), color, scale);
+    let (outline, ink) = match dash {
+        Dash::Solid => (outline, Color::On),
+        _ => (outline.tinted(color).dash(dash), color),
+    };
+    let label = if text::width(label, MIN_SIZE) <= size - 6.0 { label } else { "" };
+    let label = Shape::label(center.offset(0.0, -0.3 * scale), label, MIN_SIZE).fill(ink);
+    Item::new(key, Rect::around(center, size, size)).shapes([outline, label])
+}
+
+/// Returns the hearts of `clicks` centered in `area`, or none if they would be too small.
+pub(super) fn heart_row(
+    clicks: &[&Click<'_>],
+    area: Rect,
+    key: &dyn Fn(&Click<'_>) -> String,
+) -> Vec<Item> {
+    let count = clicks.len() as f64;
+    let size = (area.width / count.max(1.0)).min(area.height);
+    if size < HEART_MIN {
+        return Vec::new();
+    }
+    let center =
+        |place: u32| area.center().offset(size * (f64::from(place) - (count - 1.0) / 2.0), 0.0);
+    (0..).zip(clicks).map(|(place, click)| click.heart(key(click), center(place), size)).collect()
+}
+
+/// Makes an item invisible, so that the item with its key in another scene slides from or to it.
+pub(super) fn hidden(mut item: Item) -> Item {
+    for shape in &mut item.shapes {
+        if let Geometry::Text(text) = &mut shape.geometry {
+            text.content.clear();
+        }
+    }
+    Item { opacity: 0.0, ..item.backdrop() }
+}

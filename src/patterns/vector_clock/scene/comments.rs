@@ -1,0 +1,151 @@
+//! The comments at a server: those that it shows, and those that wait for an earlier one.
+
+use super::{INSET, Set, color};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::patterns::vector_clock::feed::Comment;
+use crate::patterns::vector_clock::slot;
+use crate::sim::NodeId;
+use crate::sim::sorted::sort_by_key;
+
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum State {
+    Shown,
+    /// Shown without the comment that it answers.
+    Early,
+    Waiting,
+}
+
+/// Returns the comments of a running server in causal order, the waiting ones last.
+fn comments<'s>(set: &Set<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
+    if set.is_down(id) {
+        return Vec::new();
+    }
+    let server = set.world.node(id);
+    let thread = &server.feed.thread;
+    let shown = thread.comments().map(|comment| {
+        let is_early = comment.answers.is_some_and(|dot| !thread.shows(&dot));
+        (comment, if is_early { State::Early } else { State::Shown })
+    });
+    let mut all: Vec<_> =
+        shown.chain(server.held.values().map(|it| (it, State::Waiting))).collect();
+    sort_by_key(&mut all, |(comment, state)| {
+        (*state == State::Waiting, comment.after.0.entries().map(|(_, count)| count).sum::<u64>())
+    });
+    all
+}
+
+pub(super) fn summary(set: &Set<'_>, id: NodeId) -> Option<String> {
+    let all = comments(set, id);
+    let waiting = all.iter().filter(|(_, state)| *state == State::Waiting).count();
+    let shown = all.len() - waiting;
+    (!all.is_empty()).then(|| format!("comments: {shown} shown and {waiting} waiting"))
+}
+
+/// Returns the latest comments of a server as a short list near its phone.
+pub(super) fn beside_phone(set: &Set<'_>, id: NodeId) -> Option<Item> {
+    const PITCH: f64 = 23.0;
+    let (area, all) = (set.layout.site(id).comments?, comments(set, id));
+    let (omitted, listed) = latest(&all, (area.height / PITCH) as usize);
+    let rows = (listed.len() + usize::from(omitted > 0)) as f64;
+    // The list grows away from its phone.
+    let is_above = area.bottom() <= set.layout.site(id).phone.y;
+    let top = if is_above { area.height - rows * PITCH } else { 0.0 };
+    let frame = area.part(0.0, top, area.width, rows * PITCH);
+    let mut places =
+        (0..).map(|row| frame.part(0.0, f64::from(row) * PITCH, frame.width, PITCH - 2.0));
+    let mut item = Item::new(format!("comments-{}", id.0 + 1), frame).part_of(id);
+    if omitted > 0 {
+        item = item.children(places.next().map(|place| earlier(place, omitted)));
+    }
+    let pills = listed.iter().zip(places).map(|((comment, state), place)| {
+        let waiting = ["waiting: ".to_string() + &comment.text, "1 waiting".to_string()];
+        let wordings = wordings(comment);
+        pill(
+            comment,
+            *state,
+            place,
+            if *state == State::Waiting { &waiting } else { &wordings },
+            MIN_SIZE,
+        )
+    });
+    (!all.is_empty()).then(|| item.children(pills))
+}
+
+/// Returns the inset with the comments of one server and the state of each in words.
+pub(super) fn inset(set: &Set<'_>, id: NodeId) -> Item {
+    let (frame, layout, all) = (set.layout.inset(), &set.layout, comments(set, id));
+    let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
+    let border = if has(State::Early) { Color::Bad } else { Color::Edge };
+    let title = format!("Comments at {}", slot::server(id));
+    let mut item = things::inset(INSET, frame, &title, border);
+    let (margin, top, pitch, rows) = layout.pick((16.0, 42.0, 46.0, 5), (8.0, 30.0, 29.0, 4));
+    let (size, status_width) = layout.pick((16.0, 104.0), (MIN_SIZE, 82.0));
+    let width = frame.width - 2.0 * margin - status_width;
+    let height = layout.pick(38.0, 26.0);
+    let mut places =
+        (0..).map(|row| frame.part(margin, top + f64::from(row) * pitch, width, height));
+    let status = |key: &str, place: Rect, (word, color, sign): (&str, Color, Sign)| {
+        let sign = layout.is_wide().then_some(sign);
+        let center = place.at(width + 6.0 + things::chip_width(word, sign) / 2.0, height / 2.0);
+        things::chip(&format!("{key}-{word}"), center, word, color, sign)
+    };
+    let has_gap = has(State::Early) || has(State::Waiting);
+    let (omitted, listed) = latest(&all, rows - usize::from(has_gap));
+    if omitted > 0 {
+        item = item.children(places.next().map(|place| earlier(place, omitted)));
+    }
+    let gap_before = listed.iter().position(|(_, state)| *state != State::Shown);
+    for (index, (comment, state)) in listed.iter().enumerate() {
+        if gap_before == Some(index)
+            && let Some(place) = places.next()
+        {
+            let outline = Shape::rect(place, 10.0).stroke(Color::Edge, 1.5).dash(Dash::Dashed);
+            let words = Shape::label(place.center(), "Earlier comment", MIN_SIZE).fill(Color::Soft);
+            item = item.child(Item::new("gap", place).shapes([outline, words])).child(status(
+                "gap",
+                place,
+                ("missing", Color::Ink, Sign::Cross),
+            ));
+        }
+        let Some(place) = places.next() else { break };
+        let pill = pill(comment, *state, place, &wordings(comment), size);
+        let words = match state {
+            State::Shown => ("shown", Color::Answer, Sign::Check),
+            State::Early => ("too early", Color::Bad, Sign::Alert),
+            State::Waiting => ("waiting", Color::Warn, Sign::Wait),
+        };
+        item = item.child(status(&pill.key, place, words)).child(pill);
+    }
+    item
+}
+
+/// Returns how many comments to leave out of `rows` rows, and the rest. One row gives the number.
+fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
+    let omitted = if all.len() > rows { all.len() + 1 - rows } else { 0 };
+    (omitted, &all[omitted..])
+}
+
+fn earlier(place: Rect, count: usize) -> Item {
+    let words = Shape::label(place.center(), format!("{count} more"), MIN_SIZE);
+    Item::of_text("earlier", words.fill(Color::Soft))
+}
+
+fn wordings(comment: &Comment) -> [String; 3] {
+    let kind = if comment.answers.is_some() { "A reply" } else { "A comment" };
+    [format!("{}: {}", comment.author, comment.text), comment.text.clone(), kind.to_string()]
+}
+
+fn pill(comment: &Comment, state: State, frame: Rect, wordings: &[String], size: f64) -> Item {
+    let (edge, ink, dash) = match state {
+        State::Shown => (color(comment.dot.who.server), Color::Ink, Dash::Solid),
+        State::Early => (Color::Bad, Color::Bad, Dash::Solid),
+        State::Waiting => (Color::Warn, Color::Warn, Dash::Dashed),
+    };
+    let words = first_fitting(wordings, size, frame.width - 8.0);
+    let start = frame.at(0.2 * frame.height + 2.0, frame.height / 2.0 + 0.36 * size);
+    Item::new(format!("comment-{}-{}", comment.dot.who, comment.dot.count), frame).shapes([
+        Shape::rect(frame, 0.3 * frame.height).tinted(edge).stroke(edge, 1.0).dash(dash),
+        Shape::text(start, words, size).fit(frame.right() - start.x - 2.0).fill(ink),
+    ])
+}

@@ -1,0 +1,220 @@
+//! Positions of the servers, phones, users and tracks. They depend only on the settings.
+
+use crate::draw::{Point, Rect, Room, Track};
+use crate::patterns::vector_clock::{Topology, VectorClocks};
+use crate::sim::NodeId;
+
+/// The width of the wide room that three or more servers share. The inset has the rest.
+const CLUSTER: f64 = 690.0;
+
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Plan {
+    /// Two servers side by side, above full-size phones.
+    Pair,
+    /// Up to four servers in two columns.
+    Square,
+    /// Up to six servers in two rows, with the phones above and below.
+    Rows,
+    /// Two servers above each other in the narrow room.
+    NarrowPair,
+    /// Up to four servers in the corners of the narrow room.
+    NarrowSquare,
+}
+
+pub(super) struct Layout {
+    plan: Plan,
+    /// Whether the second row runs backward, which keeps the neighbors of a ring adjacent.
+    is_clockwise: bool,
+}
+
+/// The place of one server and of the things that belong to it.
+pub(super) struct Site {
+    pub(super) server: Rect,
+    pub(super) phone: Rect,
+    /// The connection from the phone to the server.
+    pub(super) link: Track,
+    /// The feet of its users, front to back.
+    pub(super) seats: Vec<Point>,
+    /// The center of a user's name, where there is no room to draw the user.
+    pub(super) name_tag: Option<Point>,
+    /// The room for the front user's speech bubble.
+    pub(super) speech: Option<Rect>,
+    pub(super) comments: Option<Rect>,
+}
+
+impl Site {
+    fn new(server: Rect, phone: Rect, from: Point, to: Point) -> Site {
+        let link = Track::from(from).line_to(to);
+        Site { server, phone, link, seats: vec![], name_tag: None, speech: None, comments: None }
+    }
+}
+
+/// Reflects the positions of a left site to the right.
+#[derive(Copy, Clone)]
+struct Mirror(Option<f64>);
+
+impl Mirror {
+    fn point(self, x: f64, y: f64) -> Point {
+        Point::new(self.0.map_or(x, |width| width - x), y)
+    }
+
+    fn rect(self, x: f64, y: f64, width: f64, height: f64) -> Rect {
+        Rect::around(self.point(x + width / 2.0, y + height / 2.0), width, height)
+    }
+}
+
+impl Layout {
+    pub(super) fn new(lesson: &VectorClocks, room: Room) -> Option<Layout> {
+        let plan = match (room, lesson.servers) {
+            (Room::Wide, ..=2) => Plan::Pair,
+            (Room::Wide, 3..=4) => Plan::Square,
+            (Room::Wide, _) => Plan::Rows,
+            (Room::Narrow, ..=2) => Plan::NarrowPair,
+            (Room::Narrow, 3..=4) => Plan::NarrowSquare,
+            (Room::Narrow, _) => return None,
+        };
+        Some(Layout { plan, is_clockwise: lesson.topology != Topology::Full })
+    }
+
+    pub(super) fn is_wide(&self) -> bool {
+        matches!(self.plan, Plan::Pair | Plan::Square | Plan::Rows)
+    }
+
+    /// Returns whether servers and phones are drawn at full size.
+    pub(super) fn is_spacious(&self) -> bool {
+        self.plan == Plan::Pair
+    }
+
+    /// Returns `wide` in the wide room and `narrow` in the narrow one.
+    pub(super) fn pick<T>(&self, wide: T, narrow: T) -> T {
+        if self.is_wide() { wide } else { narrow }
+    }
+
+    pub(super) fn inset(&self) -> Rect {
+        match self.plan {
+            Plan::Pair => Rect::new(330.0, 150.0, 380.0, 278.0),
+            Plan::Square | Plan::Rows => Rect::new(CLUSTER + 8.0, 81.0, 334.0, 278.0),
+            Plan::NarrowPair => Rect::new(4.0, 86.0, 230.0, 148.0),
+            Plan::NarrowSquare => Rect::new(66.0, 86.0, 228.0, 148.0),
+        }
+    }
+
+    /// Returns the column and the row of a server.
+    fn place(&self, id: NodeId) -> (u16, u16) {
+        let columns = match self.plan {
+            Plan::NarrowPair => 1,
+            Plan::Pair | Plan::Square | Plan::NarrowSquare => 2,
+            Plan::Rows => 3,
+        };
+        let (column, row) = (id.0 % columns, id.0 / columns);
+        (if row == 1 && self.is_clockwise { columns - 1 - column } else { column }, row)
+    }
+
+    pub(super) fn site(&self, id: NodeId) -> Site {
+        let (column, row) = self.place(id);
+        let mirror = |width: f64| Mirror((column == 1).then_some(width));
+        let y = |top: f64, bottom: f64| if row == 0 { top } else { bottom };
+        match self.plan {
+            Plan::Pair => pair(mirror(1040.0)),
+            Plan::Square => {
+                let (m, top) = (mirror(CLUSTER), y(14.0, 334.0));
+                let (from, to) = (m.point(110.0, top + 42.0), m.point(126.0, top + 42.0));
+                let server = m.rect(128.0, top, 168.0, 92.0);
+                Site {
+                    seats: vec![m.point(32.0, top + 66.0)],
+                    comments: Some(m.rect(6.0, y(112.0, 230.0), 130.0, 100.0)),
+                    ..Site::new(server, m.rect(62.0, top + 8.0, 44.0, 68.0), from, to)
+                }
+            }
+            Plan::Rows => {
+                let x = 18.0 + 228.0 * f64::from(column);
+                let phone = Rect::new(x + 44.0, y(4.0, 376.0), 42.0, 60.0);
+                let end = |y: f64| Point::new(phone.center().x, y);
+                let server = Rect::new(x, y(74.0, 278.0), 196.0, 88.0);
+                Site {
+                    name_tag: Some(phone.at(-29.0, 30.0)),
+                    comments: Some(Rect::new(x + 92.0, y(2.0, 370.0), 118.0, 69.0)),
+                    ..Site::new(server, phone, end(y(68.0, 372.0)), end(y(74.0, 366.0)))
+                }
+            }
+            Plan::NarrowPair => {
+                let top = y(2.0, 238.0);
+                let (from, to) = (Point::new(108.0, top + 40.0), Point::new(184.0, top + 40.0));
+                let server = Rect::new(186.0, top, 170.0, 80.0);
+                Site {
+                    seats: vec![Point::new(29.0, top + 58.0)],
+                    ..Site::new(server, Rect::new(59.0, top + 6.0, 44.0, 68.0), from, to)
+                }
+            }
+            Plan::NarrowSquare => {
+                let (m, top) = (mirror(360.0), y(2.0, 238.0));
+                let (from, to) = (m.point(38.0, top + 40.0), m.point(40.0, top + 40.0));
+                let server = m.rect(40.0, top, 108.0, 80.0);
+                Site::new(server, m.rect(1.0, top + 10.0, 36.0, 60.0), from, to)
+            }
+        }
+    }
+
+    /// Returns the path of a message.
+    pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
+        let ((column, row), (to_column, to_row)) = (self.place(from), self.place(to));
+        if (row, column) > (to_row, to_column) {
+            return self.track(to, from).reversed();
+        }
+        let (a, b) = (self.site(from).server, self.site(to).server);
+        let straight = |start: Point, end: Point| Track::from(start).line_to(end);
+        let across = f64::from(to_column) - f64::from(column);
+        // A point on the edge that faces the other row.
+        let port = |frame: Rect, row: u16, dx: f64| {
+            frame.at(frame.width / 2.0 + dx, if row == 0 { frame.height } else { 0.0 })
+        };
+        match self.plan {
+            Plan::Pair | Plan::NarrowSquare if row == to_row => {
+                straight(a.at(a.width + 1.0, a.height / 2.0), b.at(-1.0, b.height / 2.0))
+            }
+            Plan::Pair | Plan::NarrowPair => straight(port(a, 0, 26.0), port(b, 1, 26.0)),
+            Plan::NarrowSquare => {
+                // The lanes run beside the inset, and a diagonal passes behind it.
+                let side = |column: u16| if column == 0 { -1.0 } else { 1.0 };
+                let (start, end) =
+                    (port(a, 0, 42.0 * side(column)), port(b, 1, 42.0 * side(to_column)));
+                let bend = |column: u16, y: f64| Point::new(180.0 + 154.0 * side(column), y);
+                if column == to_column {
+                    return Track::from(start).curve_to(
+                        bend(column, 100.0),
+                        bend(column, 220.0),
+                        end,
+                    );
+                }
+                let near = |column: u16| Point::new(180.0 + 114.0 * side(column), 160.0);
+                Track::from(start)
+                    .curve_to(bend(column, 110.0), bend(column, 160.0), near(column))
+                    .line_to(near(to_column))
+                    .curve_to(bend(to_column, 160.0), bend(to_column, 210.0), end)
+            }
+            Plan::Square | Plan::Rows if row == to_row => {
+                let bulge = (22.0 + 24.0 * across) * if row == 0 { 1.0 } else { -1.0 };
+                let (start, end) = (port(a, row, 60.0), port(b, row, -60.0));
+                Track::from(start).curve_to(
+                    start.offset(20.0, bulge),
+                    end.offset(-20.0, bulge),
+                    end,
+                )
+            }
+            Plan::Square | Plan::Rows => {
+                straight(port(a, 0, 22.0 * across), port(b, 1, -22.0 * across))
+            }
+        }
+    }
+}
+
+fn pair(m: Mirror) -> Site {
+    let seats = [(66.0, 406.0), (98.0, 263.0), (40.0, 263.0), (98.0, 184.0), (40.0, 184.0)];
+    let (server, phone) = (m.rect(87.0, 12.0, 240.0, 108.0), m.rect(140.0, 214.0, 134.0, 214.0));
+    Site {
+        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
+        speech: Some(m.rect(8.0, 286.0, 116.0, 52.0)),
+        comments: Some(m.rect(225.0, 130.0, 104.0, 78.0)),
+        ..Site::new(server, phone, m.point(207.0, 210.0), m.point(207.0, 122.0))
+    }
+}

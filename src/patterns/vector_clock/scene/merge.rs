@@ -1,0 +1,283 @@
+//! The lower half of a comparison: what the server makes of the two copies.
+
+use super::cells::{caption, likes_within, number};
+use super::clicks::{Click, HEART_MIN, heart_row, hidden};
+use super::compare::Sheet;
+use super::{Accuracy, cue};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::patterns::vector_clock::Merge;
+use crate::patterns::vector_clock::feed::Found;
+use crate::patterns::vector_clock::likes::Likes;
+use crate::patterns::vector_clock::message::{Comparison, Merges};
+use crate::sim::Dot;
+
+pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
+    let Comparison { found, merges, count, .. } = *sheet.comparison;
+    match (found, merges) {
+        _ if sheet.set.shot.has_cue(cue::COMPARE) => sheet.differences(),
+        _ if sheet.set.shot.has_cue(cue::SAFE_MERGE) => sheet.safe_merge(),
+        (Found::Same | Found::Older, _) if sheet.is_misjudged() => {
+            sheet.statement(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
+        }
+        (Found::Same | Found::Older, _) => {
+            sheet.statement(&["No new likes, so the count stays", "No new likes"])
+        }
+        (_, Merges::Replaces) => sheet.statement(&["It overwrites its own copy", "Overwrites"]),
+        (_, Merges::By(Merge::LastWriterWins)) => sheet.later_write(),
+        (_, Merges::By(Merge::Add)) => sheet.addition(),
+        (_, Merges::By(Merge::PerSlotMax | Merge::SetOfUsers)) => {
+            sheet.maximum(count, sheet.count_color())
+        }
+    }
+}
+
+/// Returns the key of the second heart of a like that both copies have.
+fn second_key(click: &Click<'_>) -> String {
+    format!("{}-again", click.key())
+}
+
+fn is_among(click: &Click<'_>, others: &[&Click<'_>]) -> bool {
+    others.iter().any(|other| other.index == click.index)
+}
+
+impl<'s> Sheet<'_, 's> {
+    fn received(&self) -> Vec<&Click<'s>> {
+        self.set.clicks_in(&self.comparison.theirs, self.comparison.from)
+    }
+
+    fn own(&self) -> Vec<&Click<'s>> {
+        self.set.clicks_in(&self.comparison.mine, self.id)
+    }
+
+    /// Returns the clicks of the merged copy. A set has at most one for each user.
+    fn merged(&self) -> Vec<&Click<'s>> {
+        let mut clicks = self.set.clicks_in(&self.comparison.clock, self.id);
+        if let Likes::Users(users) = &self.set.post(self.id).likes {
+            clicks.retain(|click| {
+                let dot = Dot { who: click.slot, count: click.ordinal };
+                click.is_like && users.dots(&click.user.to_string()).first() == Some(&dot)
+            });
+        }
+        clicks
+    }
+
+    fn count_color(&self) -> Color {
+        match self.set.accuracy(self.id) {
+            Accuracy::Behind => Color::Ink,
+            Accuracy::Right => Color::Answer,
+            Accuracy::Wrong => Color::Bad,
+        }
+    }
+
+    /// Returns the resulting count at the right edge, centered on `y`.
+    fn result(&self, y: f64, count: i128, color: Color) -> Item {
+        let (margin, room, size) = self.set.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
+        let start = Point::new(self.frame.right() - margin - room, y);
+        let words = caption(start, likes_within(count, room), size).fit(room);
+        Item::of_text("result", words.fill(color).counting())
+    }
+
+    fn arrow(&self, y: f64) -> Item {
+        let frame = Rect::new(self.frame.right() - 138.0, y - 7.0, 22.0, 14.0);
+        let arrow = Shape::path(frame.at(1.0, 7.0), "M0 0h20m-6-6l6 6-6 6");
+        Item::new("arrow", frame).shape(arrow.stroke(Color::Soft, 2.0))
+    }
+
+    /// Returns a remark below the result.
+    fn footnote(&self, words: String) -> Item {
+        let end = self.frame.at(
+            self.frame.width - self.set.layout.pick(18.0, 10.0),
+            self.set.layout.pick(261.0, 141.0),
+        );
+        let note = Shape::text(end, &words, MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
+        Item::of_text(words, note)
+    }
+
+    /// Returns the merged clock, of which the larger cells slide down.
+    fn merged_row(&self, top: f64) -> Vec<Item> {
+        let clock = &self.comparison.clock;
+        self.columns.row("max", clock, &|slot| clock.counts().get(slot) > 0, top, self.row_height)
+    }
+
+    /// Shows the likes that only one of the copies has.
+    fn differences(&self) -> Vec<Item> {
+        let Comparison { theirs, mine, .. } = self.comparison;
+        let layout = &self.set.layout;
+        let rows = self.merged_row(self.tops[0]).into_iter().zip(self.merged_row(self.tops[1]));
+        let larger = rows.zip(&self.columns.slots).map(|((received, own), slot)| {
+            hidden(if theirs.counts().get(*slot) > mine.counts().get(*slot) {
+                received
+            } else {
+                own
+            })
+        });
+        let mut items: Vec<Item> = larger.collect();
+        let (received, own) = (self.received(), self.own());
+        let sides = [
+            (layout.pick("Only the received copy has", "Received"), &received, &own),
+            (layout.pick("Only its own copy has", "Its own"), &own, &received),
+        ];
+        for (side, (name, clicks, others)) in (0..).zip(sides) {
+            let only: Vec<&Click<'_>> =
+                clicks.iter().copied().filter(|it| !is_among(it, others)).collect();
+            let side = f64::from(side);
+            let (start, area) = if layout.is_wide() {
+                let row = self.frame.part(16.0, 186.0 + 43.0 * side, 300.0, 38.0);
+                (row.at(0.0, 19.0), row.part(200.0, 0.0, 80.0, 38.0))
+            } else {
+                let row = self.frame.part(12.0 + 114.0 * side, 106.0, 100.0, 32.0);
+                (row.at(0.0, 16.0), row.part(62.0 - 10.0 * side, 0.0, 36.0, 32.0))
+            };
+            let label = caption(start, name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
+            items.push(Item::of_text(format!("only-{name}"), label));
+            items.extend(heart_row(&only, area, &|click| click.key()));
+        }
+        items
+    }
+
+    /// Shows the maximum of each entry, with the likes that it counts.
+    fn maximum(&self, count: i128, color: Color) -> Vec<Item> {
+        let (layout, top) = (&self.set.layout, self.tops[2]);
+        let mut items = self.merged_row(top);
+        items.push(self.row_name(2, layout.pick("Max of each", "Max")));
+        let below = top + self.row_height + 6.0;
+        let is_beside = self.is_short || !layout.is_wide();
+        let y = if is_beside { top + self.row_height / 2.0 } else { below + 19.0 };
+        items.push(self.result(y, count, color));
+        if !layout.is_wide() {
+            return items;
+        }
+        items.push(self.arrow(y));
+        let clicks = self.merged();
+        let of_slot =
+            |slot| clicks.iter().copied().filter(|it| it.slot == slot).collect::<Vec<_>>();
+        if self.is_short && self.columns.slots.iter().all(|slot| of_slot(*slot).len() <= 2) {
+            for (slot, cell) in self.columns.cells(below, 38.0) {
+                let area = Rect::around(cell.center(), 54.0, 38.0);
+                items.extend(heart_row(&of_slot(slot), area, &|click| click.key()));
+            }
+        } else {
+            let area = Rect::new(self.frame.x + 12.0, below, self.frame.width - 152.0, 38.0);
+            items.extend(heart_row(&clicks, area, &|click| click.key()));
+        }
+        items
+    }
+
+    /// Shows what the maximum would give. A second heart of a like slides onto the first.
+    fn safe_merge(&self) -> Vec<Item> {
+        let count = self.merged().iter().map(|click| if click.is_like { 1 } else { -1 }).sum();
+        let mut items = self.maximum(count, Color::Answer);
+        for click in self.own() {
+            let first = items.iter().find(|item| item.key == click.key()).cloned();
+            items.extend(first.map(|first| hidden(Item { key: second_key(click), ..first })));
+        }
+        let (words, shown) = (self.set.layout.pick("instead of", "not"), self.comparison.count);
+        items.push(self.footnote(format!("{words} {}", number(shown, 30.0))));
+        items
+    }
+
+    /// Says what the server does, with the count that follows.
+    fn statement<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
+        let (layout, frame) = (&self.set.layout, self.frame);
+        let (indent, size, room) =
+            layout.pick((16.0, 14.0, frame.width - 32.0), (12.0, MIN_SIZE, frame.width - 80.0));
+        let words = first_fitting(wordings, size, room);
+        let start = frame.at(indent, layout.pick(200.0, 121.0));
+        let y = frame.y + layout.pick(243.0, 121.0);
+        let mut items = vec![
+            Item::of_text(words, caption(start, words, size)),
+            self.result(y, self.comparison.count, self.count_color()),
+        ];
+        if layout.is_wide() {
+            items.push(self.arrow(y));
+            // Hearts would mislead where the count does not match them.
+            let clicks = self.merged();
+            if clicks.len() as i128 == self.comparison.count {
+                let area = Rect::new(frame.x + 12.0, y - 19.0, frame.width - 152.0, 38.0);
+                items.extend(heart_row(&clicks, area, &|click| click.key()));
+            }
+        }
+        items
+    }
+
+    fn later_write(&self) -> Vec<Item> {
+        let mut wordings = vec!["Later write wins".to_string()];
+        if let Likes::Register(Some(register)) = &self.set.post(self.id).likes {
+            wordings.insert(0, format!("It keeps the later write, from {}", register.written));
+        }
+        self.statement(&wordings)
+    }
+
+    /// Adds the two totals: heart by heart if each total is the number of its likes and they fit.
+    fn addition(&self) -> Vec<Item> {
+        let Comparison { had, count, .. } = *self.comparison;
+        let (layout, frame) = (&self.set.layout, self.frame);
+        let (received, own) = (self.received(), self.own());
+        let (indent, sign, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
+        let area = frame.part(
+            indent,
+            layout.pick(188.0, 100.0),
+            frame.width - layout.pick(126.0, 72.0),
+            largest,
+        );
+        let y = area.center().y;
+        let mut items = vec![self.result(y, count, self.count_color())];
+        if self.set.accuracy(self.id) == Accuracy::Wrong && self.set.given() < 1_000 {
+            let given = self.set.given();
+            let words = layout.pick(format!("Likes given: {given}"), format!("{given} given"));
+            items.push(self.footnote(words));
+        }
+        let hearts = (received.len() + own.len()) as f64;
+        let pitch = ((area.width - 2.0 * sign) / hearts).min(largest);
+        let is_plain = own.len() as i128 == had && received.len() as i128 == count - had;
+        let size = layout.pick(22.0, 16.0);
+        if !is_plain || pitch < HEART_MIN || own.is_empty() {
+            let sum = format!("{} + {} =", number(count - had, 50.0), number(had, 50.0));
+            let sum = Shape::label(area.at(area.width - 4.0, largest / 2.0), sum, size);
+            items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit(area.width - 4.0)));
+            return items;
+        }
+        let mut x = area.right() - 2.0 * sign - hearts * pitch;
+        let mut marks = Vec::new();
+        for (operator, clicks, others) in [("+", &received, &own), ("=", &own, &received)] {
+            for click in clicks {
+                let center = Point::new(x + pitch / 2.0, y);
+                let is_shared = is_among(click, others);
+                let key =
+                    if is_shared && operator == "=" { second_key(click) } else { click.key() };
+                if is_shared {
+                    let frame = Rect::around(center, pitch - 1.0, pitch - 1.0);
+                    let mark = Shape::rect(frame, pitch / 5.0).tinted(Color::Bad);
+                    items.push(Item::new(format!("mark-{key}"), frame).shape(mark).backdrop());
+                    marks.push(frame);
+                }
+                items.push(click.heart(key, center, (0.86 * pitch).max(HEART_MIN)));
+                x += pitch;
+            }
+            items.push(Item::of_text(
+                operator,
+                Shape::label(Point::new(x + sign / 2.0, y), operator, size),
+            ));
+            x += sign;
+        }
+        items.extend(self.same_like(&marks));
+        items
+    }
+
+    /// Joins the first and the last of the marked hearts with the words "same like".
+    fn same_like(&self, marks: &[Rect]) -> Option<Item> {
+        let (first, last) = (marks.first()?, marks.last()?);
+        let (left, right) = (first.center().x, last.center().x);
+        let y = self.frame.y + self.set.layout.pick(256.0, 137.0);
+        let words = if marks.len() > 2 { "same likes" } else { "same like" };
+        let words = Shape::label(Point::new((left + right) / 2.0, y), words, MIN_SIZE);
+        let item = Item::of_text("same", words.fill(Color::Bad));
+        let (start, end) = (item.bounds.x - 5.0, item.bounds.right() + 5.0);
+        let hook = |x: f64, to: f64| {
+            let corners = [Point::new(x, first.bottom()), Point::new(x, y), Point::new(to, y)];
+            Shape::line(&corners).stroke(Color::Bad, 1.5)
+        };
+        Some(if left < start { item.shapes([hook(left, start), hook(right, end)]) } else { item })
+    }
+}

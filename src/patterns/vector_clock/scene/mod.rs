@@ -1,0 +1,243 @@
+//! The scene: servers with their clocks, users with their phones, and an inset that shows what
+//! each server has seen or how two copies are compared and merged.
+
+mod cargo;
+mod cells;
+mod clicks;
+mod comments;
+mod compare;
+mod layout;
+mod merge;
+mod phone;
+mod seen;
+mod server;
+#[cfg(test)]
+mod tests;
+mod users;
+mod writes;
+
+use super::cards::gone;
+use super::feed::Post;
+use super::guarantees::due;
+use super::message::Note;
+use super::slot::{self, likes};
+use super::{Topology, VectorClocks};
+use crate::draw::{Color, Item, Room, Scene, things};
+use crate::lesson::Shot;
+use crate::sim::{NodeId, Status, World};
+use clicks::Click;
+use layout::Layout;
+
+/// The cues with which a chapter selects what is shown.
+pub(super) mod cue {
+    /// Shows when each count was written, and no vectors.
+    pub(crate) const NO_CLOCKS: &str = "no-clocks";
+    /// Shows the comparison of an arriving copy, and the servers as they were before the merge.
+    pub(crate) const COMPARE: &str = "compare";
+    /// Shows what each server has seen, even if a copy has just arrived.
+    pub(crate) const SEEN: &str = "seen";
+    /// Shows what the maximum of each entry would give, in place of the run's merge.
+    pub(crate) const SAFE_MERGE: &str = "safe-merge";
+}
+
+/// The key of the inset, whatever it shows.
+const INSET: &str = "inset";
+/// The color of the heart beside a count.
+const HEART: Color = Color::Id(3);
+/// The longest verdict that fits into the settings bar, in characters.
+const VERDICT_MAX: usize = 32;
+
+/// A moment of the pattern, with its layout.
+struct Set<'s> {
+    lesson: &'s VectorClocks,
+    shot: &'s Shot<'s, VectorClocks>,
+    /// The state to draw.
+    world: &'s World<VectorClocks>,
+    layout: Layout,
+    /// Every like and unlike so far, oldest first.
+    clicks: Vec<Click<'s>>,
+}
+
+/// How a server's count compares with the likes that users gave.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+enum Accuracy {
+    /// The server is down or has not heard of every like yet.
+    Behind,
+    Right,
+    Wrong,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many servers.
+pub(super) fn draw(
+    lesson: &VectorClocks,
+    shot: &Shot<'_, VectorClocks>,
+    room: Room,
+) -> Option<Scene> {
+    let is_before_merge = shot.has_cue(cue::COMPARE);
+    let world = if is_before_merge { shot.before } else { shot.world };
+    let set =
+        Set { lesson, shot, world, layout: Layout::new(lesson, room)?, clicks: clicks::all(shot) };
+    let mut scene = Scene::new(room);
+    set.add_tracks(&mut scene);
+    for id in lesson.ids() {
+        scene.add(server::server(&set, id));
+        scene.items.extend(phone::items(&set, id));
+        scene.items.extend(comments::beside_phone(&set, id));
+    }
+    scene.items.extend(users::items(&set));
+    scene.items.extend(set.inset());
+    for (flight, sent) in shot.flights() {
+        // An ACK is an effect of the merge. On the short tracks of a crowded narrow room it would
+        // also cover the copy that has just arrived.
+        let is_new_ack = flight.is_reply && sent.sent_by == shot.event;
+        let is_crowded = room == Room::Narrow && lesson.servers > 2;
+        if !(is_new_ack && (is_before_merge || is_crowded)) {
+            let cargo = cargo::cargo(&set, flight, &sent.message.body);
+            scene.send(flight, set.layout.track(sent.from, sent.to), cargo);
+        }
+    }
+    scene.summary = set.summary();
+    scene.verdict = Some(set.verdict());
+    Some(scene)
+}
+
+/// Returns the color of a server, of its entries and of the likes that it counted.
+fn color(server: NodeId) -> Color {
+    Color::Id(server.0)
+}
+
+impl<'s> Set<'s> {
+    fn post(&self, id: NodeId) -> &'s Post {
+        &self.world.node(id).feed.post
+    }
+
+    fn count(&self, id: NodeId) -> i128 {
+        self.post(id).likes.count()
+    }
+
+    /// Returns the count that every server should end up with.
+    fn given(&self) -> i128 {
+        due(self.lesson, self.world)
+    }
+
+    fn is_down(&self, id: NodeId) -> bool {
+        self.shot.status(id) == Status::Down
+    }
+
+    fn has_lost_disk(&self, id: NodeId) -> bool {
+        gone(self.lesson, self.world, id)
+    }
+
+    fn shows_clocks(&self) -> bool {
+        !self.shot.has_cue(cue::NO_CLOCKS)
+    }
+
+    fn accuracy(&self, id: NodeId) -> Accuracy {
+        if self.is_down(id) || !self.post(id).clock.counts().covers(self.world.history().given()) {
+            Accuracy::Behind
+        } else if self.count(id) == self.given() {
+            Accuracy::Right
+        } else {
+            Accuracy::Wrong
+        }
+    }
+
+    /// Returns the color of a server's count.
+    fn ink(&self, id: NodeId) -> Color {
+        if self.accuracy(id) == Accuracy::Wrong { Color::Bad } else { Color::Ink }
+    }
+
+    /// Picks the inset by the latest event that announced anything, so that an ACK leaves it as
+    /// it is.
+    fn inset(&self) -> Option<Item> {
+        if !self.shows_clocks() {
+            return writes::inset(self);
+        }
+        let notes = self.shot.notes();
+        let Some((event, id, last)) = notes.last().filter(|_| !self.shot.has_cue(cue::SEEN)) else {
+            return Some(seen::inset(self));
+        };
+        let mut latest = notes.iter().rev().take_while(|(at, ..)| at == event);
+        let comparison = latest.find_map(|(.., note)| match note {
+            Note::Compared(comparison) => Some(comparison),
+            _ => None,
+        });
+        Some(match (comparison, last) {
+            _ if self.is_down(*id) => seen::inset(self),
+            (Some(comparison), _) => compare::inset(self, *id, comparison),
+            (_, Note::Commented { .. } | Note::Shown { .. } | Note::HeldBack { .. }) => {
+                comments::inset(self, *id)
+            }
+            _ => seen::inset(self),
+        })
+    }
+
+    fn add_tracks(&self, scene: &mut Scene) {
+        let flights = self.shot.flights();
+        // A full mesh of many servers would be a tangle, so only its busy tracks are drawn.
+        let is_dense = self.lesson.topology == Topology::Full && self.lesson.servers > 4;
+        for from in self.lesson.ids() {
+            for to in self.lesson.neighbours(from).into_iter().filter(|to| from < *to) {
+                let (key, track) =
+                    (format!("track-{}-{}", from.0, to.0), self.layout.track(from, to));
+                let mut ends = flights.iter().map(|(_, sent)| (sent.from, sent.to));
+                if self.shot.is_cut(from, to) {
+                    scene.add_cut(&key, &track);
+                } else if !is_dense || ends.any(|ends| ends == (from, to) || ends == (to, from)) {
+                    scene.add(track.idle(key));
+                }
+            }
+        }
+    }
+
+    fn verdict(&self) -> (String, Color) {
+        let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
+        let counts = || up().map(|id| self.count(id));
+        let short = |count: i128| cells::number(count, 40.0);
+        let given = format!("Likes given {}", short(self.given()));
+        let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
+            return (format!("{given} · no server up"), Color::Soft);
+        };
+        let each: Vec<String> = counts().map(short).collect();
+        let mut words = format!("{given} · shown {}", each.join(", "));
+        if words.chars().count() > VERDICT_MAX {
+            let upto = if least < most { format!(" to {}", short(most)) } else { String::new() };
+            words = format!("{given} · shown {}{upto}", short(least));
+        }
+        let color = if up().any(|id| self.accuracy(id) == Accuracy::Wrong) {
+            Color::Bad
+        } else if !self.clicks.is_empty() && up().all(|id| self.accuracy(id) == Accuracy::Right) {
+            Color::Answer
+        } else {
+            Color::Soft
+        };
+        (words, color)
+    }
+
+    fn summary(&self) -> String {
+        let describe = |id: NodeId| {
+            let mut facts = Vec::new();
+            facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
+            if self.has_lost_disk(id) {
+                facts.push("disk lost".to_string());
+            } else {
+                let remark = if self.accuracy(id) == Accuracy::Wrong { " (wrong)" } else { "" };
+                facts.push(format!("{}{remark}", likes(self.count(id))));
+                facts.extend(self.shows_clocks().then(|| format!("clock {}", self.post(id).clock)));
+                facts.extend(comments::summary(self, id));
+            }
+            format!("{}: {}.", slot::server(id), facts.join(", "))
+        };
+        let mut sentences: Vec<String> = self.lesson.ids().map(describe).collect();
+        sentences.push(format!("Users have given {}.", likes(self.given())));
+        for (event, id, note) in self.shot.notes().iter().filter(|_| self.shows_clocks()) {
+            if let Note::Compared(comparison) = note
+                && *event == self.shot.event
+            {
+                let (name, found) = (slot::server(*id), compare::verdict(comparison.found).0);
+                sentences.push(format!("{name} finds that {} is {found}.", comparison.theirs));
+            }
+        }
+        sentences.join(" ")
+    }
+}

@@ -1,0 +1,95 @@
+//! A phone, which always shows the count of its server, and the like that has just left it.
+
+use super::cells::{caption, likes_within, number};
+use super::clicks::{heart, hidden};
+use super::{Accuracy, HEART, Set, color};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
+use crate::sim::NodeId;
+
+/// The size of the heart on its way to the server.
+const TAP: f64 = 34.0;
+
+pub(super) fn items(set: &Set<'_>, id: NodeId) -> Vec<Item> {
+    let site = set.layout.site(id);
+    let key = format!("phone-{}", id.0 + 1);
+    let body = Item::new(key, site.phone).part_of(id);
+    let phone = if set.layout.is_spacious() { large(set, id, body) } else { small(set, id, body) };
+    let (link, fresh) = (format!("link-{}", id.0 + 1), set.fresh_click(id));
+    let mut items = vec![phone];
+    items.push(if fresh.is_some() {
+        site.link.used(link, color(id))
+    } else {
+        site.link.idle(link)
+    });
+    if site.link.length() > 2.0 * TAP {
+        // The next heart waits unseen at the phone, so that it rises from there.
+        let number = set.clicks.iter().filter(|click| click.server == id).count();
+        let key = |number: usize| format!("tap-{}-{number}", id.0 + 1);
+        items.push(hidden(heart(
+            key(number + 1),
+            site.link.at(0.0),
+            TAP,
+            "",
+            color(id),
+            Dash::Solid,
+        )));
+        items.extend(fresh.map(|click| click.heart(key(number), site.link.at(0.62), TAP)));
+    }
+    items
+}
+
+fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+    let frame = item.bounds;
+    let item = item
+        .shapes([
+            Shape::rect(frame, 20.0).fill(Color::METAL),
+            Shape::rect(frame.part(7.0, 8.0, 120.0, 198.0), 14.0).stroke(Color::Ink, 1.0),
+            Shape::path(frame.at(55.0, 17.0), "M0 0h24").stroke(Color::Edge, 4.0),
+        ])
+        .shapes(post(frame.at(16.0, 40.0), frame.at(16.0, 98.0)));
+    let row = frame.part(13.0, 159.0, 108.0, 38.0);
+    if set.is_down(id) {
+        let words = Shape::label(row.center(), "no connection", MIN_SIZE).fill(Color::Bad);
+        return item.child(Item::of_text("offline", words));
+    }
+    let mut back = Shape::rect(row, 9.0).solid(Color::Panel);
+    if set.accuracy(id) == Accuracy::Wrong {
+        back = back.tinted(Color::Bad);
+    }
+    let words = caption(row.at(37.0, 19.0), likes_within(set.count(id), 68.0), 18.0).fit(68.0);
+    item.child(Item::new("count", row).shapes([
+        back,
+        Sign::Heart.shape(row.at(19.0, 18.0), HEART, 1.4),
+        words.fill(set.ink(id)).counting(),
+    ]))
+}
+
+fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, ink) = (item.bounds, set.ink(id));
+    let screen = Shape::rect(frame.grown(-3.5), 6.0).tinted(ink).stroke(ink, 1.0);
+    let item = item.shapes([Shape::rect(frame, 9.0).fill(Color::METAL), screen]);
+    if set.is_down(id) {
+        let cross = Sign::Cross.shape(frame.center(), Color::Bad, 1.0);
+        return item.child(Item::new("offline", frame).shape(cross));
+    }
+    let (center, room) = (frame.center(), frame.width - 8.0);
+    let value = Shape::label(center.offset(0.0, 12.0), number(set.count(id), room), 19.0);
+    item.child(Item::new("count", frame).shapes([
+        Sign::Heart.shape(center.offset(0.0, -13.0), HEART, 1.1),
+        value.fit(room).fill(ink).counting(),
+    ]))
+}
+
+/// Returns the post: its author and text from `start` down, and its photo of 102 × 54 at `photo`.
+pub(super) fn post(start: Point, photo: Point) -> [Shape; 7] {
+    [
+        Shape::circle(start.offset(9.0, 0.0), 8.0).fill(Color::GOLD),
+        caption(start.offset(23.0, 0.0), "User A", MIN_SIZE).fill(Color::Soft),
+        caption(start.offset(1.0, 25.0), "Excited for the", MIN_SIZE),
+        caption(start.offset(1.0, 43.0), "weekend!", MIN_SIZE),
+        Shape::rect(Rect::new(photo.x, photo.y, 102.0, 54.0), 6.0).solid(Color::Request.tint()),
+        Shape::circle(photo.offset(84.0, 15.0), 8.0).solid(Color::GOLD),
+        Shape::path(photo, "M2 54l28-38 22 26 12-12 26 24z").solid(Color::BANKNOTE),
+    ]
+}

@@ -1,0 +1,71 @@
+//! The inset with every server's clock as a row, and the likes that each entry counts.
+
+use super::cells::{Columns, caption};
+use super::clicks::{Click, heart_row};
+use super::{INSET, Set, color};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Item, Rect, Shape, things};
+use crate::patterns::vector_clock::slot::{self, Slot};
+use crate::sim::NodeId;
+
+/// The narrowest cell that shows hearts.
+const HEARTS_FROM: f64 = 70.0;
+
+pub(super) fn inset(set: &Set<'_>) -> Item {
+    let (frame, layout) = (set.layout.inset(), &set.layout);
+    let (margin, left, top) = layout.pick((16.0, 92.0, 68.0), (10.0, 72.0, 52.0));
+    let area = frame.part(left, top, frame.width - left - margin, frame.height - top - margin);
+    let intact = || set.lesson.ids().filter(|id| !set.has_lost_disk(*id));
+    let clocks: Vec<_> = intact().map(|id| &set.post(id).clock).collect();
+    let own: Vec<Slot> = intact().map(|id| set.world.node(id).slot).collect();
+    let columns = Columns::new(&clocks, &own, area, 130.0);
+    let prefix =
+        if set.clicks.iter().all(|click| click.is_like) { "Likes at " } else { "Clicks at " };
+    let mut item = things::inset(INSET, frame, "What each server has seen", Color::Edge)
+        .children(columns.names(prefix, area.y - layout.pick(16.0, 11.0)));
+    let rows = f64::from(set.lesson.servers);
+    let gap = if set.lesson.servers == 2 { layout.pick(12.0, 4.0) } else { layout.pick(4.0, 2.0) };
+    let height = (area.height + gap) / rows - gap;
+    for id in set.lesson.ids() {
+        let row = area.part(0.0, f64::from(id.0) * (height + gap), area.width, height);
+        let start = row.at(margin - left, height / 2.0);
+        let name = caption(start, slot::server(id), layout.pick(15.0, MIN_SIZE)).fill(color(id));
+        item = item.child(Item::of_text(format!("row-{}", id.0), name));
+        if set.has_lost_disk(id) {
+            let lost = Shape::label(row.center(), "disk lost", MIN_SIZE).fill(Color::Bad);
+            item = item.child(Item::of_text(format!("lost-{}", id.0), lost));
+            continue;
+        }
+        let clicks = set.clicks_in(&set.post(id).clock, id);
+        for (slot, frame) in columns.cells(row.y, height) {
+            item = item.children(cell(set, id, slot, frame, &clicks));
+        }
+        item = item.children(columns.more(&format!("row-{}", id.0), row.y, height));
+    }
+    item
+}
+
+/// Returns one entry of a server's clock, with its hearts beside the number if they fit.
+fn cell(set: &Set<'_>, id: NodeId, slot: Slot, frame: Rect, seen: &[&Click<'_>]) -> Vec<Item> {
+    let (value, color) = (set.post(id).clock.counts().get(slot), color(slot.server));
+    let size = (0.45 * frame.height).round().clamp(15.0, 30.0);
+    let indent = if value < 10 { 0.9 * size + 0.06 * frame.width - 3.0 } else { 1.5 * size };
+    let room = frame.part(indent, 0.0, frame.width - indent - 2.0, frame.height);
+    let room =
+        Rect::around(room.center(), room.width, room.height.min(set.layout.pick(42.0, 32.0)));
+    let clicks: Vec<&Click<'_>> = seen.iter().copied().filter(|it| it.slot == slot).collect();
+    let key = |click: &Click<'_>| {
+        if click.server == id { click.key() } else { format!("{}-at-{}", click.key(), id.0) }
+    };
+    let hearts =
+        if frame.width < HEARTS_FROM { Vec::new() } else { heart_row(&clicks, room, &key) };
+    let free = hearts.first().map_or(frame.width, |first| first.bounds.x - frame.x);
+    let center =
+        frame.at(if hearts.is_empty() { 0.5 * free } else { 0.56 * free }, frame.height / 2.0);
+    let number = Shape::label(center, value.to_string(), size).fit(free - 4.0);
+    let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).backdrop().shapes([
+        Shape::rect(frame, (frame.height / 5.0).min(10.0)).tinted(color).stroke(color, 1.3),
+        number.fill(color).counting(),
+    ]);
+    std::iter::once(cell).chain(hearts).collect()
+}

@@ -1,0 +1,82 @@
+//! The users. Each stands at the server that it used last and reacts to the count shown there.
+
+use super::{Accuracy, Set, color};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Anchor, Color, Item, Shape};
+use crate::patterns::vector_clock::USERS;
+use crate::patterns::vector_clock::message::Note;
+use crate::sim::NodeId;
+use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+
+/// The widest name below a user.
+const NAME_WIDTH: f64 = 54.0;
+
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let homes = homes(set);
+    let mut items = Vec::new();
+    for id in set.lesson.ids() {
+        let site = set.layout.site(id);
+        let here = homes.iter().filter(|(_, (home, _))| *home == id);
+        let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
+        // Where seats are short, the users who acted last get them.
+        sort_by_key(&mut here, |(_, event)| u32::MAX - event);
+        here.truncate(site.seats.len().max(1));
+        sort_by_key(&mut here, |(user, _)| *user);
+        let mood = match set.accuracy(id) {
+            Accuracy::Wrong => Mood::Sad,
+            Accuracy::Right if set.given() > 0 => Mood::Glad,
+            _ => Mood::Plain,
+        };
+        for ((user, _), feet) in here.iter().zip(&site.seats) {
+            let look = (color(id), Outfit::Casual);
+            items.push(things::person(&format!("user-{user}"), *feet, &name(user), look, mood));
+        }
+        let Some((user, _)) = here.first() else { continue };
+        if let Some(center) = site.name_tag {
+            let tag = Shape::text(center.offset(0.0, 5.0), name(user), MIN_SIZE).fill(Color::Soft);
+            items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
+        }
+        if let Some(slot) = site.speech.filter(|_| mood == Mood::Sad) {
+            let key = format!("speech-{}", id.0 + 1);
+            items.push(things::bubble(&key, slot, &complaint(set, id), Color::Bad, Tail::Down));
+        }
+    }
+    items
+}
+
+fn name(user: &str) -> String {
+    let wordings: [&str; 3] = [&format!("User {user}"), user, "User"];
+    first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()
+}
+
+/// Returns each user's server and last event. Until then, users stand where the script has them.
+fn homes<'s>(set: &Set<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
+    let fans = (0..).zip(&USERS[1..usize::from(set.lesson.users)]);
+    let mut homes: SortedMap<&str, (NodeId, u32)> =
+        fans.map(|(number, user)| (*user, (NodeId(number % set.lesson.servers), 0))).collect();
+    for (event, id, note) in set.shot.notes() {
+        let user = match note {
+            Note::Liked(counted) | Note::Unliked(counted) => &counted.user,
+            Note::NotLiked { user } => user,
+            Note::Commented { comment, .. } => &comment.author,
+            _ => continue,
+        };
+        homes.insert(user.as_str(), (*id, *event));
+    }
+    homes
+}
+
+fn complaint(set: &Set<'_>, id: NodeId) -> String {
+    let (shown, given) = (set.count(id), set.given());
+    let people: SortedSet<&str> = set.clicks.iter().map(|click| click.user).collect();
+    let is_one_each = people.len() == set.clicks.len() && people.len() as i128 == given;
+    let is_shared = set.lesson.ids().all(|id| set.accuracy(id) == Accuracy::Wrong);
+    match (shown, given) {
+        (1, 2) if is_one_each && is_shared && id.0 == 0 => "We both\nliked it!".to_string(),
+        (1..100, _) if shown < given => format!("Only {shown}?"),
+        (2..100, 2..) if is_one_each => format!("{shown} likes from\n{given} people?"),
+        _ if shown < given => "Likes are\nmissing!".to_string(),
+        _ => "Too many\nlikes!".to_string(),
+    }
+}

@@ -1,0 +1,129 @@
+//! Chapters: which one a session tells, its current part, and the way to the next one.
+
+use super::{END, Session};
+use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::{Direction, Link};
+
+impl Session {
+    /// Returns the storyboard, if the pattern draws a scene.
+    pub fn storyboard(&self) -> Option<&'static Storyboard> {
+        self.storyboard
+    }
+
+    /// Returns the chapter that this run belongs to, with its index.
+    pub fn chapter(&self) -> Option<(usize, &'static Chapter)> {
+        let index = self.chapter?;
+        Some((index, &self.storyboard?.chapters[index]))
+    }
+
+    /// Returns the chapter's part that is being told.
+    pub fn part(&self) -> Option<&'static Part> {
+        let (_, chapter) = self.chapter().filter(|_| self.follows())?;
+        chapter.parts.get(self.parts_told().checked_sub(1)?)
+    }
+
+    /// Returns the chapter that "Next" leads to, once this one has been told to its end.
+    pub fn next_chapter(&self) -> Option<&'static Chapter> {
+        let (index, _) = self.chapter().filter(|_| self.ends_chapter())?;
+        self.storyboard?.chapters.get(index + 1)
+    }
+
+    /// Returns whether the last part of a chapter is being told.
+    pub fn ends_chapter(&self) -> bool {
+        let is_last = |(_, chapter): (usize, &Chapter)| self.parts_told() == chapter.parts.len();
+        self.follows() && self.chapter().is_some_and(is_last)
+    }
+
+    /// Returns whether another part is told at the current event before the run goes on.
+    pub fn has_another_part_here(&self) -> bool {
+        self.untold > 0
+    }
+
+    /// Returns the link to the chapter's part with this id, if a later part shares its event.
+    pub fn link_to_part(&self, id: &str) -> Option<Link> {
+        let parts = self.chapter()?.1.parts;
+        let index = parts.iter().position(|part| part.id == id)?;
+        let event = parts[index].event;
+        parts.get(index + 1).filter(|next| next.event == event)?;
+        let number = parts[..=index].iter().filter(|part| part.event == event).count();
+        Some(Link { at: Some(format!("{event}.{number}")), ..self.link.clone() })
+    }
+
+    /// Returns the story's directions for the scene at this moment.
+    pub fn direction(&self) -> Direction {
+        let (Some((_, chapter)), Some(part)) = (self.chapter(), self.part()) else {
+            return Direction::default();
+        };
+        if part.event != self.cursor {
+            let cues = chapter.cues.to_vec();
+            return Direction { cues, focus: &[], losses_after: Some(part.event) };
+        }
+        let losses_after = self.part_range().map(|(from, _)| from);
+        Direction { cues: [chapter.cues, part.cues].concat(), focus: part.focus, losses_after }
+    }
+
+    /// Returns the events between which the story is playing: that of the last stop before the
+    /// cursor, and that of the first stop at or after it.
+    pub fn part_range(&self) -> Option<(u32, u32)> {
+        let (_, chapter) = self.chapter().filter(|_| self.follows())?;
+        let mut events = chapter.parts.iter().map(|part| part.event);
+        let to = events.clone().find(|event| *event >= self.cursor).unwrap_or(self.trace.last());
+        Some((events.rfind(|event| *event < self.cursor).unwrap_or(0), to))
+    }
+
+    /// Returns the link that follows the last part of a chapter: the next chapter, or after the
+    /// last one the closing page.
+    pub(super) fn after_chapter(&self) -> Option<Link> {
+        if !self.ends_chapter() || self.is_closed() {
+            return None;
+        }
+        let pattern = &self.link.pattern;
+        match self.next_chapter() {
+            Some(next) => Some(Link { embed: self.link.embed.clone(), ..next.link(pattern) }),
+            None if self.embedded() => None,
+            None => Some(Link { at: Some(END.to_string()), ..Link::of(pattern) }),
+        }
+    }
+
+    /// Returns the number of the chapter's parts at this event.
+    pub(super) fn parts_at(&self, event: u32) -> usize {
+        let chapter = self.chapter().filter(|_| self.follows());
+        chapter.map_or(0, |(_, it)| it.parts.iter().filter(|part| part.event == event).count())
+    }
+
+    /// Shows the first of the parts at the current event.
+    pub(super) fn at_first_part(self) -> Session {
+        let untold = self.parts_at(self.cursor).saturating_sub(1);
+        self.leaving_untold(untold)
+    }
+
+    /// Shows the part at the current event that this many more follow. In a link, `at=4.1` is the
+    /// first part at event 4, and `at=4` is the last.
+    pub(super) fn leaving_untold(self, untold: usize) -> Session {
+        let (cursor, from) = (self.cursor, self.from);
+        let mut next = Session { untold, from, ..self.at(cursor) };
+        if untold > 0 {
+            next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - untold));
+        }
+        next
+    }
+
+    /// Reads `at=4.1`, and returns the event and the number of parts there that are still to come.
+    pub(super) fn read_part(&self, text: &str) -> Option<(u32, usize)> {
+        let (event, number) = split_part(text)?;
+        let (_, chapter) = self.chapter()?;
+        let is_there = chapter.parts.iter().filter(|part| part.event == event).count() >= number;
+        is_there.then(|| (event, self.parts_at(event).saturating_sub(number)))
+    }
+
+    fn parts_told(&self) -> usize {
+        let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
+        parts.iter().filter(|part| part.event <= self.cursor).count() - self.untold
+    }
+}
+
+/// Splits `4.1` into an event and the number of a part there, from 1.
+pub(super) fn split_part(text: &str) -> Option<(u32, usize)> {
+    let (event, number) = text.split_once('.')?;
+    Some((event.parse().ok()?, number.parse().ok().filter(|number| *number > 0)?))
+}

@@ -1,0 +1,29 @@
+//! The scene of a session's moment.
+
+use super::Session;
+use crate::draw::{Room, Scene};
+use crate::view::{Sheet, TopologyOptions, stage, svg, topology};
+
+impl Session {
+    /// Returns the scene at this moment, or `None` if the pattern draws none.
+    pub fn scene(&self, room: Room) -> Option<Scene> {
+        stage::scene(&self.trace, self.cursor, room, &self.direction())
+    }
+
+    /// Returns the scene at this moment as a standalone SVG file, or the ring of cards for a
+    /// pattern without a scene. `css` is the text of `static/drawing.css`.
+    pub fn scene_svg(&self, room: Room, css: &str) -> String {
+        if let Some(scene) = self.scene(room) {
+            return stage::to_svg(&scene, css);
+        }
+        let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };
+        let options = match room {
+            Room::Wide => options,
+            Room::Narrow => {
+                let area = room.area();
+                TopologyOptions { width: area.width, height: area.height, compact: true, ..options }
+            }
+        };
+        svg(&topology(&self.trace, self.cursor, &options), Sheet::Stage, css)
+    }
+}

@@ -1,0 +1,122 @@
+//! Shapes as SVG elements, for the page and for standalone files.
+
+use crate::draw::{Color, Dash, Geometry, Item, Scene, Shape};
+use crate::view::number;
+use crate::view::svg::{Escaped, anchor_word};
+use std::fmt::Write;
+
+/// The fonts of a scene. `draw::text` measures by the first; `static/scene.css` has the same list.
+const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-serif";
+
+/// An SVG element.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Element<'s> {
+    /// Its tag name.
+    pub tag: &'static str,
+    /// Its attributes, not yet escaped.
+    pub attributes: Vec<(&'static str, String)>,
+    /// Its text, not yet escaped.
+    pub text: Option<&'s str>,
+}
+
+/// Converts `shape` to an element. `paint` gives the value of a color.
+pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element<'s> {
+    let fill = ("fill", shape.fill.map_or_else(|| "none".to_string(), paint));
+    let mut element = Element { tag: "path", attributes: vec![fill], text: None };
+    let mut set = |name: &'static str, value: String| element.attributes.push((name, value));
+    let mut unit = 1.0;
+    match &shape.geometry {
+        Geometry::Rect(rect, radius) => {
+            element.tag = "rect";
+            let lengths = [rect.x, rect.y, rect.width.max(0.0), rect.height.max(0.0), *radius];
+            for (name, length) in ["x", "y", "width", "height", "rx"].into_iter().zip(lengths) {
+                set(name, number(length));
+            }
+        }
+        Geometry::Path { d, at, scale } => {
+            unit = 1.0 / scale;
+            let (x, y) = (number(at.x), number(at.y));
+            set("d", d.to_string());
+            set("transform", format!("translate({x} {y}) scale({})", hundredths(*scale)));
+        }
+        Geometry::Text(text) => {
+            (element.tag, element.text) = ("text", Some(text.content.as_str()));
+            set("x", number(text.at.x));
+            set("y", number(text.at.y));
+            set("font-size", number(text.size));
+            set("font-weight", if text.bold { "700" } else { "400" }.to_string());
+            set("text-anchor", anchor_word(text.anchor).to_string());
+        }
+    }
+    if let Some(stroke) = shape.stroke {
+        set("stroke", paint(stroke));
+        set("stroke-width", number(shape.stroke_width * unit));
+        let pattern = match shape.dash {
+            Dash::Solid => None,
+            Dash::Dashed => Some([4.0, 4.0]),
+            Dash::Dotted => Some([1.0, 7.0]),
+        };
+        if let Some(pattern) = pattern {
+            set("stroke-dasharray", pattern.map(|length| number(length * unit)).join(" "));
+        }
+    }
+    element
+}
+
+impl Item {
+    /// Returns its `opacity` attribute, or `None` if it is opaque.
+    pub fn opacity_attribute(&self) -> Option<String> {
+        (self.opacity < 1.0).then(|| hundredths(self.opacity))
+    }
+}
+
+fn hundredths(value: f64) -> String {
+    let hundredths = (value * 100.0).round() as u64;
+    format!("{}.{:02}", hundredths / 100, hundredths % 100)
+}
+
+/// Returns `scene` as a standalone SVG file, in the colors that `css` first gives its variables.
+pub fn to_svg(scene: &Scene, css: &str) -> String {
+    let value = |variable: &str| {
+        let declared = css.split_once(&format!("{variable}:")).map_or("", |(_, rest)| rest);
+        declared.split(';').next().unwrap_or_default().trim().to_string()
+    };
+    let area = scene.room.area();
+    let (width, height) = (number(area.width), number(area.height));
+    let mut out = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{FONTS}\" \
+         stroke-linecap=\"round\" stroke-linejoin=\"round\">\n<title>{}</title>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n",
+        Escaped(&scene.summary),
+        value("--bg"),
+    );
+    for item in scene.layers() {
+        write_item(&mut out, &item, &|color| value(color.variable()));
+    }
+    out + "</svg>\n"
+}
+
+fn write_item(out: &mut String, item: &Item, paint: &dyn Fn(Color) -> String) {
+    // Writing to a `String` cannot fail.
+    let _ = write!(out, "<g data-key=\"{}\"", Escaped(&item.key));
+    if let Some(opacity) = item.opacity_attribute() {
+        let _ = write!(out, " opacity=\"{opacity}\"");
+    }
+    out.push_str(">\n");
+    for shape in &item.shapes {
+        let Element { tag, attributes, text } = element(shape, paint);
+        let _ = write!(out, "<{tag}");
+        for (name, value) in attributes {
+            let _ = write!(out, " {name}=\"{}\"", Escaped(&value));
+        }
+        let _ = match text {
+            Some(text) => writeln!(out, ">{}</{tag}>", Escaped(text)),
+            None => writeln!(out, "/>"),
+        };
+    }
+    for child in &item.children {
+        write_item(out, child, paint);
+    }
+    out.push_str("</g>\n");
+}

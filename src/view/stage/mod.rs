@@ -1,0 +1,30 @@
+//! The scene of a moment, ready to show: highlighted, with its messages placed, animated, and
+//! written as SVG. The patterns draw the scenes; everything here is shared by all of them.
+
+mod cuts;
+mod markup;
+mod motion;
+mod placement;
+
+pub use cuts::cuts_in_words;
+pub use markup::{Element, element, to_svg};
+pub use motion::frame;
+pub use placement::{menu_position, sides_of_line};
+
+use crate::draw::{Room, Scene};
+use crate::lesson::{Direction, Trace};
+
+/// Returns the scene after `event`, or `None` if the pattern draws none.
+pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
+    let event = event.min(trace.last());
+    let mut scene = trace.stage().scene(trace, event, room, direction)?;
+    scene.place_capsules();
+    for key in direction.focus {
+        scene.highlight(key);
+    }
+    let actor = trace.record(event).node.filter(|_| direction.focus.is_empty());
+    if let Some(item) = actor.and_then(|node| scene.node(node)) {
+        scene.highlight(&item.key.clone());
+    }
+    Some(scene)
+}

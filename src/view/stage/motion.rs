@@ -1,0 +1,244 @@
+//! Interpolation between the scenes of two events, by key.
+//!
+//! Cause comes before effect: a message arrives, then the state changes, then new messages leave.
+//! To go back, play the same transition from 1 to 0.
+
+use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
+
+/// How far a new item drops while it fades in.
+const DROP: f64 = 8.0;
+
+/// Returns the picture at `time`, from 0 (`from`) to 1 (`to`).
+///
+/// `from` may itself be a frame, so a transition can be interrupted without a jump.
+pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
+    if time >= 1.0 || from.room != to.room {
+        return to.clone();
+    }
+    if time <= 0.0 {
+        return from.clone();
+    }
+    let is_new = |capsule: &Capsule| counterpart(from, capsule).is_none();
+    let arrives =
+        |new: &Capsule| has_ended(new) && counterpart(from, new).is_none_or(|old| !has_ended(old));
+    let leaves = to.capsules.iter().any(|capsule| is_new(capsule) && !has_ended(capsule));
+    let change_starts = if to.capsules.iter().any(arrives) { 0.35 } else { 0.0 };
+    let change_ends = if leaves { change_starts + 0.4 } else { 1.0 };
+
+    let gone = from.capsules.iter().filter(|old| counterpart(to, old).is_none());
+    let fade = 1.0 - phase(time, 0.0, 0.3);
+    let gone = gone.map(|old| Capsule { opacity: old.opacity * fade, ..old.clone() });
+    let present = to.capsules.iter().map(|new| {
+        let progress = match counterpart(from, new) {
+            _ if arrives(new) => phase(time, 0.0, change_starts),
+            Some(_) => phase(time, 0.0, 1.0),
+            None => phase(time, change_ends - 0.1, 1.0),
+        };
+        capsule(counterpart(from, new), new, progress)
+    });
+    Scene {
+        room: to.room,
+        summary: to.summary.clone(),
+        verdict: to.verdict.clone(),
+        items: items(&from.items, &to.items, phase(time, change_starts, change_ends)),
+        capsules: gone.chain(present).filter(|capsule| capsule.opacity > 0.0).collect(),
+    }
+}
+
+/// Returns the eased progress of a movement that lasts from `start` to `end`.
+fn phase(time: f64, start: f64, end: f64) -> f64 {
+    let left = 1.0 - ((time - start) / (end - start)).clamp(0.0, 1.0);
+    1.0 - left * left
+}
+
+fn lerp(from: f64, to: f64, share: f64) -> f64 {
+    from + (to - from) * share
+}
+
+fn has_ended(capsule: &Capsule) -> bool {
+    !capsule.flight.is_under_way()
+}
+
+fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
+    scene.capsules.iter().find(|other| other.flight.id == capsule.flight.id)
+}
+
+fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
+    let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.share, old.opacity));
+    // A lost message breaks only when it gets there.
+    let look = old.filter(|old| share < 1.0 && old.track == new.track).unwrap_or(new);
+    // It appears as it leaves, and disappears only at the end of its way.
+    let fade = if new.is_absorbed() { 4.0 * share - 3.0 } else { 2.0 * share };
+    Capsule {
+        share: lerp(start, new.share, share),
+        opacity: lerp(opacity, new.opacity, fade.clamp(0.0, 1.0)),
+        ..look.clone()
+    }
+}
+
+fn items(from: &[Item], to: &[Item], share: f64) -> Vec<Item> {
+    let among = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
+    // Old items are mostly gone before new ones appear, so their texts do not mix.
+    let (fade_out, fade_in) = ((1.0 - 1.6 * share).max(0.0), (1.6 * share - 0.6).max(0.0));
+    let mut all: Vec<Item> = to
+        .iter()
+        .map(|new| match among(from, new) {
+            Some(old) => item(&from[old], new, share),
+            None if new.is_backdrop => Item { opacity: new.opacity * share, ..new.clone() },
+            None => Item { opacity: new.opacity * fade_in, ..lifted(new, DROP * (1.0 - share)) },
+        })
+        .collect();
+    for (index, old) in from.iter().enumerate().filter(|(_, old)| among(to, old).is_none()) {
+        all.insert(index.min(all.len()), Item { opacity: old.opacity * fade_out, ..old.clone() });
+    }
+    all.retain(|item| item.opacity > 0.0);
+    all
+}
+
+fn item(from: &Item, to: &Item, share: f64) -> Item {
+    if from == to {
+        return to.clone();
+    }
+    let nearer = if share < 0.5 { from } else { to };
+    let shapes = if from.shapes.len() == to.shapes.len() {
+        from.shapes.iter().zip(&to.shapes).map(|(from, to)| shape(from, to, share)).collect()
+    } else {
+        nearer.shapes.clone()
+    };
+    Item {
+        key: to.key.clone(),
+        bounds: from.bounds.toward(to.bounds, share),
+        shapes,
+        children: items(&from.children, &to.children, share),
+        subject: to.subject,
+        is_backdrop: to.is_backdrop,
+        opacity: lerp(from.opacity, to.opacity, share),
+    }
+}
+
+/// Interpolates position, size and numbers. Colors switch halfway; the page blends them in CSS.
+fn shape(from: &Shape, to: &Shape, share: f64) -> Shape {
+    let mut shape = if share < 0.5 { from } else { to }.clone();
+    match (&from.geometry, &to.geometry, &mut shape.geometry) {
+        (Geometry::Rect(a, _), Geometry::Rect(b, _), Geometry::Rect(rect, _)) => {
+            *rect = a.toward(*b, share);
+        }
+        (Geometry::Path { at: a, .. }, Geometry::Path { at: b, .. }, Geometry::Path { at, .. }) => {
+            *at = a.toward(*b, share);
+        }
+        (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) if a.anchor == b.anchor => {
+            text.at = a.at.toward(b.at, share);
+            text.size = lerp(a.size, b.size, share);
+            if let Some(content) = counted(&a.content, &b.content, share).filter(|_| b.counts) {
+                text.content = content;
+            }
+        }
+        _ => {}
+    }
+    shape
+}
+
+fn lifted(item: &Item, by: f64) -> Item {
+    let mut item = item.clone();
+    for shape in &mut item.shapes {
+        match &mut shape.geometry {
+            Geometry::Rect(rect, _) => rect.y -= by,
+            Geometry::Path { at, .. } => at.y -= by,
+            Geometry::Text(text) => text.at.y -= by,
+        }
+    }
+    item.children = item.children.iter().map(|child| lifted(child, by)).collect();
+    item
+}
+
+/// Returns the text between two that differ only in their first whole number.
+fn counted(from: &str, to: &str, share: f64) -> Option<String> {
+    let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
+    if (before, after) != (new_before, new_after) || start == end {
+        return None;
+    }
+    let mut digits = (lerp(start as f64, end as f64, share).round() as u64).to_string();
+    if from.contains(',') || to.contains(',') {
+        for place in (1..digits.len()).rev().skip(2).step_by(3) {
+            digits.insert(place, ',');
+        }
+    }
+    Some(format!("{before}{digits}{after}"))
+}
+
+/// Splits a text around its first number, which may have thousands separators.
+fn number_in(text: &str) -> Option<(&str, u64, &str)> {
+    let (before, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
+    let length = rest.find(|c: char| !c.is_ascii_digit() && c != ',').unwrap_or(rest.len());
+    let (digits, after) = rest.split_at(rest[..length].trim_end_matches(',').len());
+    Some((before, digits.replace(',', "").parse().ok()?, after))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::{Cargo, Flight, Point, Progress, Rect, Room, Track};
+
+    /// A balance, and messages by id.
+    fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {
+        let mut scene = Scene::new(Room::Wide);
+        let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0).counting();
+        scene.add(Item::of_text("balance", text));
+        for &(id, progress) in messages {
+            let y = 50.0 + 50.0 * f64::from(id);
+            let track = Track::from(Point::new(100.0, y)).line_to(Point::new(900.0, y));
+            scene.send(Flight { id, is_reply: false, progress }, track, Cargo::new("PAY", "PAY"));
+        }
+        scene.place_capsules();
+        scene
+    }
+
+    fn balance(scene: &Scene) -> String {
+        scene.items[0].texts()[0].content.clone()
+    }
+
+    #[test]
+    fn a_message_arrives_before_the_state_changes_and_the_reply_leaves() {
+        let from = scene("$2,500", &[(0, Progress::Moving(0.0))]);
+        let to = scene("$1,500", &[(0, Progress::Arrived), (1, Progress::Moving(0.0))]);
+        let first = |holds: &dyn Fn(&Scene) -> bool| {
+            (0..=100).find(|step| holds(&frame(&from, &to, f64::from(*step) / 100.0)))
+        };
+        let arrived = first(&|scene| scene.capsules[0].flight.progress == Progress::Arrived);
+        let changed = first(&|scene| balance(scene) != "$2,500");
+        let replied = first(&|scene| scene.capsules.len() == 2);
+        assert!(arrived.is_some() && arrived <= changed && changed < replied);
+        assert_eq!((frame(&from, &to, 0.0), frame(&from, &to, 1.0)), (from, to));
+    }
+
+    #[test]
+    fn an_interrupted_transition_goes_on_from_where_it_was() {
+        let from = scene("$0", &[(0, Progress::Moving(0.0))]);
+        let halfway = frame(&from, &scene("$100", &[(0, Progress::Moving(1.0))]), 0.5);
+        let next = frame(&halfway, &scene("$100", &[(0, Progress::Arrived)]), 0.001);
+        assert!((next.capsules[0].share - halfway.capsules[0].share).abs() < 0.01);
+        assert_eq!(balance(&next), balance(&halfway));
+    }
+
+    #[test]
+    fn items_move_by_key_and_others_fade() {
+        let block = |key: &str, x| {
+            let bounds = Rect::new(x, 0.0, 10.0, 10.0);
+            Item::new(key, bounds).shape(Shape::rect(bounds, 0.0))
+        };
+        let from = [block("old", 50.0), block("kept", 0.0)];
+        let between = items(&from, &[block("kept", 100.0), block("new", 50.0)], 0.5);
+        let keys: Vec<&str> = between.iter().map(|item| item.key.as_str()).collect();
+        assert_eq!(keys, ["old", "kept", "new"]);
+        assert_eq!(between[1], block("kept", 50.0));
+        assert!(between[0].opacity < 0.5 && between[2].opacity < 0.5);
+    }
+
+    #[test]
+    fn numbers_count_only_within_the_same_sentence() {
+        assert_eq!(counted("$2,500", "$500", 0.5).as_deref(), Some("$1,500"));
+        assert_eq!(counted("$0", "$2,000,000", 0.5).as_deref(), Some("$1,000,000"));
+        assert_eq!(counted("2 likes", "4 likes", 0.5).as_deref(), Some("3 likes"));
+        assert_eq!(counted("1 like", "4 likes", 0.5), None);
+    }
+}

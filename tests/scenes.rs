@@ -1,0 +1,231 @@
+//! Checks the scenes and chapters of every pattern that has them.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[allow(dead_code, reason = "the other test programs use the rest")]
+#[path = "support/mod.rs"]
+mod support;
+
+use patternscope::draw::{Room, Scene};
+use patternscope::lesson::storyboard::{Chapter, Storyboard};
+use patternscope::lesson::{AnyLesson, Direction, Link, SortedMap, Trace};
+use patternscope::patterns::catalog;
+use patternscope::session::{Action, Guess, NodeId, Session};
+use patternscope::view::stage;
+use support::Rules;
+
+/// Long runs are checked up to this event.
+const EVENTS: u32 = 80;
+
+fn storyboards() -> Vec<(&'static dyn AnyLesson, &'static Storyboard)> {
+    let catalog = catalog();
+    let lessons = catalog.listed().iter().filter_map(|listed| catalog.get(listed.about.name));
+    let all: Vec<_> = lessons.filter_map(|it| Some((it, it.storyboard()?))).collect();
+    assert!(!all.is_empty());
+    all
+}
+
+fn open(link: Link) -> Session {
+    Session::open(&catalog(), link).expect("a known pattern")
+}
+
+/// Layout problems, each with the first moment that has it.
+#[derive(Default)]
+struct Problems(SortedMap<String, String>);
+
+impl Problems {
+    fn check(&mut self, scene: &Scene, trace: &Trace, moment: &str) {
+        let mut problems = scene.layout_problems();
+        let nodes = (0..).map(NodeId).take(trace.cast.len());
+        let missing = nodes.filter(|node| scene.node(*node).is_none());
+        problems.extend(missing.map(|node| format!("{} is not drawn", trace.name(node))));
+        if scene.summary.is_empty() {
+            problems.push("there is no summary".to_string());
+        }
+        for problem in problems {
+            // One example is enough for problems that differ only in their numbers.
+            let kind = problem.replace(|c: char| c.is_ascii_digit(), "");
+            let example = format!("{problem} ({:?})\n    {moment}", scene.room);
+            self.0.entry(kind).or_insert(example);
+        }
+    }
+
+    fn check_run(&mut self, lesson: &dyn AnyLesson, link: &Link) {
+        let trace = lesson.run_within(link, EVENTS);
+        for event in 0..=trace.last() {
+            for room in Room::ALL {
+                match stage::scene(&trace, event, room, &Direction::default()) {
+                    Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
+                    None => assert_eq!(room, Room::Narrow, "{link} has no scene"),
+                }
+            }
+        }
+    }
+
+    #[track_caller]
+    fn assert_none(self) {
+        let all: Vec<&str> = self.0.values().map(String::as_str).take(40).collect();
+        assert!(all.is_empty(), "\n{}", all.join("\n"));
+    }
+}
+
+/// Returns every stop of a chapter, reached as a reader would.
+fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
+    let catalog = catalog();
+    let mut stops = vec![open(chapter.link(pattern))];
+    while stops.len() < chapter.parts.len() {
+        let mut session = stops[stops.len() - 1].update(&catalog, Action::Onward);
+        while session.playing {
+            session = session.update(&catalog, Action::Tick);
+        }
+        stops.push(session);
+    }
+    stops
+}
+
+#[test]
+fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
+    let (catalog, mut problems) = (catalog(), Problems::default());
+    for (lesson, storyboard) in storyboards() {
+        for chapter in storyboard.chapters {
+            let stops = stops(lesson.about().name, chapter);
+            let events = 0..=stops[0].trace.last();
+            let between = events.map(|event| stops[0].update(&catalog, Action::Go(event)));
+            for session in stops.iter().cloned().chain(between) {
+                for room in Room::ALL {
+                    let scene = session.scene(room).expect("a scene");
+                    problems.check(&scene, &session.trace, &session.link.to_string());
+                    let mut named = session.direction().focus.iter();
+                    let absent = named.find(|key| scene.item(key).is_none());
+                    assert_eq!(absent, None, "{} ({room:?})", session.link);
+                }
+            }
+        }
+    }
+    problems.assert_none();
+}
+
+#[test]
+fn every_moment_of_every_experiment_is_laid_out() {
+    let mut problems = Problems::default();
+    for (lesson, _) in storyboards() {
+        for link in support::stories(lesson) {
+            problems.check_run(lesson, &link);
+        }
+    }
+    problems.assert_none();
+}
+
+#[test]
+fn every_moment_of_random_runs_is_laid_out() {
+    let mut problems = Problems::default();
+    for (lesson, _) in storyboards() {
+        for number in 0..200 {
+            let mut rng = support::chance(40, number);
+            let base = support::drawn(lesson, Rules::PerhapsBroken, &mut rng);
+            let trace = lesson.run_within(&base, EVENTS);
+            problems.check_run(lesson, &support::disturbed(lesson, &base, &trace, 8, &mut rng));
+        }
+    }
+    problems.assert_none();
+}
+
+#[test]
+fn parts_are_short_and_their_words_and_runs_exist() {
+    for (lesson, storyboard) in storyboards() {
+        let mut ids = Vec::new();
+        for (name, _) in storyboard.settings {
+            assert!(lesson.params().get(name).is_some(), "{name}");
+        }
+        for chapter in storyboard.chapters {
+            let trace = lesson.run(&chapter.link(lesson.about().name));
+            assert_eq!(trace.complaints, []);
+            assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == 0);
+            assert!(chapter.parts.is_sorted_by_key(|part| part.event));
+            assert!(chapter.parts.last().is_some_and(|part| part.quiz.is_none()));
+            for part in chapter.parts {
+                assert!(!ids.contains(&part.id), "{}", part.id);
+                ids.push(part.id);
+                assert!(part.event <= trace.last() && part.title.chars().count() <= 45);
+                assert!(part.text.split(' ').count() <= 35, "{} is too long", part.id);
+                for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
+                    let node = storyboard.word(word).unwrap_or_else(|| panic!("{word}")).node;
+                    assert!(node.is_empty() || trace.node(node).is_some(), "{word}");
+                }
+                for (_, query) in part.runs {
+                    assert_eq!(lesson.run(&support::link(lesson, query)).complaints, []);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn next_tells_every_part_once_and_leads_through_the_chapters_to_the_closing_page() {
+    let catalog = catalog();
+    for (lesson, storyboard) in storyboards() {
+        let pattern = lesson.about().name;
+        for (index, chapter) in storyboard.chapters.iter().enumerate() {
+            let stops = stops(pattern, chapter);
+            for (number, (stop, part)) in (1..).zip(stops.iter().zip(chapter.parts)) {
+                assert_eq!((stop.part().map(|it| it.id), stop.cursor), (Some(part.id), part.event));
+                let page = stop.page();
+                assert_eq!(
+                    (page.number, page.parts.len(), page.parts[0].name),
+                    (number, 1, part.id)
+                );
+                let reopened = open(Link::parse(&stop.share().to_string()));
+                assert_eq!(reopened.part().map(|it| it.id), Some(part.id), "{}", stop.link);
+                assert_eq!(reopened.complaints().count(), 0, "{}", stop.link);
+                if number > 1 {
+                    let back = stop.update(&catalog, Action::Beat(-1));
+                    assert_eq!(back.page().number, number - 1, "{}", stop.link);
+                }
+            }
+            let after = stops[stops.len() - 1].update(&catalog, Action::Onward);
+            match storyboard.chapters.get(index + 1) {
+                Some(next) => {
+                    assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));
+                    assert!(after.previous.is_none() && after.until() == Some(0));
+                }
+                None => assert!(after.is_closed()),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
+    let catalog = catalog();
+    let mut right_answers = Vec::new();
+    for (lesson, storyboard) in storyboards() {
+        for chapter in storyboard.chapters {
+            let stops = stops(lesson.about().name, chapter);
+            for (stop, part) in stops.iter().zip(chapter.parts) {
+                let Some(quiz) = part.quiz else { continue };
+                right_answers.push(quiz.answer);
+                let seen_all = stop.update(&catalog, Action::End);
+                let back = seen_all.update(&catalog, Action::Go(part.event));
+                assert_eq!(back.until(), Some(part.event), "{}", part.id);
+                for said in 0..quiz.options.len() {
+                    let guessed = stop.update(&catalog, Action::Guess(part.id, Guess::Chose(said)));
+                    assert!(guessed.page().judged.is_empty());
+                    let next = guessed.update(&catalog, Action::Beat(1));
+                    let judged = next.page().judged;
+                    assert_eq!(judged[0].question.verdict(), Some(said == quiz.answer));
+                    assert_eq!(judged[0].reason.as_deref(), Some(quiz.reason));
+                }
+            }
+        }
+    }
+    assert!((0..3).all(|position| right_answers.contains(&position)));
+}
+
+#[test]
+fn changing_a_setting_leaves_the_chapter_and_changing_it_back_returns() {
+    let catalog = catalog();
+    let chapter = open(Link::of("two-phase-commit"));
+    let changed = chapter.update(&catalog, Action::SetParam("amount", Some("7".to_string())));
+    assert!(changed.chapter().is_none() && !changed.stops().is_empty());
+    let back = changed.update(&catalog, Action::SetParam("amount", None));
+    assert_eq!(back.chapter().map(|(index, _)| index), Some(1));
+}

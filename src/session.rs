@@ -205,6 +205,10 @@ impl Session {
         if let Some((storyboard, index)) = storyboard.zip(chapter) {
             trace.beats = storyboard.chapters[index].narrated();
         }
+        let is_prepared = chapter.is_some()
+            || lesson.presets().iter().any(|preset| {
+                Link::parse(&format!("{}?{}", link.pattern, preset.link)).same_experiment(&link)
+            });
         let session = Session {
             declared: Rc::new(Declared {
                 about: lesson.about(),
@@ -216,8 +220,8 @@ impl Session {
             }),
             cursor: 0,
             from: 0,
-            // Who does something to a run sees all that comes of it.
-            seen: if link.acts.is_empty() || chapter.is_some() { 0 } else { trace.last() },
+            // The outcome of the reader's own intervention is shown at once.
+            seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),
             selected: None,

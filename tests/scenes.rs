@@ -55,7 +55,7 @@ impl Problems {
             for room in Room::ALL {
                 match stage::scene(&trace, event, room, &Direction::default()) {
                     Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
-                    None => assert_eq!(room, Room::Narrow, "{link} has no scene"),
+                    None => assert_ne!(room, Room::Wide, "{link} has no scene"),
                 }
             }
         }
@@ -228,4 +228,14 @@ fn changing_a_setting_leaves_the_chapter_and_changing_it_back_returns() {
     assert!(changed.chapter().is_none() && !changed.stops().is_empty());
     let back = changed.update(&catalog, Action::SetParam("amount", None));
     assert_eq!(back.chapter().map(|(index, _)| index), Some(1));
+}
+
+#[test]
+fn the_home_page_leads_to_the_first_chapter() {
+    for entry in patternscope::guide::home::entries() {
+        let session = open(entry.start());
+        let first = session.storyboard().map(|_| 0);
+        assert_eq!(session.chapter().map(|(index, _)| index), first, "{}", entry.pattern);
+        assert!(first.is_some() || entry.start() == Link::of(entry.pattern));
+    }
 }

@@ -1,10 +1,10 @@
 //! Checks the sources against the dependency rules of docs/architecture.md and the style rules.
 //!
 //! ```text
-//! sim ◀── lesson ◀── patterns/x          an arrow: the right may use the left, never the reverse
-//!            ▲
-//!          view ◀── session ◀── page     only page, a crate of its own, knows a browser
-//!          logs ◀─────────────── page
+//! sim ◀── draw ◀── lesson ◀── patterns/x      the right may use the left, never the reverse
+//!                     ▲
+//!                   view ◀── session ◀── page     only page, a crate of its own, knows a browser
+//!                   logs ◀─────────────── page
 //! ```
 //!
 //! A rule is a folder and the words its code must not say. Comments and test modules are exempt.
@@ -30,6 +30,8 @@ const INSTANCES: &[&str] =
 const RULES: &[(&str, &[&[&str]])] = &[
     ("src/sim/", &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, CHANCE, FLOATS]),
     ("src/sim/", &[&["crate::session", "std::thread", "static mut", "serde_json"]]),
+    ("src/draw/", &[&["crate::lesson", "crate::patterns", "crate::view", "crate::session"]]),
+    ("src/draw/", &[BROWSER, CHANCE, FLOATS]),
     ("src/lesson/", &[&["crate::patterns", "crate::view", "crate::session"]]),
     ("src/lesson/", &[BROWSER, CHANCE, FLOATS]),
     ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),

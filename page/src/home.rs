@@ -14,7 +14,7 @@ use crate::progress::progress;
 use crate::theme::ThemeButton;
 use crate::words::set_title;
 use gloo_timers::callback::Timeout;
-use patternscope::guide::home::{Entry, Standing, entries, home, picture};
+use patternscope::guide::home::{Entry, Standing, entries, home_with_bookmarks, picture};
 use patternscope::guide::write::Place;
 use patternscope::guide::{Page, pages};
 use patternscope::lesson::{Complaint, Link};
@@ -53,11 +53,18 @@ fn drawn(pattern: &str) -> Option<Rc<str>> {
 
 /// How far the reader has come with `pattern`.
 fn standing(pattern: &str) -> Standing {
-    match progress().story(pattern) {
-        None => Standing::New,
-        Some(story) if story.done => Standing::Done,
-        Some(story) => Standing::Begun(story.part, story.of),
+    let progress = progress();
+    match (progress.story(pattern), progress.bookmark(pattern)) {
+        (Some(story), _) if story.done => Standing::Done,
+        (_, Some(bookmark)) => Standing::Begun(bookmark.part, bookmark.of),
+        (Some(story), None) => Standing::Begun(story.part, story.of),
+        (None, None) => Standing::New,
     }
+}
+
+/// Returns the link to the furthest part that the reader has reached in the chapters of `pattern`.
+fn bookmark(pattern: &str) -> Option<Link> {
+    progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
 }
 
 /// The frame around everything that is not a pattern.
@@ -114,8 +121,8 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
             move || drop(timeout)
         });
     }
-    let shown =
-        home(catalog, standing, |name| drawn(name).map_or_else(String::new, |it| it.to_string()));
+    let picture = |name: &str| drawn(name).map_or_else(String::new, |it| it.to_string());
+    let shown = home_with_bookmarks(catalog, standing, bookmark, picture);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }

@@ -32,6 +32,7 @@ pub const MAP: [(&str, &[Line]); 3] = [
             (&["L"], "write the logical clocks, when there are any"),
             (&["X"], "put a cut at this event, take it away"),
             (&["F"], "present: large, for a projector"),
+            (&["D"], "while presenting a chapter: scene, both, diagram"),
         ],
     ),
     (

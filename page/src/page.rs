@@ -206,14 +206,14 @@ pub fn lanes(session: &Session) -> String {
 /// The digits answer the question that waits.
 #[hook]
 fn use_answers(session: &Session, panel: &Panel) {
-    let asked = session.question().map(|(part, question)| (part.name, question.options.len()));
+    let asked = session.question().map(|(part, it)| (part.name, session.option_order(it)));
     let heard = use_callback((asked, panel.send.clone()), |key: String, (asked, send)| {
-        let Some((name, options)) = *asked else { return false };
-        let number = key.parse::<usize>().ok().filter(|number| (1..=options).contains(number));
-        if let Some(number) = number {
-            send.emit(patternscope::session::Action::Guess(name, Guess::Chose(number - 1)));
+        let Some((name, order)) = asked else { return false };
+        let chosen = key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
+        if let Some(option) = chosen {
+            send.emit(patternscope::session::Action::Guess(name, Guess::Chose(*option)));
         }
-        number.is_some()
+        chosen.is_some()
     });
     super::keys::use_keys(heard);
 }

@@ -8,6 +8,9 @@
 //! │ diagram         │ the button, keys  │  always there
 //! └─────────────────┴───────────────────┘
 //! ```
+//!
+//! A chapter has its title on top, the scene at full width, and its text below. `D` switches
+//! between the scene, the diagram and both.
 
 use super::diagram::Diagram;
 use super::keys::{listen_first, use_keys};
@@ -24,6 +27,12 @@ use yew::prelude::*;
 
 /// How large the words are, as a share of their usual size: the first at which all are seen.
 const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
+
+/// The smallest text of a chapter's scene, in CSS pixels.
+const SCENE_TEXT_PX: f64 = 20.0;
+/// The views of a chapter in turn, each with the label of the button that leads to the next one.
+const VIEWS: [(&str, &str); 3] =
+    [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
 
 /// The properties of the page.
 #[derive(Properties, Clone, PartialEq)]
@@ -45,10 +54,16 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         mine
     });
     use_keys(leaves);
+    let view = use_state(|| 0);
+    let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
+    use_keys(use_callback(switch.clone(), |key: String, switch| {
+        matches!(key.as_str(), "d" | "D").then(|| switch.emit(())).is_some()
+    }));
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
-    use_ending(is_over && session.follows(), &run.send);
+    let is_told = is_over || session.ends_chapter() && !session.playing;
+    use_ending(is_told && session.follows(), &run.send);
     let speech = use_node_ref();
     use_size(&speech);
     {
@@ -78,12 +93,15 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         };
     }
     let crowded = session.trace.cast.len() > 7 || !session.trace.charts.is_empty();
+    let is_chapter = session.part().is_some();
+    let class = if is_chapter { Some("wide") } else { crowded.then_some("crowded") };
+    let text_px = if is_chapter { SCENE_TEXT_PX } else { run.text_px };
     html! {
-        <div class={classes!("lecture", crowded.then_some("crowded"))} data-test="lecture"
+        <div class={classes!("lecture", class)} data-test="lecture" data-view={VIEWS[*view].0}
             style={lanes(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
-                <Stage ..run.clone() />
+                <Stage {text_px} ..run.clone() />
                 { caption(&panel) }
                 <Diagram ..run.clone() />
             </main>
@@ -96,6 +114,10 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                     // In free play the end leads nowhere.
                     if session.follows() || !is_over {
                         { onward(&panel, "next-stop") }
+                    }
+                    if is_chapter {
+                        <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
+                            onclick={switch.reform(|_: MouseEvent| ())}>{ VIEWS[*view].1 }</button>
                     }
                     { leaving }
                     <p class="keys" aria-hidden="true">

@@ -1,7 +1,6 @@
 //! How far the reader has come, kept in the browser.
 
 use crate::address::window;
-use patternscope::lesson::Link;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
 use std::rc::Rc;
@@ -51,15 +50,8 @@ pub struct Props {
 /// Remembers how far the reader has come with the story as it is.
 #[component]
 pub fn Came(Props { session }: &Props) -> Html {
-    let story = Link::of(session.declared.about.name);
-    let counts = session.follows() && story.same_experiment(&session.link);
-    let page = session.page();
-    let is_over = session.is_closed();
-    let come = (counts && page.number > 0, page.number as u32, page.of as u32, is_over);
-    use_effect_with((story.pattern, come), |(pattern, (counts, part, of, is_over))| {
-        if *counts {
-            change(|progress| progress.came(pattern, (*part, *of), *is_over));
-        }
-    });
+    let place = (session.link.experiment(), session.page().number, session.is_closed());
+    let session = session.clone();
+    use_effect_with((place, session.follows()), move |_| change(|it| it.read_to(&session)));
     Html::default()
 }

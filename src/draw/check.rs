@@ -25,7 +25,7 @@ impl Scene {
                 problems.push(format!("“{content}” overlaps “{}”", other.content));
             }
         }
-        let shortest = if self.room == Room::Wide { 90.0 } else { 60.0 };
+        let shortest = if self.room == Room::Narrow { 60.0 } else { 90.0 };
         for capsule in self.capsules.iter().filter(|capsule| capsule.track.length() < shortest) {
             problems.push(format!("the track of “{}” is too short", capsule.cargo.label));
         }

@@ -6,6 +6,7 @@ use super::geometry::Rect;
 use super::item::{Item, Subject};
 use super::shape::{Dash, Geometry, Shape};
 use super::sign::Sign;
+use super::text::MIN_SIZE;
 use super::track::Track;
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
@@ -15,23 +16,29 @@ const LABELED_MAX: usize = 16;
 /// Only this many messages are drawn at all.
 const CAPSULES_MAX: usize = 80;
 
+/// A larger room is not used where it would shrink its text below this size.
+const LEGIBLE_PX: f64 = 9.0;
+
 /// The space that a scene is laid out for. The page scales it to fit.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Room {
-    /// A laptop or a projector: 1040 × 440.
+    /// A laptop or a monitor: 1040 × 440.
     Wide,
+    /// A projector, or a small laptop window: 864 × 352.
+    Presenting,
     /// A phone or a small frame: 360 × 320.
     Narrow,
 }
 
 impl Room {
-    /// Every room.
-    pub const ALL: [Room; 2] = [Room::Wide, Room::Narrow];
+    /// Every room, from the largest to the smallest.
+    pub const ALL: [Room; 3] = [Room::Wide, Room::Presenting, Room::Narrow];
 
     /// Returns the area to draw in.
     pub const fn area(self) -> Rect {
         match self {
             Room::Wide => Rect::new(0.0, 0.0, 1040.0, 440.0),
+            Room::Presenting => Rect::new(0.0, 0.0, 864.0, 352.0),
             Room::Narrow => Rect::new(0.0, 0.0, 360.0, 320.0),
         }
     }
@@ -41,10 +48,18 @@ impl Room {
         (width / self.area().width).min(height / self.area().height)
     }
 
-    /// Returns the room for a box: the wide one, unless its text would be much smaller.
-    pub fn fitting(width: f64, height: f64) -> Room {
-        let [wide, narrow] = Room::ALL.map(|room| room.scale_in(width, height));
-        if wide >= 0.82 * narrow.min(1.0) && wide >= 0.5 { Room::Wide } else { Room::Narrow }
+    /// Returns the rooms that can be read in a box, best first: the largest ones whose text is at
+    /// least `text_px` high, then the others by the size of their text.
+    pub fn fitting(width: f64, height: f64, text_px: f64) -> Vec<Room> {
+        let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
+        let mut rooms = Room::ALL.to_vec();
+        rooms.retain(|room| *room == Room::Narrow || size(room) >= LEGIBLE_PX);
+        sort_by_key(&mut rooms, |room| {
+            // The narrow room drops detail, which is not worth slightly larger text.
+            let worth = size(room) * if *room == Room::Narrow { 0.85 } else { 1.0 };
+            if size(room) >= text_px { i64::MIN } else { -(worth * 100.0) as i64 }
+        });
+        rooms
     }
 }
 
@@ -178,5 +193,25 @@ impl Scene {
             .chain(solid)
             .chain(self.visible_capsules().map(Capsule::item))
             .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_largest_room_with_readable_text_is_preferred() {
+        for (width, height, text_px, best) in [
+            (1040.0, 440.0, 13.0, Room::Wide),
+            (860.0, 520.0, 13.0, Room::Presenting),
+            (390.0, 320.0, 13.0, Room::Narrow),
+            (1280.0, 522.0, 20.0, Room::Presenting),
+            (1920.0, 800.0, 20.0, Room::Wide),
+            (800.0, 300.0, 13.0, Room::Presenting),
+        ] {
+            assert_eq!(Room::fitting(width, height, text_px)[0], best, "{width} × {height}");
+        }
+        assert_eq!(Room::fitting(390.0, 320.0, 13.0), [Room::Narrow]);
     }
 }

@@ -3,7 +3,7 @@
 use super::read::{Item, Section, sections};
 use super::write::plain;
 use super::{HOME, Page, WHICH};
-use crate::lesson::{Catalog, Trace};
+use crate::lesson::{Catalog, Link, Trace};
 use crate::view::{Sheet, svg, tableau};
 use maud::{Markup, PreEscaped, html};
 
@@ -27,6 +27,15 @@ pub struct Entry {
     nodes: &'static str,
     /// The events that the picture shows, the one that it rests on first.
     events: &'static str,
+    /// The query of its first chapter, or `""`. The home page loads no pattern, so it cannot ask.
+    first_chapter: &'static str,
+}
+
+impl Entry {
+    /// Returns the link at which its story begins.
+    pub fn start(&self) -> Link {
+        Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
+    }
 }
 
 /// How far somebody has come with a pattern.
@@ -50,6 +59,7 @@ pub fn entries() -> Vec<Entry> {
         minutes: item.part(2).parse().unwrap_or(0),
         nodes: item.part(3),
         events: item.part(4),
+        first_chapter: item.part(5),
     };
     let all = sections(HOME);
     all.iter().flat_map(|section| section.items.iter().map(|it| entry(section, it))).collect()
@@ -79,7 +89,24 @@ pub fn home(
     standing: impl Fn(&str) -> Standing,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
+    home_with_bookmarks(catalog, standing, |_| None, picture)
+}
+
+/// Like [`home`]; `bookmark` returns the link at which a story that was begun goes on.
+pub fn home_with_bookmarks(
+    catalog: &Catalog,
+    standing: impl Fn(&str) -> Standing,
+    bookmark: impl Fn(&str) -> Option<Link>,
+    picture: impl Fn(&str) -> String,
+) -> Markup {
     let entries = entries();
+    let href = |entry: &Entry| {
+        let link = match standing(entry.pattern) {
+            Standing::Begun(..) => bookmark(entry.pattern).unwrap_or(Link::of(entry.pattern)),
+            Standing::New | Standing::Done => entry.start(),
+        };
+        format!("#{link}")
+    };
     let mut questions: Vec<&str> = entries.iter().map(|entry| entry.question).collect();
     questions.dedup();
     let begun = entries.iter().find(|it| matches!(standing(it.pattern), Standing::Begun(..)));
@@ -98,7 +125,7 @@ pub fn home(
                     switch off a rule, and watch what happens." }
             }
             @if let Some(entry) = begun.or(fresh) {
-                a.button.primary.go href={ "#/" (entry.pattern) } data-test="start" {
+                a.button.primary.go href=(href(entry)) data-test="start" {
                     @match standing(entry.pattern) {
                         Standing::Begun(part, of) => {
                             strong { "Continue with " (title(entry.pattern)) }
@@ -119,7 +146,8 @@ pub fn home(
                     h2 { (question) }
                     @for (number, entry) in numbered().filter(|(_, it)| it.question == question) {
                         @let standing = standing(entry.pattern);
-                        (card(entry, number, title(entry.pattern), standing, &picture))
+                        @let heading = (number, title(entry.pattern));
+                        (card(entry, heading, &href(entry), standing, &picture))
                     }
                 }
             }
@@ -131,13 +159,13 @@ pub fn home(
 
 fn card(
     entry: &Entry,
-    number: u32,
-    title: &str,
+    (number, title): (u32, &str),
+    href: &str,
     standing: Standing,
     picture: &impl Fn(&str) -> String,
 ) -> Markup {
     html! {
-        a.entry href={ "#/" (entry.pattern) } data-test={ "entry-" (entry.pattern) } {
+        a.entry href=(href) data-test={ "entry-" (entry.pattern) } {
             span.living data-picture=(entry.pattern) aria-hidden="true" {
                 (PreEscaped(picture(entry.pattern)))
             }

@@ -51,24 +51,29 @@ impl Session {
 
     /// Returns the story's directions for the scene at this moment.
     pub fn direction(&self) -> Direction {
-        let (Some((_, chapter)), Some(part)) = (self.chapter(), self.part()) else {
-            return Direction::default();
-        };
-        if part.event != self.cursor {
-            let cues = chapter.cues.to_vec();
-            return Direction { cues, focus: &[], losses_after: Some(part.event) };
-        }
-        let losses_after = self.part_range().map(|(from, _)| from);
-        Direction { cues: [chapter.cues, part.cues].concat(), focus: part.focus, losses_after }
+        self.direction_at(self.cursor, self.part().map_or("", |part| part.id))
     }
 
-    /// Returns the events between which the story is playing: that of the last stop before the
-    /// cursor, and that of the first stop at or after it.
-    pub fn part_range(&self) -> Option<(u32, u32)> {
-        let (_, chapter) = self.chapter().filter(|_| self.follows())?;
-        let mut events = chapter.parts.iter().map(|part| part.event);
-        let to = events.clone().find(|event| *event >= self.cursor).unwrap_or(self.trace.last());
-        Some((events.rfind(|event| *event < self.cursor).unwrap_or(0), to))
+    /// Returns the directions at any event. If several parts are told there, `part` chooses one by
+    /// its id; otherwise the first one applies.
+    pub fn direction_at(&self, event: u32, part: &str) -> Direction {
+        let Some((_, chapter)) = self.chapter().filter(|_| self.follows()) else {
+            return Direction::default();
+        };
+        let earlier = chapter.parts.iter().rfind(|other| other.event < event);
+        let losses_after = Some(earlier.map_or(0, |earlier| earlier.event));
+        let mut here = chapter.parts.iter().filter(|other| other.event == event);
+        let told = here.clone().find(|other| other.id == part).or_else(|| here.next());
+        let (cues, focus) = told.map_or((&[][..], &[][..]), |told| (told.cues, told.focus));
+        Direction { cues: [chapter.cues, cues].concat(), focus, losses_after }
+    }
+
+    /// Returns the number of the current part, counted from 1 through all chapters, and the number
+    /// of parts in all chapters.
+    pub fn place_in_story(&self) -> Option<(usize, usize)> {
+        let (index, _) = self.chapter().filter(|_| self.follows())?;
+        let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
+        Some((counts.clone().take(index).sum::<usize>() + self.parts_told(), counts.sum()))
     }
 
     /// Returns the link that follows the last part of a chapter: the next chapter, or after the

@@ -69,6 +69,17 @@ impl Session {
         Predictions { now, judged: met }
     }
 
+    /// Returns the indexes of a question's options in the order in which they are shown.
+    ///
+    /// Questions outside chapters mostly list the usual answer first, so their options are rotated
+    /// by an amount that depends only on the question's text.
+    pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
+        let count = question.options.len();
+        let checksum: usize = question.question.bytes().map(usize::from).sum();
+        let shift = if self.chapter.is_some() { 0 } else { checksum };
+        (0..count).map(|place| (place + shift) % count).collect()
+    }
+
     /// How many answers have their verdict.
     pub fn verdicts(&self) -> usize {
         self.met().filter(|one| one.verdict().is_some()).count()
@@ -100,6 +111,7 @@ mod tests {
         for lesson in catalog.iter() {
             let name = lesson.about().name;
             each(&catalog, name);
+            each(&catalog, &format!("{name}?seed=1"));
             for preset in lesson.presets() {
                 each(&catalog, &format!("{name}?{}", preset.link));
             }
@@ -173,7 +185,8 @@ mod tests {
     fn a_question_does_not_take_the_verdict_on_another_away() {
         let catalog = catalog();
         for link in ["vector-clock?at=2", "two-phase-commit?at=4", "quorum?at=11"] {
-            let session = open(&catalog, link);
+            // With a setting in its link, the default run is no chapter.
+            let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);
             let title = *session.guesses.iter().next().expect("an answer").0;

@@ -5,11 +5,14 @@
 //! {"version":1,
 //!  "stories":[{"pattern":"quorum","part":7,"of":8,"done":false}],      the latest first
 //!  "answers":[{"question":"quorum.choose","well":true}],               the latest first
-//!  "exercises":[{"exercise":"quorum.lost-write","used":2}]}            where any was solved
+//!  "exercises":[{"exercise":"quorum.lost-write","used":2}],            where any was solved
+//!  "bookmarks":[{"pattern":"quorum","part":7,"of":18,"link":"/quorum?at=10"}]}   in chapters
 //! ```
 //!
 //! A later version reads this one; fields are only added.
 
+use super::Session;
+use crate::lesson::Link;
 use serde::{Deserialize, Serialize};
 
 /// The version of the format.
@@ -30,6 +33,22 @@ pub struct Progress {
     /// Exercises that were solved.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exercises: Vec<Solved>,
+    /// The furthest part reached in each story that has chapters.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    bookmarks: Vec<Bookmark>,
+}
+
+/// The furthest part reached in a story with chapters.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bookmark {
+    /// The pattern.
+    pub pattern: String,
+    /// The part, counted from 1 through all chapters.
+    pub part: u32,
+    /// The number of parts in all chapters.
+    pub of: u32,
+    /// The link to that part.
+    pub link: String,
 }
 
 /// A story that was begun.
@@ -70,6 +89,7 @@ impl Default for Progress {
             stories: Vec::new(),
             answers: Vec::new(),
             exercises: Vec::new(),
+            bookmarks: Vec::new(),
         }
     }
 }
@@ -104,6 +124,30 @@ impl Progress {
         let part = part.max(furthest).min(of);
         let pattern = pattern.to_string();
         self.stories.insert(0, Story { pattern, part, of, done: done || was_done });
+    }
+
+    /// Returns the furthest part reached in the chapters of `pattern`.
+    pub fn bookmark(&self, pattern: &str) -> Option<&Bookmark> {
+        self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
+    }
+
+    /// Records the part that `session` tells, if it tells a chapter or a pattern's default run.
+    pub fn read_to(&mut self, session: &Session) {
+        let (pattern, page) = (session.declared.about.name, session.page());
+        let is_default = session.follows() && Link::of(pattern).same_experiment(&session.link);
+        let place = session.place_in_story().filter(|_| !session.is_closed());
+        if let Some((part, of)) = place {
+            let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part as usize);
+            // A link into the middle of a chapter does not count as reading up to there.
+            if part > known && (part == known + 1 || page.number == 1) {
+                let link = Link { at: session.link.at.clone(), ..session.link.experiment() };
+                self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
+                let (pattern, link) = (pattern.to_string(), link.to_string());
+                self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });
+            }
+        } else if is_default && page.number > 0 {
+            self.came(pattern, (page.number as u32, page.of as u32), session.is_closed());
+        }
     }
 
     /// A question was answered, well or not.
@@ -163,6 +207,26 @@ mod tests {
         for other in ["", "7", "{}", r#"{"version":2}"#, r#"{"version":1,"stories":7}"#] {
             assert_eq!(Progress::read(other), None, "{other}");
         }
+    }
+
+    fn read(progress: &mut Progress, link: &str) {
+        let session = Session::open(&crate::patterns::catalog(), Link::parse(link));
+        progress.read_to(&session.expect("a known pattern"));
+    }
+
+    #[test]
+    fn reading_chapters_keeps_the_progress_saved_before_they_existed() {
+        let mut progress = Progress::read(FIRST).expect("version 1");
+        let before = progress.clone();
+        for link in ["quorum", "quorum?at=2&select=B", "quorum?at=20", "quorum?n=4&at=9"] {
+            read(&mut progress, link);
+        }
+        assert_eq!((&progress.stories, &progress.answers), (&before.stories, &before.answers));
+        let again = Progress::read(&progress.text()).expect("what was written");
+        let bookmark = again.bookmark("quorum").expect("a bookmark");
+        assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 18, "/quorum?at=2"));
+        read(&mut progress, "quorum?at=end");
+        assert!(progress.story("quorum").is_some_and(|story| story.done));
     }
 
     #[test]

@@ -18,7 +18,7 @@ impl Session {
         }
         let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };
         let options = match room {
-            Room::Wide => options,
+            Room::Wide | Room::Presenting => options,
             Room::Narrow => {
                 let area = room.area();
                 TopologyOptions { width: area.width, height: area.height, compact: true, ..options }

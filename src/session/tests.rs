@@ -100,7 +100,7 @@ fn a_change_keeps_the_moment_and_knows_where_the_runs_part() {
 #[test]
 fn who_takes_a_change_back_finds_the_answers_given_before() {
     let catalog = catalog();
-    let asked = open("quorum?at=2");
+    let asked = open("quorum?seed=1&at=2");
     let (part, _) = asked.question().expect("a question");
     let part = part.name;
     let said = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
@@ -157,7 +157,7 @@ fn script_lines_are_left_out_and_put_back() {
 #[test]
 fn the_player_stops_where_something_is_told_and_at_the_end() {
     let catalog = catalog();
-    let mut session = after("quorum", &[Action::TogglePlay]);
+    let mut session = after("quorum?seed=1", &[Action::TogglePlay]);
     let last = session.trace.last();
     let told = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
     let mut stops = 0;

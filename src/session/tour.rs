@@ -106,6 +106,16 @@ impl Session {
         (self.cursor + 1..last).find(|at| self.halts(*at)).unwrap_or(last)
     }
 
+    /// Returns the events between which the story is playing: that of the last stop before the
+    /// cursor, and that of the first stop at or after it.
+    pub fn part_range(&self) -> Option<(u32, u32)> {
+        let stops = self.trace.beats.iter().filter_map(|part| part.at);
+        stops.clone().next().filter(|_| self.follows())?;
+        let from = stops.clone().filter(|event| *event < self.cursor).max();
+        let to = stops.filter(|event| *event >= self.cursor).min();
+        Some((from.unwrap_or(0), to.unwrap_or(self.trace.last())))
+    }
+
     /// The last event that the diagram shows: who follows the story for the first time does not see
     /// ahead, and nothing ahead of an open question is shown. `None`: the whole run.
     pub fn until(&self) -> Option<u32> {
@@ -189,7 +199,8 @@ mod tests {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            let mut session = open(name);
+            // With a setting in its link, the default run is no chapter.
+            let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
             // What is told at a stop is on the page: by itself, or as the reason of an answer.
             let meet = |session: &Session| {
@@ -225,7 +236,7 @@ mod tests {
     fn an_answer_is_judged_with_its_reason() {
         let catalog = catalog();
         for (said, elsewhere) in [(0, false), (1, true), (2, true)] {
-            let mut session = open("quorum?at=12");
+            let mut session = open("quorum?seed=1&at=12");
             let (part, question) = session.question().expect("what will the doctor see?");
             let name = part.name;
             assert_eq!(question.options.len(), 3);
@@ -263,5 +274,35 @@ mod tests {
             assert_eq!(open(link).until(), None, "{link}");
         }
         assert_eq!(open("quorum?embed=story&at=2").until(), Some(2));
+    }
+
+    #[test]
+    fn an_experiment_does_not_show_its_outcome_in_advance() {
+        for lesson in catalog().iter() {
+            let disturbed = lesson.presets().iter().filter(|preset| preset.link.contains("do="));
+            for preset in disturbed.take(3) {
+                let session = open(&format!("{}?{}", lesson.about().name, preset.link));
+                let is_over = session.cursor == session.trace.last();
+                assert!(is_over || session.until() == Some(session.cursor), "{}", preset.link);
+            }
+        }
+    }
+
+    #[test]
+    fn the_right_answer_is_not_usually_the_first_one_shown() {
+        let mut places = [0; 4];
+        for lesson in catalog().iter() {
+            let session = open(&format!("{}?seed=1", lesson.about().name));
+            for question in session.trace.beats.iter().filter_map(|part| part.predict.as_ref()) {
+                let (order, Some((right, _))) = (session.option_order(question), question.answer)
+                else {
+                    continue;
+                };
+                assert!((0..question.options.len()).all(|option| order.contains(&option)));
+                places[order.iter().position(|option| *option == right).expect("shown")] += 1;
+            }
+        }
+        let all: usize = places.iter().sum();
+        assert!(all >= 16 && places.iter().all(|count| count * 5 <= all * 3), "{places:?}");
     }
 }

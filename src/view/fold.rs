@@ -11,7 +11,7 @@ use super::plot::Plot;
 use super::scene::{Anchor, Group, Point, Shape};
 use super::spacetime::{SpacetimeOptions, scale_of};
 use crate::lesson::trace::{Message, RecordKind, Trace};
-use crate::sim::sorted::sort_by_key;
+use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::NodeId;
 
 /// Up to so many lanes are all shown.
@@ -104,6 +104,25 @@ pub fn telling(
     nodes.truncate(most.max(1));
     sort_by_key(&mut nodes, |node| *node);
     nodes
+}
+
+/// Returns `focus` and the nodes that act, send or receive after event `from` up to event `to`.
+/// Returns `None` if folding the others would save no room.
+pub fn in_play(
+    trace: &Trace,
+    (from, to): (u32, u32),
+    focus: Option<NodeId>,
+) -> Option<Vec<NodeId>> {
+    let mut named: SortedSet<NodeId> = focus.into_iter().collect();
+    for record in (from + 1..=to).map(|event| trace.record(event)) {
+        let messages = record.sent.iter().chain(&record.message);
+        let names = messages.map(|id| trace.letters[*id as usize].name);
+        for node in names.flat_map(|name| [name.from, name.to]).chain(record.node) {
+            named.insert(node);
+        }
+    }
+    let saves_room = named.len() >= 2 && named.len() + 2 <= trace.cast.len();
+    saves_room.then(|| named.iter().copied().collect())
 }
 
 /// Whether an event is drawn one by one: its lane is shown, or nobody may overlook it.

@@ -144,7 +144,7 @@ pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
         shapes: vec![
             Shape::line(Point::new(0.0, RAIL), Point::new(0.0, low), "differs-line"),
             Shape::path(cloth.right(-side * width).closed(), "differs-flag"),
-            Shape::text(text, anchor, "new from here", "differs-text"),
+            Shape::text(text, anchor, "the run changes here", "differs-text"),
         ],
         ..Group::default()
     }))

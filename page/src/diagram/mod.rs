@@ -83,7 +83,12 @@ pub fn Diagram(props: &Props) -> Html {
             lanes.map(|most| Rc::from(fold::telling(trace, &window, chosen, most)))
         },
     );
-    let asked = props.lanes.clone();
+    let in_play = use_memo((Rc::as_ptr(trace), pane.part(), chosen), |(_, part, _)| {
+        fold::in_play(trace, (*part)?, chosen).map(Rc::<[NodeId]>::from)
+    });
+    let in_play = (*in_play).clone().filter(|_| lanes.is_none());
+    let can_fold = in_play.is_some() || trace.cast.len() > fold::LANES_MAX;
+    let asked = props.lanes.clone().or(in_play.filter(|_| !*everybody));
     let room_for = asked.as_ref().map_or(room_for, |lanes| lanes.len());
     let lanes = asked.or_else(|| Some(with_playhead((*telling).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
@@ -139,7 +144,7 @@ pub fn Diagram(props: &Props) -> Html {
                 <Beside panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
-            { desk.tools(&everybody) }
+            { desk.tools(can_fold.then_some(&everybody)) }
         </section>
     }
 }
@@ -271,7 +276,8 @@ impl Desk {
         self.pane.zoomed(self.trace(), factor, here)
     }
 
-    fn tools(&self, everybody: &UseStateHandle<bool>) -> Html {
+    /// `everybody` says whether all lanes are shown, where some of them can be folded.
+    fn tools(&self, everybody: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Pane, test: &'static str| {
             let (show, off) = (self.show.clone(), next == self.pane);
@@ -290,10 +296,14 @@ impl Desk {
         let title = "The distance between events: the time between them, or the same for all";
         let panel = self.props.panel();
         let cut = session.cut.is_some();
-        let toggle = {
-            let everybody = everybody.clone();
-            move |_: MouseEvent| everybody.set(!*everybody)
-        };
+        let all_lanes = everybody.filter(|_| self.props.lanes.is_none()).map(|everybody| {
+            let (is_on, everybody) = (**everybody, everybody.setter());
+            html! {
+                <button class="button small" data-test="lanes" aria-pressed={is_on.to_string()}
+                    title="Show every node, or only those in play"
+                    onclick={move |_: MouseEvent| everybody.set(!is_on)}>{ "All lanes" }</button>
+            }
+        });
         html! {
             <div class="tools">
                 <Steady panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
@@ -310,12 +320,7 @@ impl Desk {
                         onclick={panel.on(Action::Ghost(!session.ghost))}>
                         { "Previous run" }</button>
                 }
-                if self.trace().cast.len() > fold::LANES_MAX && self.props.lanes.is_none() {
-                    <button class="button small" data-test="lanes"
-                        aria-pressed={everybody.to_string()}
-                        title="Everybody, or the selected one and whom it talks to"
-                        onclick={toggle}>{ "All lanes" }</button>
-                }
+                { for all_lanes }
                 if !self.trace().counters().is_empty() {
                     <button class="button small" data-test="clocks"
                         aria-pressed={session.clocks().to_string()}
@@ -323,9 +328,9 @@ impl Desk {
                         onclick={panel.on(Action::ToggleClocks)}>{ "Clocks" }</button>
                 }
                 <button class="button small" data-test="cut" aria-pressed={cut.to_string()}
-                    title="A line through all lanes, to be dragged: could it have been so at one \
-                        moment?"
-                    onclick={panel.on(Action::ToggleCut)}>{ "Draw a cut" }</button>
+                    title="Drag a line through all lanes, and see whether the nodes could \
+                        have been in those states at one moment (a consistent cut)"
+                    onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>
                 if self.trace().is_timed() {
                     <button class="button small" data-test="axis" {title}
                         onclick={move |_: MouseEvent| show.emit(turned)}>

@@ -17,8 +17,8 @@ pub struct Pane {
     /// The event and the run at which the reader last chose or followed.
     cursor: u32,
     run: *const Trace,
-    /// Whether the window was fitted to a chapter's part.
-    follows_part: bool,
+    /// The events of the story's part, while the window is fitted to it.
+    part: Option<(u32, u32)>,
 }
 
 impl Pane {
@@ -28,7 +28,7 @@ impl Pane {
         let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
-        Pane { axis, from: 0.0, to, cursor: session.cursor, run, follows_part: false }.near(session)
+        Pane { axis, from: 0.0, to, cursor: session.cursor, run, part: None }.near(session)
     }
 
     /// The same, moved as little as shows the playhead, if that has moved.
@@ -39,14 +39,11 @@ impl Pane {
             return self;
         }
         let mut next = Pane { cursor: session.cursor, run, ..self };
-        if self.follows_part && session.until().is_none_or(|_| session.part_range().is_none()) {
-            // The story no longer chooses the window.
-            next = Pane {
-                from: 0.0,
-                to: page(&session.trace, next.axis),
-                follows_part: false,
-                ..next
-            };
+        if self.part.is_some() && part_to_follow(session).is_none() {
+            next = Pane { from: 0.0, to: page(&session.trace, next.axis), part: None, ..next };
+        }
+        if self.run != run {
+            next.part = None;
         }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
             // A page of a short run may hold thousands of events of a long one.
@@ -56,11 +53,8 @@ impl Pane {
     }
 
     fn near(self, session: &Session) -> Pane {
-        if let Some(range) = session.part_range().filter(|_| session.until().is_some()) {
-            // Nothing has happened at the start, so there is nothing to zoom in on.
-            if session.cursor > 0 {
-                return self.around(&session.trace, range);
-            }
+        if let Some(part) = part_to_follow(session).filter(|part| self.part != Some(*part)) {
+            return self.around(&session.trace, part);
         }
         let (at, width) = (self.share(session), self.to - self.from);
         let hidden = at < self.from || at > self.to - width * 0.02 && self.to < 1.0;
@@ -74,9 +68,14 @@ impl Pane {
     /// Zoomed so that the events from `first` to `last` fill about two thirds of the width.
     fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Pane {
         let [from, to] = [first, last].map(|event| share_of(trace, self.axis, event));
-        let width = ((to - from) * 1.5).max(least_width(trace, self.axis)).clamp(0.04, 1.0);
+        let width = ((to - from) * 1.5).max(least_width(trace, self.axis)).min(1.0);
         let from = (from - width * 0.2).clamp(0.0, 1.0 - width);
-        Pane { from, to: from + width, follows_part: true, ..self }
+        Pane { from, to: from + width, part: Some((first, last)), ..self }
+    }
+
+    /// Returns the events of the story's part, while the window follows it.
+    pub fn part(&self) -> Option<(u32, u32)> {
+        self.part
     }
 
     /// The share of the axis at which the playhead is.
@@ -100,7 +99,7 @@ impl Pane {
 
     /// The whole run.
     pub fn whole(self) -> Pane {
-        Pane { from: 0.0, to: 1.0, ..self }
+        Pane { from: 0.0, to: 1.0, part: None, ..self }
     }
 
     /// The other axis, with the playhead in the middle.
@@ -114,6 +113,14 @@ impl Pane {
         let from = (at - width / 2.0).clamp(0.0, 1.0 - width);
         Pane { axis, from, to: from + width, ..self }
     }
+}
+
+/// Returns the part to zoom in on, while the story is read for the first time. A chart shares the
+/// axis and needs its history, and at the start there is nothing to zoom in on.
+fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
+    let has_begun = session.cursor > session.trace.opening;
+    session.until().filter(|_| has_begun && session.trace.charts.is_empty())?;
+    session.part_range()
 }
 
 /// How wide a page is.

@@ -131,8 +131,14 @@ pub fn still(session: &Rc<Session>, told: Callback<String>) {
             let (from, to) = plan::part(&session);
             let (from, to) = (from.min(event), to.max(event));
             let studio = Studio::new(&session, Size::Slide, from, to)?.like_page();
-            let shot = Shot { event, time: trace.record(event).time, caption: 0, ms: 0 };
-            let said = plan::captions(&session, event).pop().unwrap_or_default();
+            let shot =
+                Shot { event, time: trace.record(event).time, percent: 0, caption: 0, ms: 0 };
+            // A later part may share the event.
+            let is_told = |caption: &Caption| {
+                caption.part.is_empty() || session.part().is_none_or(|it| it.id == caption.part)
+            };
+            let said =
+                plan::captions(&session, event).into_iter().rfind(is_told).unwrap_or_default();
             let happened = plan::happened(trace, event);
             let below = if said.text == happened { String::new() } else { happened };
             let said = Caption { below, ..said };

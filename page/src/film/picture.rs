@@ -14,10 +14,12 @@ use super::plan::{Caption, Shot};
 use crate::address::window;
 use crate::save::{blob, drawing_css};
 use js_sys::{Object, Promise, Reflect};
+use patternscope::draw::Room;
+use patternscope::draw::text::MIN_SIZE;
 use patternscope::session::{Session, Time};
 use patternscope::view::{
     Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, enlarged, fold,
-    lane_height, share_of, spacetime, svg, topology,
+    lane_height, share_of, spacetime, stage, svg, topology,
 };
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -163,7 +165,7 @@ impl Studio {
 
     /// Draws a picture onto the canvas, a part at a time.
     pub async fn draw(&self, shot: Shot, caption: &Caption) -> Result<(), JsValue> {
-        let stage = self.stage(shot);
+        let stage = self.scene(shot, caption).unwrap_or_else(|| self.stage(shot));
         pause(0.0).await;
         let diagram = self.diagram(shot);
         pause(0.0).await;
@@ -191,6 +193,28 @@ impl Studio {
         let (width, height) = self.size.pixels();
         let data = self.context.get_image_data(0.0, 0.0, width.into(), height.into())?;
         Ok(data.data().0)
+    }
+
+    /// Returns the pattern's own scene, if it draws one that can be read at this size.
+    fn scene(&self, shot: Shot, caption: &Caption) -> Option<String> {
+        let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
+        let at = |event: u32, room: Room| {
+            stage::scene(&session.trace, event, room, &session.direction_at(event, caption.part))
+        };
+        let rooms = Room::fitting(wide, high, MIN_SIZE);
+        let mut scene = rooms.into_iter().find_map(|room| at(shot.event, room))?;
+        if shot.percent > 0 {
+            let next = at(shot.event + 1, scene.room)?;
+            scene = stage::frame(&scene, &next, f64::from(shot.percent) / 100.0);
+        }
+        let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
+        let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
+        Some(format!(
+            "<g transform=\"translate({left} {top})\">\
+             <rect width=\"{wide}\" height=\"{high}\" style=\"fill:var(--bg)\"/>\
+             <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
+            stage::to_svg(&scene, &self.css)
+        ))
     }
 
     fn stage(&self, shot: Shot) -> String {

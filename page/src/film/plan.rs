@@ -35,6 +35,8 @@ const END_MS: u32 = 1_000;
 pub struct Caption {
     /// The event.
     pub at: u32,
+    /// The id of the story's part, or `""`.
+    pub part: &'static str,
     /// The title of a part of the story.
     pub title: String,
     /// The rest.
@@ -50,6 +52,8 @@ pub struct Shot {
     pub event: u32,
     /// The moment: at that event, or on the way to the next.
     pub time: Time,
+    /// How far the picture is on the way to the next event, in percent.
+    pub percent: u32,
     /// The number of the caption.
     pub caption: usize,
     /// How long it stands.
@@ -89,6 +93,7 @@ pub fn part(session: &Session) -> (u32, u32) {
     }
     let mut stops = vec![first];
     stops.extend(session.stops().iter().map(|stop| stop.at).filter(|at| *at > first));
+    stops.dedup();
     let now = stops.iter().rposition(|at| *at <= session.cursor).unwrap_or(0);
     let until = |to: usize| Some((stops[to.checked_sub(1)?], *stops.get(to)?));
     let both = || [until(now), until(now + 1)].into_iter().flatten();
@@ -127,7 +132,7 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             let later = if place == here.len() { later } else { 0 };
             let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
             caption = *number;
-            shots.push(Shot { event: at, time, caption, ms });
+            shots.push(Shot { event: at, time, percent: 0, caption, ms });
         }
         let Some(gap) = gaps.get((at - from) as usize) else { continue };
         let whole = trace.record(at + 1).time.since(time).0;
@@ -135,12 +140,13 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         let way = (0..pictures).map(|number| Shot {
             event: at,
             time: Time(time.0 + whole * u64::from(number) / u64::from(pictures)),
+            percent: 100 * (number + 1) / (pictures + 1),
             caption,
             ms: gap / pictures,
         });
         shots.extend(way);
     }
-    shots.push(Shot { event: to, time: trace.record(to).time, caption, ms: END_MS });
+    shots.push(Shot { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
     hurry(&mut shots);
     Plan { captions, shots }
 }
@@ -211,15 +217,17 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
     let mut all = Vec::new();
     for at in 0..=to {
         let record = trace.record(at);
-        let told = stops.iter().find(|stop| stop.at == at);
-        let parts = told.map_or(&[][..], |stop| &stop.parts[..]);
+        let told = stops.iter().filter(|stop| stop.at == at);
+        let parts: Vec<_> = told.flat_map(|stop| &stop.parts).collect();
         let announced = !session.follows() && !record.notes.is_empty();
         let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
-        if parts.is_empty() && (at == 0 || announced || done || !record.breaks.is_empty()) {
+        let is_news = at == 0 || announced || done || !record.breaks.is_empty();
+        // A chapter's parts tell everything that matters in it.
+        if parts.is_empty() && is_news && session.part().is_none() {
             all.push(said(at, "", &happened(trace, at)));
         }
         for part in parts {
-            all.push(said(at, part.title, &part.text));
+            all.push(Caption { part: part.name, ..said(at, part.title, &part.text) });
         }
         let notes = session.notes().iter().filter(|note| note.at == at);
         all.extend(notes.map(|note| said(at, "Note", &note.text)));
@@ -228,7 +236,7 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
 }
 
 fn said(at: u32, title: &str, text: &str) -> Caption {
-    Caption { at, title: title.to_string(), text: text.to_string(), below: String::new() }
+    Caption { at, title: title.to_string(), text: text.to_string(), ..Caption::default() }
 }
 
 /// What happened at an event, and what it broke.
@@ -337,14 +345,16 @@ mod tests {
     #[test]
     fn a_part_leads_to_its_stop() {
         for (link, stretch) in [
-            ("quorum", (0, 1)),
-            ("quorum?at=1", (0, 1)),
-            ("quorum?at=10", (2, 10)),
-            ("quorum?at=11", (10, 11)),
+            ("quorum?seed=1", (0, 1)),
+            ("quorum?seed=1&at=1", (0, 1)),
+            ("quorum?seed=1&at=10", (2, 10)),
+            ("quorum?seed=1&at=11", (10, 11)),
             // A doctor asks: the answers come after it.
-            ("quorum?at=12", (12, 20)),
-            ("quorum?at=20", (12, 20)),
-            ("quorum?at=end", (20, 24)),
+            ("quorum?seed=1&at=12", (12, 20)),
+            ("quorum?seed=1&at=20", (12, 20)),
+            ("quorum?seed=1&at=end", (20, 24)),
+            // In a chapter, two parts may share an event.
+            ("quorum?at=20", (19, 20)),
         ] {
             assert_eq!(part(&open(link)), stretch, "{link}");
         }

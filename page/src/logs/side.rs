@@ -7,7 +7,7 @@ use crate::address::window;
 use crate::diagram::Diagram;
 use crate::later::{Later, Part};
 use crate::motion::Player;
-use crate::stage::Props;
+use crate::stage::{Props, TEXT_PX};
 use crate::widgets::icon::icon;
 use patternscope::lesson::many;
 use patternscope::logs::search::{found, next};
@@ -107,6 +107,7 @@ impl Side {
             player: self.player.clone(),
             inspect: Callback::noop(),
             lanes: self.lanes.clone(),
+            text_px: TEXT_PX,
         };
         let lanes = self.lanes.as_ref().map_or(trace.cast.len(), |lanes| lanes.len());
         let height = lanes.min(BUTTONS_MAX) * 44 + 180;

@@ -24,9 +24,9 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
         RecordKind::Deliver => "arrival",
         RecordKind::Lost => "loss",
         RecordKind::Timer => "timer",
-        RecordKind::Forced => "forced write",
+        RecordKind::Forced => "disk write",
         RecordKind::Command => "command",
-        RecordKind::Fault => "intervention",
+        RecordKind::Fault => "change",
         RecordKind::Fate => "message",
     };
     // The others are a click on “Guarantees” away.

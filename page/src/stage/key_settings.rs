@@ -48,7 +48,8 @@ fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Html {
                 html! {
                     <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
                         disabled={!(least..=most).contains(&next)}
-                        onclick={move |_: MouseEvent| editor.say(next.to_string())}>{ sign }</button>
+                        onclick={move |_: MouseEvent| editor.say(next.to_string())}>
+                        { sign }</button>
                 }
             };
             html! {

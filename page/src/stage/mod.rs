@@ -30,6 +30,8 @@ use yew::prelude::*;
 
 /// About how large the toolbar of what is selected is, and that of a line.
 const TOOLBAR: (f64, f64) = (470.0, 44.0);
+/// The smallest text that a scene should have on a screen, in CSS pixels.
+pub const TEXT_PX: f64 = 13.0;
 /// Cards are at most so many times as large as usual.
 const LARGEST: f64 = 1.5;
 
@@ -45,6 +47,9 @@ pub struct Props {
     /// Whose lanes the diagram shows, when somebody has chosen them.
     #[prop_or_default]
     pub lanes: Option<Rc<[NodeId]>>,
+    /// The size that a scene's smallest text should have at least, in CSS pixels.
+    #[prop_or(TEXT_PX)]
+    pub text_px: f64,
 }
 
 impl Props {
@@ -73,11 +78,12 @@ pub fn Stage(props: &Props) -> Html {
     let line = use_state(|| None::<Knife>);
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), session.link.experiment(), session.cursor);
-    let scene =
-        use_memo((moment, session.direction(), Room::fitting(width, height)), |(.., room)| {
-            session.scene(*room).map(Rc::new)
-        });
-    let fitted = (*scene).clone().filter(|_| measured).map(|it| Fitted::new(it, (width, height)));
+    let rooms = Room::fitting(width, height, props.text_px);
+    let scene = use_memo((moment, session.direction(), rooms), |(.., rooms)| {
+        rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
+    });
+    let fit = |scene| Fitted::new(scene, (width, height), props.text_px);
+    let fitted = (*scene).clone().filter(|_| measured).map(fit);
     let ring_zoom =
         use_memo((Rc::as_ptr(&session.trace), [width, height], scene.is_some()), |_| {
             if scene.is_some() { 1.0 } else { enlarged(&session.trace, (width, height), LARGEST) }

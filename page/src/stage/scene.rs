@@ -2,6 +2,7 @@
 
 use super::animation::{Animation, Handle};
 use crate::widgets::gesture::{Phase, Wishes, use_hands};
+use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};
 use patternscope::session::{Lit, NodeId, Session, Status};
 use patternscope::view::stage::{menu_position, sides_of_line};
@@ -9,8 +10,8 @@ use patternscope::view::{Target, number, words};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A scene is shown at most this many times its own size.
-const SCALE_MAX: f64 = 1.6;
+/// A scene is enlarged until its text is this many times the size that was asked for.
+const ENLARGEMENT_MAX: f64 = 1.7;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
 /// While playing, a transition takes until the next event, but no longer than this.
@@ -27,8 +28,8 @@ pub struct Fitted {
 }
 
 impl Fitted {
-    pub fn new(scene: Rc<Scene>, (width, height): (f64, f64)) -> Fitted {
-        let scale = scene.room.scale_in(width, height).min(SCALE_MAX);
+    pub fn new(scene: Rc<Scene>, (width, height): (f64, f64), text_px: f64) -> Fitted {
+        let scale = scene.room.scale_in(width, height).min(ENLARGEMENT_MAX * text_px / MIN_SIZE);
         let frame = Rect::around(scene.room.area().center(), width / scale, height / scale);
         Fitted { scene, scale, frame }
     }

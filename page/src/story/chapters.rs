@@ -31,7 +31,9 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
         }
     };
     html! {
-        <nav class="chapters" aria-label="Chapters">{ for all.iter().enumerate().map(chapter) }</nav>
+        <nav class="chapters" aria-label="Chapters">
+            { for all.iter().enumerate().map(chapter) }
+        </nav>
     }
 }
 

@@ -11,12 +11,13 @@ use yew::prelude::*;
 
 /// The question that waits: for the reader, or for the run.
 pub fn question(panel: &Panel, question: &Question) -> Html {
-    let name = question.told.name;
-    let option = |(at, text): (usize, &&'static str)| {
+    let (name, order) = (question.told.name, panel.session.option_order(question.puzzle));
+    let option = |(place, at): (usize, usize)| {
         html! {
             <button class="option" data-test="option"
                 onclick={panel.on(Action::Guess(name, Guess::Chose(at)))}>
-                <kbd aria-hidden="true">{ at + 1 }</kbd><span>{ *text }</span>
+                <kbd aria-hidden="true">{ place + 1 }</kbd>
+                <span>{ question.puzzle.options[at] }</span>
             </button>
         }
     };
@@ -27,8 +28,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
                 <p data-test="said">{ "You said: " }<b>{ question.puzzle.options[at] }</b>
                     { ". Play on, and the run will show it." }</p>
             } else {
-                <div class="options">{ for question.puzzle.options.iter().enumerate().map(option) }
-                </div>
+                <div class="options">{ for order.into_iter().enumerate().map(option) }</div>
             }
         </section>
     }

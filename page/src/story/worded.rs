@@ -60,7 +60,7 @@ pub fn Worded(Props { text, panel }: &Props) -> Html {
     }
 }
 
-/// A word in the color of its thing. Pointing at the name of a node marks that node, and vice versa.
+/// A word in the color of its thing. Pointing at a node's name marks the node, and vice versa.
 fn colored(panel: &Panel, word: &Word) -> Html {
     let target = panel.session.trace.node(word.node).map(Target::Node);
     let Stands { enter, leave, class } = panel.stands_for(target);

@@ -146,7 +146,8 @@ const PATTERN: Chapter = Chapter {
             "commit",
             10,
             "Phase 2: commit",
-            "Each node makes its change and unlocks its account. A now has $1,500 and B has $3,500.",
+            "Each node makes its change and unlocks its account. A now has $1,500 and B has \
+             $3,500.",
         )
         .about(BANKS)
         .detailed(

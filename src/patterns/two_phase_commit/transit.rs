@@ -69,18 +69,29 @@ pub(super) fn carried(
     world: &World<TwoPhaseCommit>,
     flights: Flights<'_>,
 ) -> SortedMap<(Tx, NodeId), i64> {
-    let in_flight = || flights.iter().filter(|flight| flight.journey.is_in_flight());
-    let is_cancelled = |of: Tx, to: NodeId| {
-        in_flight().any(|flight| {
-            flight.name.to == to
-                && matches!(flight.message, Message::Compensate { tx, .. } if tx == of)
+    carried_by(lesson, world, &in_flight(flights))
+}
+
+/// Returns the receiver and the content of every message in flight.
+fn in_flight(flights: Flights<'_>) -> Vec<(NodeId, &Message)> {
+    let flying = flights.iter().filter(|flight| flight.journey.is_in_flight());
+    flying.map(|flight| (flight.name.to, &flight.message)).collect()
+}
+
+fn carried_by(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    messages: &[(NodeId, &Message)],
+) -> SortedMap<(Tx, NodeId), i64> {
+    let is_cancelled = |of: Tx, at: NodeId| {
+        messages.iter().any(|(to, message)| {
+            *to == at && matches!(message, Message::Compensate { tx, .. } if *tx == of)
         })
     };
     let mut all = SortedMap::new();
-    for flight in in_flight() {
-        let to = flight.name.to;
-        let Some((tx, change)) = payload(lesson, world, to, &flight.message) else { continue };
-        if !(matches!(flight.message, Message::Move { .. }) && is_cancelled(tx, to)) {
+    for &(to, message) in messages {
+        let Some((tx, change)) = payload(lesson, world, to, message) else { continue };
+        if !(matches!(message, Message::Move { .. }) && is_cancelled(tx, to)) {
             all.insert((tx, to), change);
         }
     }
@@ -93,11 +104,20 @@ pub(super) fn total(
     world: &World<TwoPhaseCommit>,
     flights: Flights<'_>,
 ) -> i64 {
+    total_with(lesson, world, &in_flight(flights))
+}
+
+/// Like [`total`], for messages in flight that are given with their receivers.
+pub(super) fn total_with(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+    messages: &[(NodeId, &Message)],
+) -> i64 {
     let sum = audited(lesson, world);
     if sum == opening(lesson) {
         return sum;
     }
-    let all = carried(lesson, world, flights);
+    let all = carried_by(lesson, world, messages);
     let untracked = all.iter().filter(|((tx, _), _)| !is_tracked(lesson, world, *tx));
     sum + untracked.map(|(_, change)| change).sum::<i64>()
 }

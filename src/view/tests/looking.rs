@@ -217,7 +217,7 @@ fn what_belongs_to_what_is_pointed_at_is_marked() {
         let differs = Some(trace.last() / 2);
         let options = SpacetimeOptions { differs, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, 0, &options);
-        assert_eq!(texts(find(&scene, "differs").expect("drawn")), ["new from here"]);
+        assert_eq!(texts(find(&scene, "differs").expect("drawn")), ["the run changes here"]);
     }
 }
 

@@ -29,11 +29,10 @@ pub(super) fn clinic(set: &Set<'_>, id: NodeId) -> Item {
         let title = Shape::label(frame.at(middle, 35.0), words, 15.0).fill(ink);
         (half.to_vec(), [emblem(frame.at(middle, 15.0)), title])
     } else {
-        let title = Shape::label(frame.at(middle + 6.0, 15.5), letter(id.0), 14.0).fill(ink);
-        (
-            vec![(0.0, roof), (3.0, 7.0), (middle, 0.0)],
-            [emblem(frame.at(middle - 7.0, 15.5)), title],
-        )
+        let words = if width >= 90.0 { name(id) } else { letter(id.0).to_string() };
+        let sign = emblem(frame.at(middle - 3.0 - text::width(&words, 14.0) / 2.0, 15.5));
+        let title = Shape::label(frame.at(middle + 6.0, 15.5), words, 14.0).fill(ink);
+        (vec![(0.0, roof), (3.0, 7.0), (middle, 0.0)], [sign, title])
     };
     let left = outline.iter().map(|(x, y)| frame.at(*x, *y));
     let right = outline.iter().rev().map(|(x, y)| frame.at(width - x, *y));

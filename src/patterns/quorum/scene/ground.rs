@@ -28,7 +28,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let rows = rows(set);
     items.extend(overlaps(set, &rows));
     items.extend(rows.iter().enumerate().map(|(index, it)| row(set, index, it)));
-    if set.layout.room == Room::Wide {
+    if set.layout.is_wide() {
         items.extend(results(set, &rows));
     }
     items
@@ -74,7 +74,7 @@ fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
         Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([hull, label.fill(ink)])
     };
     let mut cells: Vec<Item> = set.nodes().map(cell).collect();
-    if set.layout.room == Room::Wide {
+    if set.layout.is_wide() {
         let first = cells[0].bounds;
         let title = Shape::label(first.at(-16.0, first.height / 2.0), row.title, 14.0);
         cells.push(Item::of_text(row.title, title.anchor(Anchor::End).fill(row.color)));
@@ -158,6 +158,7 @@ fn whereabouts(set: &Set<'_>, id: NodeId) -> Option<Item> {
     let (key, center) = (format!("{short}-{}", id.0), set.layout.cell(id, 0).center());
     Some(match set.layout.room {
         Room::Wide => things::chip(&key, center.offset(0.0, 6.0), long, color, Some(sign)),
+        Room::Presenting => things::chip(&key, center.offset(0.0, 8.0), long, color, None),
         Room::Narrow => Item::of_text(key, Shape::label(center, short, MIN_SIZE).fill(color)),
     })
 }
@@ -172,10 +173,11 @@ fn legend(set: &Set<'_>) -> Option<Item> {
     let wordings = [both, entry(newest)];
     let wordings = &wordings[usize::from(newest == oldest)..];
     let (center, room) = match set.layout.room {
-        Room::Wide if set.layout.clinic(NodeId(0)).width >= 106.0 => return None,
-        Room::Wide if set.requests.earlier_read.is_some() => return None,
-        Room::Wide => (Point::new(520.0, 424.0), 800.0),
         Room::Narrow => (Point::new(180.0, 310.0), 350.0),
+        _ if set.layout.clinic(NodeId(0)).width >= 106.0 => return None,
+        _ if set.requests.earlier_read.is_some() => return None,
+        Room::Wide => (Point::new(520.0, 424.0), 800.0),
+        Room::Presenting => (Point::new(432.0, 340.0), 600.0),
     };
     let text = Shape::label(center, fitting(wordings, room), MIN_SIZE).fill(Color::Soft);
     Some(Item::of_text("legend", text))

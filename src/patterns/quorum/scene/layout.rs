@@ -5,8 +5,8 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::quorum::message::Ask;
 use crate::sim::NodeId;
 
-/// A phone has room for this many clinics.
-const NARROW_MAX: u16 = 9;
+/// The smaller rooms hold this many clinics.
+const SMALL_ROOM_MAX: u16 = 9;
 
 pub(super) struct Layout {
     pub(super) room: Room,
@@ -16,7 +16,12 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(count: u16, room: Room) -> Option<Layout> {
-        (room == Room::Wide || count <= NARROW_MAX).then_some(Layout { room, count })
+        (room == Room::Wide || count <= SMALL_ROOM_MAX).then_some(Layout { room, count })
+    }
+
+    /// Returns whether both coordinators and the titles of the rows are drawn.
+    pub(super) fn is_wide(&self) -> bool {
+        self.room != Room::Narrow
     }
 
     /// Returns the box of a coordinator. A phone has one box for both.
@@ -24,6 +29,8 @@ impl Layout {
         match (self.room, ask) {
             (Room::Wide, Ask::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
             (Room::Wide, Ask::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
+            (Room::Presenting, Ask::Write) => Rect::new(221.0, 4.0, 208.0, 90.0),
+            (Room::Presenting, Ask::Read) => Rect::new(435.0, 4.0, 208.0, 90.0),
             (Room::Narrow, _) => Rect::new(72.0, 42.0, 216.0, 54.0),
         }
     }
@@ -31,6 +38,7 @@ impl Layout {
     pub(super) fn clinic(&self, node: NodeId) -> Rect {
         let (span, widest, gap, top, height) = match self.room {
             Room::Wide => (796.0, 158.0, 12.0, 224.0, 116.0),
+            Room::Presenting => (612.0, 130.0, 10.0, 188.0, 88.0),
             Room::Narrow => (356.0, 90.0, 7.0, 168.0, 70.0),
         };
         let step = (span / f64::from(self.count)).min(widest);
@@ -43,6 +51,7 @@ impl Layout {
         let clinic = self.clinic(node);
         let (margin, pitch, height) = match self.room {
             Room::Wide => (7.0, 30.0, 25.0),
+            Room::Presenting => (4.0, 24.0, 21.0),
             Room::Narrow => (4.0, 20.0, 17.0),
         };
         let inset = if clinic.width > 100.0 { 5.0 } else { 0.0 };
@@ -71,7 +80,7 @@ impl Layout {
     pub(super) fn between(&self, from: NodeId, to: NodeId) -> Track {
         let side = if from < to { 8.0 } else { -8.0 };
         let (start, end) = (self.roof(from).offset(side, 0.0), self.roof(to).offset(-side, 0.0));
-        let rise = if self.room == Room::Wide { -76.0 } else { -52.0 };
+        let rise = if self.is_wide() { -76.0 } else { -52.0 };
         Track::from(start).curve_to(start.offset(0.0, rise), end.offset(0.0, rise), end)
     }
 

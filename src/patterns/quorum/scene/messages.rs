@@ -3,7 +3,7 @@
 use super::chart::{allergies, capitalized, contents, short_version};
 use super::clinic::is_current;
 use super::{NO_QUORUMS, Set, WRITE, color};
-use crate::draw::{Cargo, Color, Flight, Progress, Room, Scene, Track};
+use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::{Ask, Message};
@@ -59,7 +59,7 @@ fn is_aside(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
 /// Messages of a seated request run between its coordinator and a clinic. All others run from
 /// clinic to clinic.
 fn track(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Track {
-    let is_shown = |ask: Ask| set.layout.room == Room::Wide || ask == set.requests.active();
+    let is_shown = |ask: Ask| set.layout.is_wide() || ask == set.requests.active();
     let at_home = |ask: Ask, home: NodeId| {
         is_shown(ask) && set.requests.latest(ask).is_some_and(|request| request.op.at == home)
     };

@@ -25,6 +25,12 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
     let (feet, slot, lines) = match (set.layout.room, ask) {
         (Room::Wide, Ask::Write) => (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3),
         (Room::Wide, Ask::Read) => (Point::new(1e3, 80.0), Rect::new(786.0, 12.0, 172.0, 72.0), 3),
+        (Room::Presenting, Ask::Write) => {
+            (Point::new(32.0, 72.0), Rect::new(71.0, 8.0, 144.0, 72.0), 3)
+        }
+        (Room::Presenting, Ask::Read) => {
+            (Point::new(832.0, 72.0), Rect::new(649.0, 8.0, 144.0, 72.0), 3)
+        }
         (Room::Narrow, Ask::Write) => {
             (Point::new(32.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
         }
@@ -47,7 +53,7 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
         let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
         items.push(things::bubble(&format!("{key}-speech"), slot, words, color, tail));
     }
-    let key = if set.layout.room == Room::Wide { format!("{key}-seat") } else { "seat".into() };
+    let key = if set.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
     items.push(coordinator(set, ask, &key));
     items
 }
@@ -116,7 +122,7 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
     let home = request.map(|request| request.op.at);
     let status = home.map_or(Status::Up, |home| set.shot.status(home));
     let (item, body) = match set.layout.room {
-        Room::Wide => {
+        Room::Wide | Room::Presenting => {
             let place = home.map(|home| format!(" at {}", letter(home.0))).unwrap_or_default();
             let item =
                 things::server(key, frame, &format!("Coordinator{place}"), color(ask), status);

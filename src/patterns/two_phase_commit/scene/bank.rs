@@ -106,11 +106,13 @@ fn building(set: &Set<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) 
 }
 
 fn large(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
-    let (item, hall, base) = building(set, id, [46.0, 44.0]);
+    let roof = if set.layout.room == Room::Wide { 46.0 } else { 42.0 };
+    let (item, hall, base) = building(set, id, [roof, 44.0]);
+    let room = hall.width - 176.0;
     let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
     let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit(112.0);
-    let change = open_change(set, bank, 96.0).map(|words| {
-        let words = Shape::text(hall.at(128.0, 55.0), words, 16.0).bold().fit(96.0);
+    let change = open_change(set, bank, room).map(|words| {
+        let words = Shape::text(hall.at(128.0, 55.0), words, 16.0).bold().fit(room);
         Item::of_text("change", words.fill(Color::Warn))
     });
     let chip = state(set, id).map(|(wordings, color, sign)| {
@@ -156,7 +158,7 @@ fn banknotes(set: &Set<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
 fn small(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
     let (heights, size) = match set.layout.room {
         Room::Wide => ([32.0, 52.0], 26.0),
-        Room::Narrow => ([24.0, 46.0], 19.0),
+        Room::Presenting | Room::Narrow => ([24.0, 46.0], 19.0),
     };
     let (item, hall, base) = building(set, id, heights);
     let room = hall.width - 4.0;

@@ -18,10 +18,12 @@ pub(super) fn coordinator(set: &Set<'_>) -> Item {
     let desk = set.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
     let deal = desk.and_then(|desk| desk.deals.values().next());
     let children = match set.layout.room {
-        Room::Wide => {
-            let row = frame.part(12.0, TITLE_HEIGHT + 13.0, frame.width - 24.0, 26.0);
+        Room::Wide | Room::Presenting => {
+            let gap = (frame.height - TITLE_HEIGHT - 52.0) / 3.0;
+            let row = frame.part(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
             let mut children = deal.map_or_else(|| vec![remark(set, row)], |it| tally(it, row));
-            children.extend(log::tail_or_empty(set, COORDINATOR, row.part(0.0, 46.0, 256.0, 26.0)));
+            let shelf = row.part(0.0, 26.0 + gap, row.width, 26.0);
+            children.extend(log::tail_or_empty(set, COORDINATOR, shelf));
             children
         }
         Room::Narrow => {
@@ -51,7 +53,8 @@ pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
     let is_down = set.shot.status(COORDINATOR) == Status::Down;
     let to = uncredited(set).filter(|_| is_down && set.layout.is_spacious())?;
     let at = set.layout.track(COORDINATOR, to).at(0.2);
-    let at = Point::new(at.x + (at.x - 520.0) * 0.5, at.y);
+    let shift = if set.layout.room == Room::Wide { 0.5 } else { -0.5 };
+    let at = Point::new(at.x + (at.x - set.layout.room.area().center().x) * shift, at.y);
     Some(things::chip("no-credit", at, "No CREDIT arrived", Color::Bad, Some(Sign::Cross)))
 }
 

@@ -9,6 +9,7 @@ use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account
 pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let (feet, slot) = match set.layout.room {
         Room::Wide => (Point::new(60.0, 104.0), Rect::new(104.0, 38.0, 190.0, 56.0)),
+        Room::Presenting => (Point::new(42.0, 92.0), Rect::new(86.0, 30.0, 166.0, 56.0)),
         Room::Narrow => (Point::new(36.0, 62.0), Rect::new(80.0, 2.0, 150.0, 52.0)),
     };
     let speech = speech(set);
@@ -17,8 +18,10 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let mut items = vec![things::person("customer", feet, "Customer", look, mood)];
     if let Some((words, _, color)) = speech {
         items.push(things::bubble("speech", slot, &words, color, Tail::Left));
-        if set.layout.room == Room::Wide {
-            let line = Track::from(Point::new(302.0, 66.0)).line_to(Point::new(378.0, 66.0));
+        if set.layout.room != Room::Narrow {
+            let start = slot.at(slot.width + 8.0, slot.height / 2.0);
+            let end = Point::new(set.layout.coordinator().x - 2.0, start.y);
+            let line = Track::from(start).line_to(end);
             items.push(line.idle("order"));
         }
     }

@@ -7,6 +7,8 @@ use crate::sim::NodeId;
 
 /// A phone has room for this many nodes besides the coordinator.
 const NARROW_MAX: u16 = 5;
+/// A projector has room for this many.
+const PRESENTING_MAX: u16 = 10;
 
 pub(super) struct Layout {
     pub(super) room: Room,
@@ -17,17 +19,23 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(lesson: &TwoPhaseCommit, room: Room) -> Option<Layout> {
         let count = lesson.participants + lesson.coordinators - 1;
-        (room == Room::Wide || count <= NARROW_MAX).then_some(Layout { room, count })
+        let most = match room {
+            Room::Wide => u16::MAX,
+            Room::Presenting => PRESENTING_MAX,
+            Room::Narrow => NARROW_MAX,
+        };
+        (count <= most).then_some(Layout { room, count })
     }
 
     /// Returns whether there are just two banks, drawn at full size.
     pub(super) fn is_spacious(&self) -> bool {
-        self.room == Room::Wide && self.count == 2
+        self.room != Room::Narrow && self.count == 2
     }
 
     pub(super) fn coordinator(&self) -> Rect {
         match self.room {
             Room::Wide => Rect::new(380.0, 14.0, 280.0, 134.0),
+            Room::Presenting => Rect::new(292.0, 6.0, 280.0, 114.0),
             Room::Narrow => Rect::new(78.0, 60.0, 204.0, 68.0),
         }
     }
@@ -36,10 +44,14 @@ impl Layout {
     pub(super) fn node(&self, node: NodeId) -> Rect {
         let place = f64::from(node.0 - 1);
         if self.is_spacious() {
-            return Rect::new(42.0 + 640.0 * place, 222.0, 316.0, 202.0);
+            return match self.room {
+                Room::Presenting => Rect::new(8.0 + 548.0 * place, 152.0, 300.0, 194.0),
+                _ => Rect::new(42.0 + 640.0 * place, 222.0, 316.0, 202.0),
+            };
         }
         let (margin, gap, widest, top, height) = match self.room {
             Room::Wide => (10.0, 12.0, 250.0, 264.0, 164.0),
+            Room::Presenting => (6.0, 8.0, 220.0, 220.0, 126.0),
             Room::Narrow => (1.0, 4.0, 160.0, 192.0, 126.0),
         };
         let column = (self.room.area().width - 2.0 * margin) / f64::from(self.count);
@@ -54,7 +66,7 @@ impl Layout {
             (COORDINATOR, COORDINATOR) => self.arc(self.port(0.0), self.port(1.0), 1.0),
             (COORDINATOR, _) => self.down_to(to),
             _ if self.is_spacious() && from != to => {
-                Track::from(Point::new(358.0, 372.0)).line_to(Point::new(682.0, 372.0))
+                Track::from(self.wall(from, 0.74)).line_to(self.wall(to, 0.74))
             }
             _ => {
                 self.arc(self.roof(from).offset(14.0, 0.0), self.roof(to).offset(-14.0, 0.0), -1.0)
@@ -66,7 +78,7 @@ impl Layout {
         let start = self.port(f64::from(node.0 - 1) / f64::from(self.count - 1));
         if self.is_spacious() {
             let side = if node.0 == 1 { -1.0 } else { 1.0 };
-            let end = Point::new(520.0 + side * 162.0, 324.0);
+            let end = self.wall(node, 0.505);
             let bend = Point::new(start.x + side * 20.0, end.y);
             return Track::from(start).curve_to(start.offset(0.0, 100.0), bend, end);
         }
@@ -81,7 +93,7 @@ impl Layout {
 
     /// Returns a curve that bulges down (`side` 1) or up (−1).
     fn arc(&self, from: Point, to: Point, side: f64) -> Track {
-        let bulge = side * if self.room == Room::Wide { 76.0 } else { 50.0 };
+        let bulge = side * if self.room == Room::Narrow { 50.0 } else { 76.0 };
         Track::from(from).curve_to(from.offset(0.0, bulge), to.offset(0.0, bulge), to)
     }
 
@@ -90,6 +102,12 @@ impl Layout {
         let frame = self.coordinator();
         let spread = if self.is_spacious() { 150.0 } else { frame.width * 0.6 };
         frame.at(frame.width / 2.0 + spread * (share - 0.5), frame.height)
+    }
+
+    /// Returns a point on the wall of one of two banks that faces the other, from its top (0) down.
+    fn wall(&self, node: NodeId, share: f64) -> Point {
+        let frame = self.node(node);
+        frame.at(if node.0 == 1 { frame.width } else { 0.0 }, frame.height * share)
     }
 
     fn roof(&self, node: NodeId) -> Point {

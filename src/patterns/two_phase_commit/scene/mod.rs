@@ -8,11 +8,11 @@ mod layout;
 mod log;
 mod total;
 
-use super::guarantees::{audited, opening, view};
+use super::guarantees::{opening, view};
 use super::message::Note;
 use super::nodes::COORDINATOR;
 use super::record::{Tx, account, money, node};
-use super::{TwoPhaseCommit, Variant};
+use super::{TwoPhaseCommit, Variant, transit};
 use crate::draw::{Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
@@ -23,6 +23,8 @@ struct Set<'s> {
     lesson: &'s TwoPhaseCommit,
     shot: &'s Shot<'s, TwoPhaseCommit>,
     layout: Layout,
+    /// All money in the bank, including money that messages carry.
+    total: i64,
 }
 
 /// Draws a moment, or returns `None` if the room is too small for this many nodes.
@@ -31,7 +33,11 @@ pub(super) fn draw(
     shot: &Shot<'_, TwoPhaseCommit>,
     room: Room,
 ) -> Option<Scene> {
-    let set = Set { lesson, shot, layout: Layout::new(lesson, room)? };
+    let flights = shot.flights();
+    let under_way = flights.iter().filter(|(flight, _)| flight.is_under_way());
+    let under_way: Vec<_> = under_way.map(|(_, sent)| (sent.to, sent.message)).collect();
+    let total = transit::total_with(lesson, shot.world, &under_way);
+    let set = Set { lesson, shot, layout: Layout::new(lesson, room)?, total };
     let mut scene = Scene::new(room);
     set.add_tracks(&mut scene);
     scene.items.extend(customer::items(&set));
@@ -40,7 +46,7 @@ pub(super) fn draw(
     scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));
     scene.items.extend(lesson.backups().map(|id| coordinator::backup(&set, id)));
     scene.items.extend(coordinator::missing_credit(&set));
-    for (flight, sent) in shot.flights() {
+    for (flight, sent) in flights {
         scene.send(flight, set.layout.track(sent.from, sent.to), cargo::cargo(&set, sent.message));
     }
     scene.summary = set.summary();
@@ -50,7 +56,7 @@ pub(super) fn draw(
 impl Set<'_> {
     /// Returns how much money is missing from the bank; negative if there is too much.
     fn missing(&self) -> i64 {
-        opening(self.lesson) - audited(self.lesson, self.shot.world)
+        opening(self.lesson) - self.total
     }
 
     /// Returns whether a participant that is in doubt has begun to ask for the decision.

@@ -34,6 +34,9 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
         Room::Wide => {
             (Rect::new(736.0, 14.0, 288.0, 108.0), "All money in the bank", verdict(set), 17.0)
         }
+        Room::Presenting => {
+            (Rect::new(588.0, 6.0, 270.0, 108.0), "All money in the bank", verdict(set), 17.0)
+        }
         Room::Narrow => {
             let sum = opening(set.lesson) - set.missing();
             let words = amount_within(money(sum), sum, 76.0);
@@ -44,10 +47,10 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
     let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
     let item = things::inset("total", frame, title, border)
         .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), words.fill(ink).counting()]);
-    match set.layout.room {
-        Room::Wide => item.children(bar(set, frame.part(12.0, 36.0, frame.width - 24.0, 24.0))),
-        Room::Narrow => item,
+    if set.layout.room == Room::Narrow {
+        return item;
     }
+    item.children(bar(set, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
 /// Returns the accounts, the money on its way and the money that is gone. A change that is

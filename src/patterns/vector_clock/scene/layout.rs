@@ -11,6 +11,8 @@ const CLUSTER: f64 = 690.0;
 enum Plan {
     /// Two servers side by side, above full-size phones.
     Pair,
+    /// The same for a projector, with the inset between the servers.
+    PresentedPair,
     /// Up to four servers in two columns.
     Square,
     /// Up to six servers in two rows, with the phones above and below.
@@ -69,23 +71,24 @@ impl Layout {
             (Room::Wide, ..=2) => Plan::Pair,
             (Room::Wide, 3..=4) => Plan::Square,
             (Room::Wide, _) => Plan::Rows,
+            (Room::Presenting, ..=2) => Plan::PresentedPair,
             (Room::Narrow, ..=2) => Plan::NarrowPair,
             (Room::Narrow, 3..=4) => Plan::NarrowSquare,
-            (Room::Narrow, _) => return None,
+            (Room::Presenting | Room::Narrow, _) => return None,
         };
         Some(Layout { plan, is_clockwise: lesson.topology != Topology::Full })
     }
 
     pub(super) fn is_wide(&self) -> bool {
-        matches!(self.plan, Plan::Pair | Plan::Square | Plan::Rows)
+        !matches!(self.plan, Plan::NarrowPair | Plan::NarrowSquare)
     }
 
     /// Returns whether servers and phones are drawn at full size.
     pub(super) fn is_spacious(&self) -> bool {
-        self.plan == Plan::Pair
+        matches!(self.plan, Plan::Pair | Plan::PresentedPair)
     }
 
-    /// Returns `wide` in the wide room and `narrow` in the narrow one.
+    /// Returns `narrow` in the narrow room and `wide` in the others.
     pub(super) fn pick<T>(&self, wide: T, narrow: T) -> T {
         if self.is_wide() { wide } else { narrow }
     }
@@ -93,6 +96,7 @@ impl Layout {
     pub(super) fn inset(&self) -> Rect {
         match self.plan {
             Plan::Pair => Rect::new(330.0, 150.0, 380.0, 278.0),
+            Plan::PresentedPair => Rect::new(242.0, 70.0, 380.0, 278.0),
             Plan::Square | Plan::Rows => Rect::new(CLUSTER + 8.0, 81.0, 334.0, 278.0),
             Plan::NarrowPair => Rect::new(4.0, 86.0, 230.0, 148.0),
             Plan::NarrowSquare => Rect::new(66.0, 86.0, 228.0, 148.0),
@@ -103,7 +107,7 @@ impl Layout {
     fn place(&self, id: NodeId) -> (u16, u16) {
         let columns = match self.plan {
             Plan::NarrowPair => 1,
-            Plan::Pair | Plan::Square | Plan::NarrowSquare => 2,
+            Plan::Pair | Plan::PresentedPair | Plan::Square | Plan::NarrowSquare => 2,
             Plan::Rows => 3,
         };
         let (column, row) = (id.0 % columns, id.0 / columns);
@@ -116,6 +120,7 @@ impl Layout {
         let y = |top: f64, bottom: f64| if row == 0 { top } else { bottom };
         match self.plan {
             Plan::Pair => pair(mirror(1040.0)),
+            Plan::PresentedPair => presented_pair(mirror(864.0)),
             Plan::Square => {
                 let (m, top) = (mirror(CLUSTER), y(14.0, 334.0));
                 let (from, to) = (m.point(110.0, top + 42.0), m.point(126.0, top + 42.0));
@@ -169,6 +174,7 @@ impl Layout {
             frame.at(frame.width / 2.0 + dx, if row == 0 { frame.height } else { 0.0 })
         };
         match self.plan {
+            Plan::PresentedPair => straight(a.at(a.width + 1.0, 30.0), b.at(-1.0, 30.0)),
             Plan::Pair | Plan::NarrowSquare if row == to_row => {
                 straight(a.at(a.width + 1.0, a.height / 2.0), b.at(-1.0, b.height / 2.0))
             }
@@ -216,5 +222,15 @@ fn pair(m: Mirror) -> Site {
         speech: Some(m.rect(8.0, 286.0, 116.0, 52.0)),
         comments: Some(m.rect(225.0, 130.0, 104.0, 78.0)),
         ..Site::new(server, phone, m.point(207.0, 210.0), m.point(207.0, 122.0))
+    }
+}
+
+fn presented_pair(m: Mirror) -> Site {
+    let seats = [(52.0, 328.0), (76.0, 171.0), (26.0, 171.0)];
+    let (server, phone) = (m.rect(4.0, 4.0, 232.0, 108.0), m.rect(104.0, 134.0, 134.0, 214.0));
+    Site {
+        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
+        speech: Some(m.rect(1.0, 213.0, 102.0, 52.0)),
+        ..Site::new(server, phone, m.point(171.0, 132.0), m.point(171.0, 114.0))
     }
 }

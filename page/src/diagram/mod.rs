@@ -112,7 +112,7 @@ pub fn Diagram(props: &Props) -> Html {
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
     let show = Callback::from(move |next: Pane| {
-        *memory.borrow_mut() = next;
+        *memory.borrow_mut() = next.held();
         update.force_update();
     });
     let desk = Desk { props: props.clone(), options, pane, show, held };
@@ -176,6 +176,8 @@ impl Desk {
 
     fn pick(&self, Pick { target, at, more }: Pick) {
         let send = &self.props.send;
+        // The window must not move under the pointer.
+        self.show.emit(self.pane);
         match target {
             Some(Target::Event(event)) if more => send.emit(Action::Compare(Some(event))),
             Some(target) => {
@@ -191,6 +193,7 @@ impl Desk {
 
     fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
         let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
+        self.show.emit(self.pane);
         // An arrival is as good as the head of the arrow that leads to it.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {

@@ -2,7 +2,7 @@
 
 use patternscope::lesson::Trace;
 use patternscope::session::Session;
-use patternscope::view::{Axis, least_width, panned, share_of, zoomed};
+use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
 use std::rc::Rc;
 
 /// A page shows about so many events before zooming.
@@ -19,6 +19,8 @@ pub struct Pane {
     run: *const Trace,
     /// The events of the story's part, while the window is fitted to it.
     part: Option<(u32, u32)>,
+    /// Whether the reader has taken over the window. The story gets it back when it plays on.
+    is_held: bool,
 }
 
 impl Pane {
@@ -28,7 +30,8 @@ impl Pane {
         let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
-        Pane { axis, from: 0.0, to, cursor: session.cursor, run, part: None }.near(session)
+        let (cursor, part) = (session.cursor, None);
+        Pane { axis, from: 0.0, to, cursor, run, part, is_held: false }.near(session)
     }
 
     /// The same, moved as little as shows the playhead, if that has moved.
@@ -38,11 +41,12 @@ impl Pane {
         if same {
             return self;
         }
-        let mut next = Pane { cursor: session.cursor, run, ..self };
-        if self.part.is_some() && part_to_follow(session).is_none() {
+        let is_held = self.is_held && !session.playing;
+        let mut next = Pane { cursor: session.cursor, run, is_held, ..self };
+        if self.part.is_some() && part_to_follow(session).is_none() && !is_held {
             next = Pane { from: 0.0, to: page(&session.trace, next.axis), part: None, ..next };
         }
-        if self.run != run {
+        if self.run != run || self.is_held && !is_held {
             next.part = None;
         }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
@@ -53,7 +57,8 @@ impl Pane {
     }
 
     fn near(self, session: &Session) -> Pane {
-        if let Some(part) = part_to_follow(session).filter(|part| self.part != Some(*part)) {
+        let part = part_to_follow(session).filter(|_| !self.is_held);
+        if let Some(part) = part.filter(|part| self.part != Some(*part)) {
             return self.around(&session.trace, part);
         }
         let (at, width) = (self.share(session), self.to - self.from);
@@ -71,6 +76,11 @@ impl Pane {
         let width = ((to - from) * 1.5).max(least_width(trace, self.axis)).min(1.0);
         let from = (from - width * 0.2).clamp(0.0, 1.0 - width);
         Pane { from, to: from + width, part: Some((first, last)), ..self }
+    }
+
+    /// Keeps the story from moving the window.
+    pub fn held(self) -> Pane {
+        Pane { is_held: true, ..self }
     }
 
     /// Returns the events of the story's part, while the window follows it.
@@ -119,7 +129,8 @@ impl Pane {
 /// axis and needs its history, and at the start there is nothing to zoom in on.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
-    session.until().filter(|_| has_begun && session.trace.charts.is_empty())?;
+    let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));
+    session.until().filter(|_| has_begun && !is_studied && session.trace.charts.is_empty())?;
     session.part_range()
 }
 

@@ -8,7 +8,7 @@ use crate::panels;
 const MOMENTS: [(&str, &str); 7] = [
     ("home", "#/"),
     ("the start", "#/quorum"),
-    ("a question", "#/quorum?at=4"),
+    ("a question", "#/quorum?at=12"),
     ("the middle", "#/quorum?at=14"),
     ("a node selected", "#/quorum?at=14&select=B"),
     ("a message selected", "#/quorum?at=14&select=A-B.1"),
@@ -176,7 +176,7 @@ fn the_tab_key_goes_through_home_in_order_and_is_seen() {
 
 #[test]
 fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
-    tour("#/quorum?at=4&select=B", "[data-test=selected]");
+    tour("#/quorum?at=12&select=B", "[data-test=selected]");
 }
 
 /// Who uses the tab key is past the story at once, and sees what leads there.

@@ -5,6 +5,9 @@ use e2e::{Key, Page};
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=algorithm]");
+    if page.attr("[data-test=whole-algorithm]", "aria-expanded").as_deref() == Some("false") {
+        page.click("[data-test=whole-algorithm]");
+    }
     page
 }
 

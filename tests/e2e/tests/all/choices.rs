@@ -109,7 +109,7 @@ fn nothing_of_the_comparison_is_cut_off() {
 
 #[test]
 fn an_open_question_is_not_answered_by_the_comparison() {
-    let page = open("#/quorum?at=4");
+    let page = open("#/quorum?at=12");
     panels::open(&page, "measure");
     page.click("[data-test=variants-run]");
     page.wait_text("[data-test=variants]", "when the open question is answered");
@@ -154,6 +154,7 @@ fn what_was_changed_is_undone_and_redone() {
     let page = Page::open("#/");
     page.click("[data-test=entry-quorum]");
     page.wait_for("[data-test=stage] .node");
+    let start = page.link();
     wait_ways(&page, (false, false)); // before this there is no change of this pattern
     panels::open(&page, "settings");
     page.click("[data-test=crash]");
@@ -168,7 +169,7 @@ fn what_was_changed_is_undone_and_redone() {
     page.wait_until("the crash again", "location.hash.includes('crash.A')");
     wait_ways(&page, (true, true));
     page.press_with(Key::Control, 'z');
-    page.wait_until("the start", "location.hash == '#/quorum'");
+    page.wait_until("the start", &format!("location.hash == {start:?}"));
     wait_ways(&page, (false, true));
     page.press_with(Key::Control, 'z');
     page.click("[data-test=redo]");

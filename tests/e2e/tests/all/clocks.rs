@@ -33,11 +33,11 @@ fn the_same_events_give_one_two_or_three_likes() {
         page.wait_until(
             merge,
             &format!(
-                "JSON.stringify([...document.querySelectorAll('[data-test=stage] .node-number')]
+                "JSON.stringify([...document.querySelectorAll('.scene .node [data-key=count]')]
                  .map((e) => e.textContent)) === JSON.stringify({shown:?})"
             ),
         );
-        assert_eq!(page.count("[data-test=stage] .heart.liked"), 2, "{merge}");
+        assert_eq!(page.count(".scene [data-key^=phone-] [data-key=count]"), 2, "{merge}");
     }
     page.assert_no_console_errors();
 }
@@ -55,11 +55,13 @@ fn a_clock_is_a_row_of_cells_that_light_up() {
 fn clocks_stand_beside_events_and_in_the_address() {
     let page = open("#/vector-clock?at=4");
     assert_eq!(page.count("[data-test=diagram] .clocked"), 0);
+    page.press('0');
     page.press('l');
     page.wait_for("[data-test=diagram] .clocked");
     page.wait_until("the address", "location.hash.includes('clocks=1')");
     page.reload();
     page.wait_for("[data-test=diagram] .clocked");
+    page.press('0');
     let all = texts(&page, "[data-test=diagram] .clocked").join(" ");
     assert!(all.contains("[1, 0]") && all.contains("[0, 1]") && all.contains("[2, 2]"), "{all}");
 }

@@ -23,7 +23,8 @@ const PHONES: [(u32, u32); 3] = [(390, 844), (360, 640), (844, 390)];
 const COVERED: &str = "
     const seen = (css) => [...document.querySelectorAll(css)].filter((one) => {
         const { width, height } = one.getBoundingClientRect();
-        return one.checkVisibility({ visibilityProperty: true }) && width > 0 && height > 0;
+        // A box of one pixel is there for screen readers.
+        return one.checkVisibility({ visibilityProperty: true }) && width > 1 && height > 1;
     });
     const name = (one) => one.dataset.test || one.className || one.tagName;
     const box = (one) => one.getBoundingClientRect();
@@ -279,7 +280,7 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
 /// One event decides what two questions asked, or the answer is jumped over: both are judged.
 #[test]
 fn every_answer_is_judged_whatever_comes_next() {
-    let page = Page::open("#/vector-clock?at=2");
+    let page = Page::open("#/vector-clock?seed=1&at=2");
     let answer = || {
         page.wait_for("[data-test=option]");
         page.click("[data-test=option]");
@@ -293,7 +294,7 @@ fn every_answer_is_judged_whatever_comes_next() {
     // To the end, past whatever shows the next answers.
     page.press(Key::End);
     page.wait_until("both", "document.querySelectorAll('[data-test=answer]').length == 2");
-    page.visit("#/two-phase-commit?at=4");
+    page.visit("#/two-phase-commit?seed=1&at=4");
     answer();
     page.press(Key::End);
     page.wait_text("[data-test=answer]", "your answer");

@@ -147,7 +147,7 @@ fn a_failed_or_empty_recording_is_not_saved() {
 /// What a part tells of has happened when the story stops there.
 #[test]
 fn this_part_is_what_led_to_its_stop() {
-    for (link, from, to) in [("#/quorum?at=20", "12", "20"), ("#/quorum?at=10", "2", "10")] {
+    for (link, from, to) in [("#/quorum?at=19", "12", "19"), ("#/quorum?at=10", "2", "10")] {
         let page = open(link);
         assert_eq!(page.prop("[data-test=film-from]", "value").as_deref(), Some(from), "{link}");
         assert_eq!(page.prop("[data-test=film-to]", "value").as_deref(), Some(to), "{link}");

@@ -21,6 +21,10 @@ fn the_home_page_needs_no_engine() {
 #[test]
 fn a_story_ends_with_what_was_seen_and_what_comes_next() {
     let page = Page::open("#/quorum?at=26");
+    page.wait_text("[data-test=beat-next]", "Next chapter");
+    page.click("[data-test=beat-next]");
+    page.wait_text(".chapters [aria-current]", "3 Where it breaks");
+    page.click("[data-test=last]");
     page.wait_text("[data-test=beat-next]", "What you have seen");
     page.click("[data-test=beat-next]");
     page.wait_for("[data-test=closing]");
@@ -37,7 +41,7 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
     page.back();
     page.wait_for("[data-test=closing]");
     page.back();
-    page.wait_text("[data-test=position]", "event 26 /");
+    page.wait_text("[data-test=position]", "event 41 /");
     page.assert_no_console_errors();
 }
 

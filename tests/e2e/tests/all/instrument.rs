@@ -12,13 +12,20 @@ fn open(link: &str) -> Page {
     page
 }
 
+/// Opens the page with the whole run in the diagram, instead of the story's current part.
+fn open_zoomed_out(link: &str) -> Page {
+    let page = open(link);
+    page.press('0');
+    page
+}
+
 fn wait_event(page: &Page, event: u32) {
     page.wait_text("[data-test=position]", &format!("event {event} /"));
 }
 
 #[test]
 fn pointing_at_a_thing_marks_it_in_every_view() {
-    let page = open("#/quorum?at=12");
+    let page = open_zoomed_out("#/quorum?at=12");
     page.hover("[data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=diagram] .lane[data-target=n1].hovered");
     page.hover("[data-test=beat]:nth-child(3)");
@@ -37,7 +44,7 @@ fn pointing_at_a_thing_marks_it_in_every_view() {
 
 #[test]
 fn two_events_are_compared_in_a_sentence() {
-    let page = open("#/quorum?at=14");
+    let page = open_zoomed_out("#/quorum?at=14");
     page.click("[data-test=diagram] .event[data-target=e9]");
     wait_event(&page, 9);
     page.wait_for("[data-test=diagram] .event.concurrent, [data-test=diagram] .event.after");
@@ -63,7 +70,7 @@ fn concurrent_events_are_said_to_be() {
 
 #[test]
 fn a_cut_is_dragged_and_judged() {
-    let page = open("#/quorum?at=14");
+    let page = open_zoomed_out("#/quorum?at=14");
     page.click("[data-test=cut]");
     page.wait_text("[data-test=cut-words]", "Consistent");
     // The sender's part of the cut goes back before the sending, the receiver's stays.
@@ -82,7 +89,7 @@ fn a_cut_is_dragged_and_judged() {
 
 #[test]
 fn the_diagram_zooms_and_pans() {
-    let page = open("#/quorum?at=14");
+    let page = open_zoomed_out("#/quorum?at=14");
     let ticks = "[...document.querySelectorAll('[data-test=diagram] .tick')]\
                  .map(tick => tick.textContent).join(' ')";
     let whole = page.exec(&format!("return {ticks}"));
@@ -200,7 +207,7 @@ fn the_page_never_scrolls_while_it_plays() {
 
 #[test]
 fn a_question_is_asked_before_it_is_answered() {
-    let page = open("#/quorum?at=1");
+    let page = open("#/quorum?seed=1&at=1");
     panels::open(&page, "inspect");
     page.click("[data-test=play]");
     page.wait_for("[data-test=option]");
@@ -226,7 +233,7 @@ fn a_hint_fits_what_is_pointed_at_and_moves_nothing() {
     page.hover("[data-test=diagram] .event[data-target=e9]");
     page.wait_text("[data-test=hint]", "shift-click another");
     assert_eq!(page.rect("[data-test=diagram] .drawing"), place);
-    page.visit("#/quorum?at=4");
+    page.visit("#/quorum?at=12");
     page.wait_for("[data-test=predict]");
     page.hover("[data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=stage] .node.hovered");

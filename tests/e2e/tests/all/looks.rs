@@ -8,9 +8,10 @@ use serde_json::{Value, json};
 /// One line for everything that is not where it should be.
 const LOOK: &str = include_str!("looks.js");
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];
-const LINKS: [&str; 5] = [
+const LINKS: [&str; 6] = [
     "#/quorum",
-    "#/quorum?at=4",
+    "#/quorum?at=12",
+    "#/quorum?seed=1&at=4",
     "#/quorum?at=14&select=B",
     "#/quorum?at=14&select=A-B.1",
     "#/quorum?n=77&flavour=mint&do=12ms.crash.Z&at=9",
@@ -36,7 +37,12 @@ fn none(wrong: &[String]) {
 /// The rooms of a pattern's page, one after the other where they take turns.
 fn look_at_rooms(page: &Page, where_: &str) -> Vec<String> {
     page.wait_for("[data-test=stage] .node");
-    for part in ["play", "stage", "caption"] {
+    // On a phone, a chapter's text and its Next button replace the caption and the player.
+    let is_compact =
+        page.exec("return !document.querySelector('.transport').checkVisibility()") == true;
+    let parts =
+        if is_compact { ["beat-next", "stage", "story"] } else { ["play", "stage", "caption"] };
+    for part in parts {
         let inside = "top >= 0 && bottom <= innerHeight && bottom - top > 10";
         page.wait_until(
             &format!("`{part}` on the screen at {where_}"),
@@ -141,30 +147,35 @@ fn the_story_and_both_drawings_come_out_on_paper() {
 /// Returns the positions of everything that moves at both moments.
 fn step(page: &Page) -> [Value; 2] {
     let places = "const frame = () => new Promise(requestAnimationFrame);
-        return frame().then(frame).then(() => [...document.querySelectorAll('[data-motion]')]
-            .map((one) => one.getAttribute('transform')))";
-    page.wait_for("[data-test=stage] [data-motion]");
+        return frame().then(frame).then(() =>
+            [...document.querySelectorAll('[data-motion], .scene .letter > .halo')]
+                .map((one) => ['transform', 'x', 'y'].map((name) => one.getAttribute(name))))";
+    page.wait_for("[data-test=stage] .letter");
+    let before = page.text("[data-test=position]");
     page.exec(
         "const request = requestAnimationFrame.bind(window);
          window.frameTime = 0;
          window.requestAnimationFrame = (draw) => request(() => draw(frameTime))",
     );
     page.click("[data-test=forward]");
-    page.wait_text("[data-test=position]", "event 15 /");
-    [page.exec(places), page.exec(&format!("window.frameTime = 700; {places}"))]
+    assert_ne!(page.text("[data-test=position]"), before);
+    [page.exec(places), page.exec(&format!("window.frameTime = 900; {places}"))]
 }
 
 #[test]
 fn a_step_is_at_its_end_at_once_for_who_wants_less_motion() {
-    let page = Page::open("#/quorum?at=14");
-    let [first, last] = step(&page);
-    assert_ne!(first, last, "as a rule a step is seen");
-    page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
-    page.visit("#/quorum?at=14");
-    let [first, last] = step(&page);
-    assert_eq!(first, last);
-    assert_ne!(last, json!([]));
-    assert_eq!(page.exec("return document.getAnimations().length"), 0, "nothing else is animated");
+    for link in ["#/quorum?at=14", "#/version-vector?at=1"] {
+        let page = Page::open(link);
+        let [first, last] = step(&page);
+        assert_ne!(first, last, "as a rule a step is seen: {link}");
+        page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
+        page.visit(link);
+        let [first, last] = step(&page);
+        assert_eq!(first, last, "{link}");
+        assert_ne!(last, json!([]), "{link}");
+        let others = page.exec("return document.getAnimations().length");
+        assert_eq!(others, 0, "nothing else is animated: {link}");
+    }
 }
 
 /// In a frame of a usual size the stage shows cards, the diagram every lane, and nothing is cut.
@@ -175,7 +186,8 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
         page.set_viewport(width, height);
         page.visit("#/quorum?at=14&embed=1");
         let where_ = format!("{width}×{height}");
-        let cards = "document.querySelectorAll('[data-test=stage] .node .node-line').length == 5";
+        let cards =
+            "document.querySelectorAll('[data-test=stage] .node [data-key=chart]').length == 5";
         page.wait_until(&format!("cards at {where_}"), cards);
         let room = "return (({ scrollHeight, clientHeight }) => [scrollHeight, clientHeight])
             (document.querySelector('[data-test=diagram] .room'))";

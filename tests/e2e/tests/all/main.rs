@@ -24,6 +24,7 @@ mod opening;
 mod page;
 mod panels;
 mod pasted;
+mod scenes;
 mod share;
 mod story;
 mod sweeps;

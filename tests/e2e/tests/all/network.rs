@@ -67,21 +67,37 @@ fn a_message_that_has_arrived_is_dropped_when_it_is_sent() {
 fn a_line_across_the_stage_splits_the_network() {
     let page = open(&format!("{WRITE}&at=2"));
     let (x, y, width, height) = page.rect("[data-test=stage]");
-    // From above to below, left of the middle: there E and D stand.
-    let line = ((x + width * 0.36, y + 12.0), (x + width * 0.36, y + height - 14.0));
+    // From above to below, left of the middle: there A and B stand.
+    let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
     page.drag_from_to(line.0, line.1);
     page.wait_text("[data-test=knife]", "|");
     page.click("[data-test=knife-split]");
     page.wait_until("the address", "location.hash.includes('.split.')");
-    page.wait_for("[data-test=stage] .link.cut");
+    page.wait_for("[data-test=stage] [data-key^=cut-]");
+    page.wait_text("[data-test=cuts]", "A, B | C, D, E");
     page.wait_for("[data-test=diagram] .split");
+    page.back();
+    page.wait_gone("[data-test=stage] [data-key^=cut-]");
+    page.drag_from_to(line.0, line.1);
+    page.click("[data-test=knife-there]");
+    page.wait_until("the address", "location.hash.includes('.cut.')");
+    page.wait_text("[data-test=cuts]", "→");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_line_across_a_ring_of_cards_cuts_its_connections() {
+    let page = open("#/version-vector?at=2");
+    let (x, y, width, height) = page.rect("[data-test=stage]");
+    let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));
+    page.drag_from_to(line.0, line.1);
+    page.click("[data-test=knife-split]");
+    page.wait_for("[data-test=stage] .link.cut");
     page.back();
     page.wait_gone("[data-test=stage] .link.cut");
     page.drag_from_to(line.0, line.1);
     page.click("[data-test=knife-there]");
-    page.wait_until("the address", "location.hash.includes('.cut.')");
     page.wait_for("[data-test=stage] .link.cut.one-way");
-    page.assert_no_console_errors();
 }
 
 #[test]

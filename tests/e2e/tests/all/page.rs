@@ -29,8 +29,8 @@ fn from_home_into_the_story_and_back() {
     page.wait_text("[data-test=entry-quorum] strong", "Quorum");
     page.click("[data-test=entry-quorum]");
     page.wait_text("h1", "Quorum");
-    assert_eq!(page.link(), "#/quorum");
-    page.wait_least("[data-test=beat]", 5);
+    page.wait_text(".chapters [aria-current]", "1 The problem");
+    page.wait_count("[data-test=beat]", 4);
     page.wait_least("[data-test=stage] .node", 5);
     page.wait_least("[data-test=diagram] .lane", 5);
     page.click("[data-test=brand]");
@@ -106,14 +106,13 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
 
 #[test]
 fn playing_moves_messages_and_stops_at_a_question() {
-    let page = Page::open("#/quorum?at=1");
+    let page = Page::open("#/quorum?at=11");
     page.click("[data-test=play]");
     page.wait_for("[data-test=predict]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=option]");
     page.wait_text("[data-test=predict]", "You said");
-    let place =
-        "document.querySelector('[data-test=stage] [data-motion]')?.getAttribute('transform')";
+    let place = "document.querySelector('[data-test=stage] .letter > rect')?.getAttribute('y')";
     let before = page.exec(&format!("return {place}"));
     let moved = format!("{place} != {before}");
     page.wait_during("a message move", &moved, || page.click("[data-test=beat-next]"));

@@ -1,5 +1,5 @@
 //! The story as a reader meets it: one part at a time, one button that goes on, and every answer
-//! judged.
+//! judged. With `seed=1` in its link, a default run is told like any other run, not as a chapter.
 
 use e2e::{Key, Page};
 
@@ -82,7 +82,7 @@ fn the_name_of_what_is_selected_leads_to_its_state() {
 /// The answer to a question may come when the next one is asked: it is told all the same.
 #[test]
 fn the_verdict_on_an_answer_outlives_its_question() {
-    let page = Page::open("#/vector-clock");
+    let page = Page::open("#/vector-clock?seed=1");
     page.wait_for("[data-test=stage] .node");
     for event in 0..11 {
         if page.count("[data-test=option]") > 0 {
@@ -102,8 +102,12 @@ fn the_verdict_on_an_answer_outlives_its_question() {
 /// A wrong answer gets its reason, and a run in which it is the right one.
 #[test]
 fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
-    let page = Page::open("#/quorum?at=12");
-    page.click("[data-test=option]:nth-child(2)");
+    let page = Page::open("#/quorum?seed=1&at=12");
+    page.wait_for("[data-test=option]");
+    page.exec(
+        "[...document.querySelectorAll('[data-test=option]')]
+            .find((option) => option.textContent.includes('An old version')).click()",
+    );
     page.wait_for("[data-test=said]");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=answer]", "An old version (your answer)");
@@ -118,15 +122,15 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
 /// the space bar.
 #[test]
 fn a_lecture_is_large_and_led_by_keys() {
-    let page = Page::open("#/quorum?at=12");
+    let page = Page::open("#/quorum?seed=1&at=12");
     for (width, height) in [(1280, 720), (1920, 1080)] {
         page.set_viewport(width, height);
         page.wait_for("[data-test=stage] .node");
         page.press('f');
         page.wait_for("[data-test=lecture] [data-test=option]");
-        page.wait_for("[data-test=lecture] .node-name");
+        page.wait_for("[data-test=lecture] .node text");
         page.wait_for("[data-test=lecture] [data-test=diagram] .event");
-        let sizes = "return ['.telling h2', '.telling > p', '.option', '.node-name']
+        let sizes = "return ['.telling h2', '.telling > p', '.option', '.node text']
             .map((css) => document.querySelector(`.lecture ${css}`))
             .map((one) => parseFloat(getComputedStyle(one).fontSize)
                 * (one.closest('.run')?.currentCSSZoom ?? 1))";
@@ -154,7 +158,7 @@ fn a_lecture_is_large_and_led_by_keys() {
 /// Two answers, a part and a verdict: all of it is seen, and so is the button that goes on.
 #[test]
 fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
-    let page = Page::open("#/quorum?at=11");
+    let page = Page::open("#/quorum?seed=1&at=11");
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.click("[data-test=lecture] [data-test=option]:nth-child(2)");
@@ -185,7 +189,7 @@ fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
 /// The space bar does what the button says, also at the end.
 #[test]
 fn a_lecture_ends_with_what_was_seen() {
-    let page = Page::open("#/quorum?at=26");
+    let page = Page::open("#/quorum?seed=1&at=26");
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.wait_text("[data-test=next-stop]", "What you have seen");
@@ -203,7 +207,7 @@ fn a_lecture_ends_with_what_was_seen() {
 /// The list of parts goes away when it has served, and the focus is where it was.
 #[test]
 fn the_list_of_parts_closes() {
-    let page = Page::open("#/quorum?at=20&select=B");
+    let page = Page::open("#/quorum?seed=1&at=20&select=B");
     page.wait_for("[data-test=stage] .node");
     let closed = "!document.querySelector('.progress details').open
         && document.activeElement.dataset.test == 'beat-count'";

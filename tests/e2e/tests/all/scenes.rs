@@ -1,0 +1,145 @@
+//! Scenes and chapters in the page.
+
+use e2e::{ColorScheme, Key, Page};
+use serde_json::json;
+
+/// The patterns that draw a scene.
+const SCENIC: [&str; 3] = ["vector-clock", "two-phase-commit", "quorum"];
+
+/// Returns the height of the scene's smallest text, in CSS pixels.
+fn smallest_text(page: &Page) -> f64 {
+    page.wait_for(".scene text");
+    let script = "return Math.min(...[...document.querySelectorAll('.scene text')]
+        .map((text) => text.getAttribute('font-size') * text.getScreenCTM().a))";
+    page.exec(script).as_f64().expect("a size")
+}
+
+/// Returns the elements matching `css` that are outside the window or need scrolling to be seen.
+fn out_of_sight(page: &Page, css: &str) -> serde_json::Value {
+    page.exec(&format!(
+        "return [...document.querySelectorAll({css:?})].filter((one) => {{
+             const {{ left, right, bottom }} = one.getBoundingClientRect();
+             const hit = document.elementFromPoint((left + right) / 2, bottom - 3);
+             return !one.contains(hit);
+         }}).map((one) => one.textContent)"
+    ))
+}
+
+#[test]
+fn one_button_leads_from_the_home_page_through_all_chapters() {
+    let page = Page::open_sized("#/", 1366, 650);
+    page.click("[data-test=entry-two-phase-commit]");
+    page.wait_text(".chapters [aria-current]", "1 The problem");
+    let mut titles: Vec<String> = Vec::new();
+    while page.count("[data-test=closing]") == 0 {
+        assert!(titles.len() < 20, "the story does not end: {titles:?}");
+        titles.push(page.text(".telling h2"));
+        assert_eq!(out_of_sight(&page, ".option, [data-test=beat-next]"), json!([]));
+        if page.count("[data-test=option]") > 0 {
+            page.press('1');
+        }
+        if page.text("[data-test=beat-next]") == "Next part" {
+            page.press_with(Key::Shift, Key::Right);
+        } else {
+            page.click("[data-test=beat-next]");
+        }
+        let title = "document.querySelector('.telling h2, .closing h2')?.textContent";
+        let told = titles.last().expect("a title");
+        page.wait_until("the next part", &format!("![undefined, {told:?}].includes({title})"));
+    }
+    assert_eq!(titles.len(), 17, "{titles:?}");
+    page.click("[data-test=brand]");
+    page.wait_text("[data-test=entry-two-phase-commit]", "Done");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_home_page_continues_at_the_furthest_part() {
+    let page = Page::open("#/");
+    page.click("[data-test=entry-quorum]");
+    page.wait_text(".telling h2", "One patient, five charts");
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_text(".telling h2", "A doctor records an allergy");
+    page.click("[data-test=brand]");
+    page.wait_text("[data-test=entry-quorum]", "Part 2 of 18");
+    page.click("[data-test=start]");
+    page.wait_text(".telling h2", "A doctor records an allergy");
+}
+
+#[test]
+fn the_settings_above_the_scene_change_the_run_and_its_verdict() {
+    let page = Page::open("#/quorum");
+    page.wait_text("[data-test=live-verdict]", "3 + 3 > 5");
+    page.click("[data-test=key-r-1]");
+    page.wait_text("[data-test=live-verdict]", "2 + 3 ≤ 5");
+    page.click("[data-test='key-n+1']");
+    page.wait_count("[data-test=stage] .node", 6);
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn scene_text_is_readable_and_answers_are_in_sight_in_every_window() {
+    let page = Page::open("#/");
+    let questions = ["vector-clock?at=3", "two-phase-commit?at=7", "quorum?at=12"];
+    for (width, height) in [(1440, 790), (1366, 650), (1280, 720), (390, 750)] {
+        page.set_viewport(width, height);
+        for link in questions {
+            page.visit(&format!("#/{link}"));
+            let place = format!("{link} at {width}×{height}");
+            assert!(smallest_text(&page) >= 12.99, "{place}: {}", smallest_text(&page));
+            assert_eq!(out_of_sight(&page, ".option"), json!([]), "{place}");
+        }
+    }
+}
+
+#[test]
+fn a_chapter_is_presented_with_large_text_and_the_diagram_on_request() {
+    let page = Page::open_sized("#/quorum?at=12", 1280, 720);
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    page.wait_for("[data-test=lecture] .scene .node");
+    assert!(smallest_text(&page) >= 19.99, "{}", smallest_text(&page));
+    assert_eq!(out_of_sight(&page, ".option, .foot .button"), json!([]));
+    page.press('d');
+    page.wait_for("[data-test=lecture] [data-test=diagram] .event");
+    page.press('2');
+    page.press(' ');
+    page.wait_text("[data-test=lecture] [data-test=answer]", "your answer");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn only_the_running_handler_is_shown_until_the_whole_algorithm_is_opened() {
+    let page = Page::open("#/two-phase-commit?at=8");
+    page.wait_for(".line.now");
+    let shown = "return [...document.querySelectorAll('.listing .line')]
+        .filter((line) => line.checkVisibility()).length";
+    let handler = page.exec(shown).as_u64().expect("a count");
+    page.click("[data-test=whole-algorithm]");
+    let whole = page.exec(shown).as_u64().expect("a count");
+    assert!((2..=9).contains(&handler) && whole > 20, "{handler}, then {whole} lines");
+}
+
+#[test]
+fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
+    let page = Page::open("#/two-phase-commit?at=3");
+    page.wait_text("[data-test=diagram] .arrow-label", "PREPARE");
+    let (_, _, width, _) = page.rect("[data-test=diagram] .lane-line");
+    let [from, to] = [1, 3].map(|n| page.centre(&format!(".diagram .event[data-target=e{n}]")).0);
+    assert!(to - from >= width / 2.0, "the part is {} of {width} px wide", to - from);
+}
+
+#[test]
+fn every_scene_has_a_sentence_for_screen_readers_and_passes_axe() {
+    let page = Page::open("#/");
+    for scheme in [ColorScheme::Light, ColorScheme::Dark] {
+        page.set_color_scheme(scheme);
+        for pattern in SCENIC {
+            page.visit(&format!("#/{pattern}?at=10"));
+            page.wait_for("[data-test=stage] .node");
+            let label = page.attr(".scene", "aria-label").unwrap_or_default();
+            assert!(label.len() > 40 && label.ends_with(['.', '!', '?']), "{label}");
+            assert_eq!(page.axe(), Vec::<String>::new(), "{pattern}, {scheme:?}");
+        }
+    }
+}

@@ -24,7 +24,7 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 patternscope [--json | --mermaid | --shiviz | --svg | --seeds A..B | --variants NAME] <link>
-patternscope --scene [--narrow] <link>
+patternscope --scene [--room NAME] <link>
 patternscope --sweep NAME <pattern>
 patternscope --check NAME <pattern>
 patternscope --grade <exercise> FILE
@@ -41,8 +41,8 @@ patternscope --pages FOLDER [URL]
   --shiviz        a log with vector clocks that ShiViz reads
   --svg           the space-time diagram of the whole run as an SVG picture, the playhead where
                   the link says, or at the end
-  --scene         the scene at the link's moment (at=) as an SVG picture; --narrow lays it out
-                  for a phone
+  --scene         the scene at the link's moment (at=) as an SVG picture
+  --room NAME     the layout of that scene: wide (the default), presenting or narrow
   --seeds A..B    the link once for every seed from A to B, B not included; one JSON line each:
                   seed, metrics, verdicts, digest
   --variants NAME the link once for every value of this parameter, on the same luck, as a table:
@@ -103,7 +103,7 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
 
 fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(), String> {
     let (mut form, mut link, mut args) = (Form::Text, None, args);
-    let mut is_narrow = false;
+    let mut chosen_room = None;
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "--help" | "-h" => return writeln!(out, "{USAGE}").map_err(|e| e.to_string()),
@@ -119,7 +119,7 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
             "--shiviz" => form = Form::Shiviz,
             "--svg" => form = Form::Svg,
             "--scene" => form = Form::Scene(Room::Wide),
-            "--narrow" => is_narrow = true,
+            "--room" => chosen_room = Some(room(args.next())?),
             "--seeds" => form = Form::Seeds(seeds(args.next())?),
             "--variants" => form = Form::Variants(args.next().unwrap_or_default()),
             "--sweep" => form = Form::Sweep(args.next().unwrap_or_default()),
@@ -135,9 +135,9 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
             _ => link = Some(Link::parse(&arg)),
         }
     }
-    if is_narrow {
-        let Form::Scene(room) = &mut form else { return Err("--narrow needs --scene".to_string()) };
-        *room = Room::Narrow;
+    if let Some(chosen) = chosen_room {
+        let Form::Scene(room) = &mut form else { return Err("--room needs --scene".to_string()) };
+        *room = chosen;
     }
     let catalog = catalog();
     if link.is_none() && matches!(&form, Form::Check(name) if name == prove::ALL) {
@@ -158,6 +158,15 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
 fn pages(folder: Option<String>, url: Option<String>) -> Result<(), String> {
     let folder = folder.ok_or("--pages needs the folder of a built page, such as dist")?;
     site::write(Path::new(&folder), url.as_deref())
+}
+
+fn room(name: Option<String>) -> Result<Room, String> {
+    match name.as_deref() {
+        Some("wide") => Ok(Room::Wide),
+        Some("presenting") => Ok(Room::Presenting),
+        Some("narrow") => Ok(Room::Narrow),
+        _ => Err("--room needs wide, presenting or narrow".to_string()),
+    }
 }
 
 fn seeds(text: Option<String>) -> Result<Range<u64>, String> {

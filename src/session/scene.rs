@@ -13,7 +13,8 @@ impl Session {
     /// Returns the scene at this moment as a standalone SVG file, or the ring of cards for a
     /// pattern without a scene. `css` is the text of `static/drawing.css`.
     pub fn scene_svg(&self, room: Room, css: &str) -> String {
-        if let Some(scene) = self.scene(room) {
+        let larger = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
+        if let Some(scene) = self.scene(room).or_else(larger) {
             return stage::to_svg(&scene, css);
         }
         let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };

@@ -56,9 +56,14 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     use_keys(leaves);
     let view = use_state(|| 0);
     let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
-    use_keys(use_callback(switch.clone(), |key: String, switch| {
-        matches!(key.as_str(), "d" | "D").then(|| switch.emit(())).is_some()
-    }));
+    let switches = use_callback(switch.clone(), |key: String, switch| {
+        let mine = matches!(key.as_str(), "d" | "D");
+        if mine {
+            switch.emit(());
+        }
+        mine
+    });
+    use_keys(switches);
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;

@@ -319,6 +319,7 @@ impl Session {
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.done(catalog, self.clock_set(node, offset_us, rate_ppm))
             }
+            Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SetParam(..)
             | Action::Switch(..)
             | Action::Insert(_)
@@ -346,7 +347,7 @@ impl Session {
         (self.from, self.untold) = (self.cursor, 0);
         self.cursor = cursor.min(self.trace.last());
         self.seen = self.seen.max(self.cursor);
-        self.link.at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
+        self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("at="));
         self
     }

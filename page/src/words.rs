@@ -2,7 +2,21 @@
 
 use crate::address::window;
 pub use patternscope::lesson::text::capital;
+use patternscope::lesson::text::split_vectors;
 use patternscope::session::{LocalTime, Time};
+use yew::prelude::*;
+
+/// Renders text so that no vector, such as `[1, 0]`, breaks across lines.
+pub fn prose(text: &str) -> Html {
+    let piece = |(piece, is_vector): (&str, bool)| {
+        if is_vector {
+            html! { <span class="unbroken">{ piece }</span> }
+        } else {
+            html! { piece }
+        }
+    };
+    split_vectors(text).into_iter().map(piece).collect()
+}
 
 /// A time with its unit apart: `20.6 ms`.
 pub fn time(time: Time) -> String {

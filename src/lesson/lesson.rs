@@ -12,6 +12,7 @@ use super::outline::Outline;
 use super::params::{Params, Values};
 use super::phrase::{Phrase, Phrases, find};
 use super::shot::Shot;
+use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
 use super::storyboard::Storyboard;
 use super::study::Study;
@@ -137,6 +138,10 @@ pub trait Lesson: Protocol {
     /// Its exercises, as [`exercise`](super::exercise) reads them.
     fn exercises() -> &'static str {
         ""
+    }
+    /// Plain statements for its verdicts. Without them, verdicts quote titles and labels.
+    fn statements() -> Statements {
+        Statements::default()
     }
     /// Its what-ifs: every claim, every mistake.
     fn presets() -> &'static [Preset];
@@ -375,6 +380,10 @@ pub trait AnyLesson: Sync {
     fn exercises(&self) -> &'static str {
         ""
     }
+    /// Its [statements](Lesson::statements).
+    fn statements(&self) -> Statements {
+        Statements::default()
+    }
     /// Its what-ifs.
     fn presets(&self) -> &'static [Preset];
     /// Its [chapters](Lesson::storyboard).
@@ -490,6 +499,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn exercises(&self) -> &'static str {
         L::exercises()
+    }
+
+    fn statements(&self) -> Statements {
+        L::statements()
     }
 
     fn presets(&self) -> &'static [Preset] {

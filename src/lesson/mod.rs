@@ -37,6 +37,7 @@ pub mod sample;
 pub mod shiviz;
 mod shot;
 mod spelling;
+pub mod statement;
 pub mod story;
 pub mod storyboard;
 pub mod study;

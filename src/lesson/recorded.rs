@@ -9,6 +9,7 @@ use super::dials::Dials;
 use super::inspect::{Card, Lasting};
 use super::metric::Costs;
 use super::outline::Outline;
+use super::statement::Statements;
 use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
 use super::tree::{Detail, Tree};
 use super::wait::Waits;
@@ -90,6 +91,7 @@ impl Recorded {
             metrics: Vec::new(),
             end: End::Quiet,
             opening: 0,
+            statements: Statements::default(),
             entrances: vec![0; nodes],
             stage: Box::new(Unseen(nodes)),
             cache: Cache::new(self.keepers),

@@ -231,6 +231,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             keepers,
             later,
             with_story: self.lesson.opens_with_story(),
+            statements: L::statements(),
         };
         self.book.close(closed, Box::new(self.play))
     }

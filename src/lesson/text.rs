@@ -77,6 +77,24 @@ pub fn many(count: impl Into<u64>, what: &str) -> String {
     }
 }
 
+/// Splits `text` into pieces, each with whether it is a vector such as `[1, 0]` that must stay on
+/// one line. A vector that is too long for a narrow column counts as ordinary text.
+pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
+    const LENGTH_MAX: usize = 36;
+    let (mut pieces, mut start) = (Vec::new(), 0);
+    for (close, _) in text.match_indices(']') {
+        let Some(open) = text[start..close].rfind('[').map(|at| start + at) else { continue };
+        let vector = &text[open..=close];
+        if vector.chars().count() <= LENGTH_MAX {
+            pieces.extend([(&text[start..open], false), (vector, true)]);
+            start = close + 1;
+        }
+    }
+    pieces.push((&text[start..], false));
+    pieces.retain(|(piece, _)| !piece.is_empty());
+    pieces
+}
+
 /// With a capital at its beginning, if that is a letter of Latin-1. Symbols such as φ stay what
 /// they are, and the page needs no table of all scripts.
 pub fn capital(text: &str) -> String {

@@ -11,6 +11,7 @@ use super::metric::{Costs, Metric};
 use super::outline::Outline;
 use super::recorded::Kept;
 use super::shot::Direction;
+use super::statement::Statements;
 use super::tree::{Detail, Tree};
 use super::wait::Waits;
 use crate::draw::{Room, Scene};
@@ -382,6 +383,7 @@ pub struct Trace {
     pub(super) stage: Box<dyn Stage>,
     pub(super) cache: Cache,
     pub(super) waits: Waits,
+    pub(super) statements: Statements,
     /// What is there only of a run that was read from a log.
     pub(super) recorded: Option<Kept>,
 }
@@ -428,6 +430,11 @@ impl Trace {
     pub fn title_of(&self, name: &'static str) -> &'static str {
         let verdict = self.verdicts.iter().find(|verdict| verdict.name == name);
         verdict.map_or(name, |verdict| verdict.title)
+    }
+
+    /// Returns the pattern's plain statements for its verdicts.
+    pub fn statements(&self) -> Statements {
+        self.statements
     }
 
     /// When a letter arrived or was lost; when it was due, if it is still open.

@@ -38,6 +38,13 @@ struct Trial {
     outcome: Option<Outcome>,
 }
 
+impl Trial {
+    fn cures(&self, verdict: &Verdict) -> bool {
+        let cell = self.outcome.as_ref().and_then(|outcome| outcome.guarantee(verdict));
+        cell.is_some_and(|cell| cell.tone == Tone::Good)
+    }
+}
+
 impl Blame {
     /// Plans the runs for the lines that are `off` in `session`; none if no guarantee breaks.
     pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> Blame {
@@ -86,6 +93,12 @@ impl Blame {
         }
     }
 
+    /// Returns the id of a line with which the run keeps the guarantee of `verdict`.
+    pub(super) fn culprit(&self, verdict: &Verdict) -> Option<&'static str> {
+        let mut singles = self.trials.iter().filter(|trial| trial.lines.len() == 1);
+        singles.find(|trial| trial.cures(verdict)).map(|trial| trial.lines[0])
+    }
+
     /// Returns the broken guarantee to show for `line`: one that the line is to blame for if there
     /// is one, preferably the one that the rule exists for. If several rules are off, a guarantee
     /// that has nothing to do with this line is left out.
@@ -100,13 +113,13 @@ impl Blame {
 }
 
 impl Cause {
-    /// Returns the end of the sentence "The guarantee breaks at event 7".
+    /// Returns the text that follows "A doctor saw an outdated chart at event 7".
     pub fn words(self, line: &Line) -> String {
         let number = &line.number;
         match self {
-            Cause::ThisRule => format!(" without line {number}."),
-            Cause::OtherRules => format!(", and it breaks with only line {number} back on, too."),
-            Cause::NoRule => ", and it breaks with every rule on, too.".to_string(),
+            Cause::ThisRule => format!(". With line {number} on, this does not happen."),
+            Cause::OtherRules => format!(". This also happens with only line {number} back on."),
+            Cause::NoRule => ". This also happens with every rule on.".to_string(),
             Cause::Unknown => ".".to_string(),
         }
     }

@@ -2,8 +2,9 @@
 
 use super::Session;
 use super::progress::Progress;
-use crate::lesson::exercise::{Attempt, Words};
-use crate::lesson::{Link, Param, Value};
+use crate::lesson::exercise::{Allowed, Attempt, Exercise, Words};
+use crate::lesson::trace::{RecordKind, Source};
+use crate::lesson::{Catalog, Link, Param, Value};
 
 /// The origin of the interventions and settings in an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -127,11 +128,60 @@ impl Session {
         Some(exercise.run(&Link { params, acts, skips, at, ..self.link.clone() }))
     }
 
+    /// Takes back everything that was done in the exercise, and rewinds to its opening.
+    pub(super) fn restarted(&self, catalog: &Catalog) -> Session {
+        let Some(link) = self.begun_again() else { return self.clone() };
+        let next = self.rerun(catalog, link);
+        let opening = next.opening();
+        next.moved(opening)
+    }
+
+    /// Returns the event that this link shows if it has no `at`.
+    ///
+    /// An untouched exercise opens after its setup. A hand-in does not, so stored hand-ins keep
+    /// their moment. Neither does a link with notes, which may stand at earlier events.
+    pub(super) fn opening(&self) -> u32 {
+        let is_untouched = |exercise: &&Exercise| {
+            self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
+        };
+        let setup = self.exercise.as_deref().filter(is_untouched).map(|it| self.end_of_setup(it));
+        setup.unwrap_or(0).max(self.trace.opening)
+    }
+
+    /// Returns the last event of the given interventions, and of the messages and disk writes that
+    /// they cause. If the learner may inject faults, the given commands are there to be interfered
+    /// with, so the setup ends before the first of them.
+    fn end_of_setup(&self, exercise: &Exercise) -> u32 {
+        let trace = &self.trace;
+        let is_fault = |allowed: &Allowed| {
+            allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
+        };
+        let may_interfere = exercise.may.iter().any(is_fault);
+        let is_given = |act: u32| matches!(trace.acts[act as usize].source, Source::Given(_));
+        let mut setup: Vec<u32> = Vec::new();
+        for (event, record) in (0..).zip(&trace.records) {
+            let belongs = match record.kind {
+                RecordKind::Command if may_interfere => break,
+                RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
+                    record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
+                }
+                // An order about a message acts on the run later, and shows nothing by itself.
+                RecordKind::Fate => false,
+                _ => record.act.is_some_and(is_given),
+            };
+            if belongs {
+                setup.push(event);
+            }
+        }
+        setup.last().copied().unwrap_or(0)
+    }
+
     /// The same run without its exercise, to be played with freely.
     pub(super) fn set_free(&self) -> Link {
         let Link { given, acts, .. } = self.link.clone();
         let acts = given.into_iter().chain(acts).collect();
         let (exercise, goal, may, task) = (None, None, None, None);
-        Link { acts, given: Vec::new(), exercise, goal, may, task, ..self.link.clone() }
+        let at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
+        Link { acts, given: Vec::new(), at, exercise, goal, may, task, ..self.link.clone() }
     }
 }

@@ -101,7 +101,7 @@ impl Session {
     pub(super) fn looked(mut self) -> Session {
         let last = self.trace.last();
         self.link = seen(&self.trace, self.link);
-        (self.cursor, self.from) = (self.trace.opening, self.trace.opening);
+        (self.cursor, self.from) = (self.opening(), self.opening());
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
         self.untold = 0;
         self.complaints.clear();

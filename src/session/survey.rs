@@ -10,11 +10,12 @@
 mod table;
 mod tally;
 
+use crate::lesson::statement::violation_by_title;
 use crate::lesson::{
     AnyLesson, Figures, Kind, Link, Param, Params, Plot, Spacing, Summary, Sweep, Theory, Value,
     Values,
 };
-use crate::sim::sorted::SortedMap;
+use crate::sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
 
@@ -76,6 +77,18 @@ pub struct SurveyRow {
     link: Link,
     /// The seeds that were run, from one to another.
     made: Vec<(u32, u32)>,
+}
+
+/// A guarantee that is broken in some runs of a survey.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The plain statement of what happened.
+    pub statement: String,
+    /// Number of runs in which it happened.
+    pub count: u32,
+    /// One of those runs.
+    pub example: Link,
 }
 
 /// Runs to be made: of which row, of what, and with which seeds.
@@ -182,6 +195,22 @@ impl Survey {
     /// Every row of every line.
     pub fn rows(&self) -> impl Iterator<Item = &SurveyRow> {
         self.lines.iter().flat_map(|line| &line.rows)
+    }
+
+    /// Returns the guarantees that are broken in any row, the most frequent first.
+    pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<Finding> {
+        let mut all: Vec<Finding> = Vec::new();
+        for row in self.rows() {
+            for (title, &(count, seed)) in &row.broken {
+                let statement = violation_by_title(lesson, title);
+                match all.iter_mut().find(|known| known.statement == statement) {
+                    Some(known) => known.count += count,
+                    None => all.push(Finding { statement, count, example: row.link(seed) }),
+                }
+            }
+        }
+        sort_by_key(&mut all, |finding| u32::MAX - finding.count);
+        all
     }
 
     /// The share of runs made, from 0 to 1.

@@ -2,6 +2,7 @@
 
 mod exercises;
 mod hands;
+mod verdicts;
 
 use super::*;
 use crate::patterns::catalog;

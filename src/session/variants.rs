@@ -15,6 +15,7 @@ mod values;
 use super::pointer;
 use crate::lesson::act;
 use crate::lesson::document::end_word;
+use crate::lesson::statement::violation_by_title;
 use crate::lesson::trace::{Planned, Source, Standing, Trace, Verdict};
 use crate::lesson::{AnyLesson, Group, Kind, Link, Param, Params, Tone, Value, Values, figure};
 use crate::sim::sorted::sort_by_key;
@@ -222,6 +223,35 @@ impl Variants {
         let mut lines: Vec<Line> = keys.into_iter().map(|key| self.line(key)).collect();
         sort_by_key(&mut lines, |line| !line.differs);
         lines
+    }
+
+    /// Returns a sentence for each guarantee that is broken with some value, those that depend on
+    /// the value first. Returns none until every run is made.
+    pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<String> {
+        if self.done() < self.all.len() {
+            return Vec::new();
+        }
+        let (mut some, mut every) = (Vec::new(), Vec::new());
+        for line in self.lines().iter().filter(|line| line.topic == Topic::Guarantee) {
+            let cells = self.all.iter().zip(&line.cells);
+            let broken =
+                cells.filter(|(_, cell)| cell.as_ref().is_some_and(|it| it.tone == Tone::Bad));
+            let values: Vec<&str> = broken.map(|(variant, _)| variant.value.as_str()).collect();
+            let (label, statement) = (self.label, violation_by_title(lesson, &line.label));
+            match values.as_slice() {
+                [] => {}
+                all if all.len() == self.all.len() => {
+                    every.push(format!("With every value, {statement}."));
+                }
+                [one] => some.push(format!("With {label} set to {one}, {statement}.")),
+                [first @ .., last] => {
+                    let first = first.join(", ");
+                    some.push(format!("With {label} set to {first} or {last}, {statement}."));
+                }
+            }
+        }
+        some.extend(every);
+        some
     }
 
     fn line(&self, key: &(Topic, String)) -> Line {

@@ -1,6 +1,8 @@
 //! How a guarantee stands at the event that is looked at. The end of the run is not told early.
 
 use super::Session;
+use super::blame::Blame;
+use crate::lesson::text::capital;
 use crate::lesson::trace::{Standing, Verdict};
 
 /// The sign beside a guarantee.
@@ -25,29 +27,75 @@ pub struct Now {
     pub event: Option<u32>,
 }
 
+/// A broken guarantee, as the banner above the scene reports it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Violation {
+    /// The plain statement of what happened.
+    pub headline: String,
+    /// The run's own reason, as a sentence.
+    pub reason: String,
+    /// The event that broke the guarantee.
+    pub event: u32,
+    /// The reason why these settings do not promise the guarantee, if they do not.
+    pub unpromised: Option<String>,
+    /// The id of a line that is off, if the run keeps the guarantee with that line on.
+    pub culprit: Option<&'static str>,
+}
+
 impl Session {
+    /// Returns the most important guarantee that is broken at the cursor. One that a rule is to
+    /// blame for comes first. Chapters and exercises report violations in their own words.
+    pub fn violation(&self, blame: &Blame) -> Option<Violation> {
+        if self.part().is_some() || self.exercise.is_some() {
+            return None;
+        }
+        let statements = self.trace.statements();
+        let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
+            Standing::Broken(event, why) if *event <= self.cursor => Some((verdict, *event, why)),
+            _ => None,
+        });
+        let (verdict, event, why) = broken.min_by_key(|(verdict, ..)| {
+            (blame.culprit(verdict).is_none(), statements.rank(verdict.name))
+        })?;
+        Some(Violation {
+            headline: statements.headline(verdict),
+            reason: format!("{}.", capital(why.trim_end_matches('.'))),
+            event,
+            unpromised: verdict.promised.clone().err(),
+            culprit: blame.culprit(verdict),
+        })
+    }
+
     /// How `verdict` stands at the cursor.
     pub fn stands(&self, verdict: &Verdict) -> Now {
         let over = self.cursor == self.trace.last();
         let reached = |event: u32| event <= self.cursor;
+        let statements = self.trace.statements();
+        let happened = |or: &str| capital(statements.happened(verdict.name).unwrap_or(or));
+        let absent = |or: &str| capital(statements.absent(verdict.name).unwrap_or(or));
+        let not_yet = |or: &str| match statements.absent(verdict.name) {
+            Some(absent) => format!("{} yet", capital(absent)),
+            None => or.to_string(),
+        };
         let (sign, words, event) = match (&verdict.standing, verdict.when) {
             (Standing::Broken(event, why), _) if reached(*event) => {
                 (Sign::Broken, why.clone(), Some(*event))
             }
             (Standing::Reached(event), _) if reached(*event) => {
-                (Sign::Holds, "Reached".to_string(), Some(*event))
+                (Sign::Holds, happened("Reached"), Some(*event))
             }
             // One run need not reach it; only a promise that it always does could be broken.
-            (Standing::NeverReached, _) if over => (Sign::Open, "Not in this run".into(), None),
-            (_, "sometimes") => (Sign::Open, "Not reached yet".into(), None),
+            (Standing::NeverReached, _) if over => (Sign::Open, absent("Not in this run"), None),
+            (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
             (Standing::Unjudged(why), _) if over => {
-                (Sign::Open, format!("Nobody can say: {why}"), None)
+                (Sign::Open, format!("This run cannot be judged: {why}"), None)
             }
-            (Standing::Held, "finally") if over => (Sign::Holds, "Holds at the end".into(), None),
+            (Standing::Held, "finally") if over => (Sign::Holds, absent("Holds at the end"), None),
             (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
             (Standing::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
-            _ if over => (Sign::Holds, "Held at every event".into(), None),
-            _ => (Sign::Holds, "Holds so far".into(), None),
+            _ if over => (Sign::Holds, absent("Held at every event"), None),
+            _ => (Sign::Holds, not_yet("Holds so far"), None),
         };
         Now { sign, words, event }
     }

@@ -31,6 +31,7 @@ fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
 fn marks(list: &str) -> Vec<String> {
     let verdict = |row: &Row| match row.reason.as_str() {
         "" => "yes".to_string(),
+        "no doctor has seen an outdated chart yet" => "not broken".to_string(),
         reason => reason.split(':').next().unwrap_or_default().to_string(),
     };
     let rows = rows_of(EXERCISE, list);

@@ -81,7 +81,7 @@ fn hand_ins_are_marked_as_people_paste_them() {
     let row = |line: u32, name: &str, solved: bool, used: Option<u32>, reason: &str, same| {
         (line, name.to_string(), solved, used, reason.to_string(), same)
     };
-    let unbroken = "not broken: A read returns the latest confirmed write, or a newer one";
+    let unbroken = "no doctor has seen an outdated chart yet";
     assert_eq!(
         rows.iter().map(short).collect::<Vec<_>>(),
         [

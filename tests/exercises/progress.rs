@@ -126,3 +126,15 @@ fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
         }
     }
 }
+
+#[test]
+fn every_exercise_opens_unsolved_with_a_statement_of_its_own() {
+    for listed in catalog().listed() {
+        for exercise in declared(listed.about.name, listed.exercises) {
+            let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
+            assert!(start.link.same_experiment(&exercise.start), "{} is untouched", exercise.id);
+            let missing = start.attempt().and_then(|attempt| attempt.missing).expect(&exercise.id);
+            assert!(!missing.contains('“'), "{} quotes a title or label: {missing}", exercise.id);
+        }
+    }
+}

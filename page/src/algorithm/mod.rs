@@ -150,7 +150,7 @@ impl Listing {
 }
 
 /// The rules that somebody has switched off; what is off by default is none of them.
-fn off(session: &Session) -> Vec<&Line> {
+pub fn off(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
 }

@@ -5,9 +5,10 @@ use super::{is_named, off};
 use crate::address::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::scroll::show;
+use crate::words::{capital, prose};
 use crate::workers::{self, Job};
 use patternscope::lesson::algorithm::{Line, Rule};
-use patternscope::lesson::trace::Standing;
+use patternscope::lesson::trace::{Standing, Verdict};
 use patternscope::lesson::{Checked, Counterexample, Found, Link, many};
 use patternscope::patterns::catalog;
 use patternscope::session::blame::{Blame, Cause};
@@ -109,6 +110,7 @@ impl Component for Without {
         let (named, others): (Vec<_>, Vec<_>) = lines.partition(|it| is_named(&panel.session, it));
         html! {
             <>
+                { nothing_broken(panel) }
                 { for named.into_iter().chain(others).map(|line| self.without(ctx, line)) }
                 { self.figures(panel) }
             </>
@@ -142,7 +144,7 @@ impl Without {
         let Some(rule) = line.rule else { return html! {} };
         let panel = ctx.props();
         let session = &panel.session;
-        let alone = off(session).len() == 1;
+        let statements = session.trace.statements();
         // The end of the run would give the answer away.
         let blamed = self.blame.shown(line, &session.trace.verdicts).filter(|_| !session.asked());
         let shown = blamed.map(|(verdict, _)| verdict);
@@ -160,13 +162,12 @@ impl Without {
                     Standing::Broken(event, _) => Some((verdict, event)),
                     _ => None,
                 }) {
-                    <p><b class="tone-bad">{ format!("✗ {}", verdict.title) }</b>{ " breaks at " }
-                        { go_to(panel, event) }{ without }</p>
+                    <p data-test="without-broken">
+                        <b class="tone-bad">{ "✗ " }{ statements.headline(verdict) }</b>
+                        { " at " }{ go_to(panel, event) }{ without }</p>
                 } else if session.asked() {
                     <p>{ "The story asks about this moment. Answer it to see what the missing \
                         line changes." }</p>
-                } else if alone && !solves {
-                    <p>{ format!("This run does not need line {}.", line.number) }</p>
                 }
                 <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
                     { rule.why }</p>
@@ -222,10 +223,30 @@ impl Without {
     }
 }
 
+/// Says that the run breaks no guarantee, unless that would answer a question or an exercise.
+fn nothing_broken(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let is_broken = |verdict: &Verdict| matches!(verdict.standing, Standing::Broken(..));
+    if session.asked() || session.exercise.is_some() || session.trace.verdicts.iter().any(is_broken)
+    {
+        return html! {};
+    }
+    let rules = match off(session).as_slice() {
+        [line] => format!("line {}", line.number),
+        lines => format!("{} rules", lines.len()),
+    };
+    html! {
+        <p data-test="nothing-broken">
+            <b>{ format!("No guarantee is broken in this run, even with {rules} off.") }</b></p>
+    }
+}
+
 /// What the search for the shortest run has found.
 fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
     let lesson = catalog().get(pattern);
-    let guarantee = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
+    let title = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
+    let statements = lesson.map(|lesson| lesson.statements()).unwrap_or_default();
+    let headline = capital(&statements.violation(rule.breaks, title));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
         Some(Found::Broken(shown)) => {
@@ -240,8 +261,8 @@ fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
             html! {
                 <div class="shortest">
                     <p data-test="shortest-found">
-                        { format!("“{guarantee}” can break in {count}: {why}. The run has a small \
-                            cluster and settings of its own.") }
+                        { prose(&format!("{headline}: {why}. The shortest such run takes {count}, \
+                            with a small cluster and settings of its own.")) }
                     </p>
                     if let Some((link, event)) = run {
                         <p><a class="button small" data-test="shortest-run"

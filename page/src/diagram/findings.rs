@@ -90,7 +90,7 @@ fn clocks(said: &Clocks) -> Html {
     };
     html! {
         <p role="status" data-test="clock-words">
-            <b>{ "Clocks. " }</b>{ &said.verdict }{ " " }
+            <b>{ "Clocks. " }</b>{ crate::words::prose(&said.verdict) }{ " " }
             <span class={classes!("accord", class)}>
                 { sign.map(icon).unwrap_or_default() }{ &said.record }
             </span>

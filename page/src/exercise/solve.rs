@@ -8,7 +8,7 @@ use crate::panels::field::field;
 use crate::progress::{change, progress};
 use crate::save::copy;
 use crate::widgets::icon::icon;
-use crate::words::{capital, time};
+use crate::words::{capital, prose, time};
 use patternscope::lesson::exercise::{Allowed, Attempt, Exercise, Least, noun};
 use patternscope::lesson::trace::{Planned, Source};
 use patternscope::lesson::{Link, exercise};
@@ -30,12 +30,17 @@ pub fn Solve(panel: &Panel) -> Html {
     html! {
         <>
             <div class="telling exercise" data-test="exercise">
+                <div class="exercise-verdict" role="status">
+                    { verdict(attempt, &done) }
+                    if let Some(why) = &session.refused {
+                        <p class="notice warn" role="alert" data-test="refused">
+                            <span>{ capital(why) }{ ". Nothing was changed." }</span></p>
+                    }
+                </div>
                 { heading(panel, exercise) }
-                if let Some(why) = &session.refused {
-                    <p class="notice warn" role="alert" data-test="refused">
-                        <span>{ capital(why) }{ ". Nothing was changed." }</span></p>
+                if solved {
+                    { explanation(panel, exercise, attempt.spent.count) }
                 }
-                <div role="status">{ verdict(panel, exercise, attempt, done.is_empty()) }</div>
                 { budget(panel, exercise, attempt) }
                 if !done.is_empty() {
                     <h3>{ "What you have done" }</h3>
@@ -190,49 +195,55 @@ fn settings(panel: &Panel, exercise: &Exercise) -> Html {
     html! { <div class="may-set">{ for all.map(|param| field(panel, param)) }</div> }
 }
 
-fn verdict(panel: &Panel, exercise: &Exercise, attempt: &Attempt, is_untouched: bool) -> Html {
+/// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
+fn verdict(attempt: &Attempt, done: &[(u32, &Planned)]) -> Html {
     let used = attempt.spent.count;
     match &attempt.missing {
         None => html! {
-            <section class="verdict as-said" data-test="solved">
-                <h3>{ icon("check") }{ format!(" Solved with {}", interventions(used)) }</h3>
-                if panel.session.is_borrowed_solution(&progress()) {
-                    <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
-                        it does not count as your progress. Choose Start again to solve the \
-                        exercise yourself." }</p>
-                }
-                { broken(panel) }
-                if let Some(Least { count, proved }) = fewest(exercise).filter(|_| used > 1) {
-                    <p class="soft">{ match (used.cmp(&count), proved) {
-                        (std::cmp::Ordering::Less, _) =>
-                            format!("Fewer than anybody has needed so far: the best was {count}."),
-                        (std::cmp::Ordering::Equal, true) => "It cannot be done with fewer: the \
-                            engine has tried every order of events.".to_string(),
-                        (std::cmp::Ordering::Equal, false) => "No solution with fewer is known."
-                            .to_string(),
-                        (std::cmp::Ordering::Greater, _) => format!("It can be done with {count}."),
-                    } }</p>
-                }
-                if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
-                    <Fewer link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
-                        count={used - 1} />
-                }
-                if !exercise.solved.is_empty() {
-                    <p class="reason">{ &exercise.solved }</p>
-                }
-                if !exercise.known.is_empty() {
-                    <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
-                }
-                { onward(panel, exercise) }
-            </section>
+            <p class="pinned good" data-test="solved">
+                <b>{ format!("Solved with {}", interventions(used)) }</b></p>
         },
-        Some(_) if is_untouched && used == 0 => html! {},
+        Some(_) if done.is_empty() && used == 0 => html! {},
         Some(why) => html! {
-            <section class="verdict not-said" data-test="unsolved">
-                <h3>{ "Not solved yet" }</h3>
-                <p class="reason">{ capital(why) }{ "." }</p>
-            </section>
+            <p class="pinned open" data-test="unsolved">
+                <b>{ "Not solved. " }</b>{ prose(&capital(why)) }{ "." }</p>
         },
+    }
+}
+
+/// Why a solution with `used` interventions works, and where to go next.
+fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
+    html! {
+        <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
+            if panel.session.is_borrowed_solution(&progress()) {
+                <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
+                    it does not count as your progress. Choose Start again to solve the \
+                    exercise yourself." }</p>
+            }
+            { broken(panel) }
+            if let Some(Least { count, proved }) = fewest(exercise).filter(|_| used > 1) {
+                <p class="soft">{ match (used.cmp(&count), proved) {
+                    (std::cmp::Ordering::Less, _) =>
+                        format!("Fewer than anybody has needed so far: the best was {count}."),
+                    (std::cmp::Ordering::Equal, true) => "It cannot be done with fewer: the \
+                        engine has tried every order of events.".to_string(),
+                    (std::cmp::Ordering::Equal, false) => "No solution with fewer is known."
+                        .to_string(),
+                    (std::cmp::Ordering::Greater, _) => format!("It can be done with {count}."),
+                } }</p>
+            }
+            if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
+                <Fewer link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
+                    count={used - 1} />
+            }
+            if !exercise.solved.is_empty() {
+                <p class="reason">{ &exercise.solved }</p>
+            }
+            if !exercise.known.is_empty() {
+                <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
+            }
+            { onward(panel, exercise) }
+        </section>
     }
 }
 
@@ -250,15 +261,17 @@ fn broken(panel: &Panel) -> Html {
     });
     let found = names.filter_map(|name| {
         let mut all = panel.session.trace.verdicts.iter();
-        match &all.find(|it| it.id == Some(name) || it.name == name)?.standing {
-            Standing::Broken(event, why) => Some((*event, why.clone())),
+        let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
+        let headline = panel.session.trace.statements().headline(verdict);
+        match &verdict.standing {
+            Standing::Broken(event, why) => Some((*event, headline, why.clone())),
             _ => None,
         }
     });
-    let item = |(event, why): (u32, String)| {
+    let item = |(event, headline, why): (u32, String, String)| {
         html! {
             <>
-                <p class="reason">{ capital(&why) }{ "." }</p>
+                <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capital(&why)) }{ "." }</p>
                 <button class="button" data-test="where" onclick={panel.on(Action::Go(event))}>
                     { "See where it breaks" }</button>
             </>

@@ -239,9 +239,9 @@ pub fn happened(trace: &Trace, at: u32) -> String {
         text.push(' ');
         text.push_str(&note.text);
     }
-    if let Some(broken) = record.breaks.first().map(|at| &trace.verdicts[*at as usize]) {
-        let word = if broken.promised.is_ok() { "Broken" } else { "Does not hold here" };
-        text.push_str(&format!(" {word}: {}.", broken.title));
+    let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
+    if let Some(verdict) = trace.statements().most_important(broken) {
+        text.push_str(&format!(" {}.", trace.statements().headline(verdict)));
     }
     text
 }

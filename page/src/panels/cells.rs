@@ -2,6 +2,7 @@
 //! between them that say how far who has come; and two rows, entry by entry.
 
 use crate::widgets::size::use_size;
+use crate::words::prose;
 use patternscope::lesson::inspect::{Beside, beside, grouped, mark_names};
 use patternscope::lesson::{Durability, Mark, Row, Tone};
 use patternscope::session::{Column, NodeId};
@@ -144,9 +145,9 @@ fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
                 }
                 <span class="says">
                     if let Some(old) = old.filter(|_| one.changed()) {
-                        <del>{ &old.value }</del>{ " " }
+                        <del>{ prose(&old.value) }</del>{ " " }
                     }
-                    { one.is.map_or("", |is| &is.value) }
+                    { prose(one.is.map_or("", |is| &is.value)) }
                 </span>
                 if !said.is_empty() || !shown.about.is_empty() {
                     <span class="hidden">{ format!("{said} {}", shown.about) }</span>

@@ -4,12 +4,16 @@ use crate::address::href;
 use crate::panel::Panel;
 use crate::panels::survey::value;
 use crate::widgets::icon::icon;
+use crate::words::prose;
 use crate::workers::{self, Job};
 use patternscope::lesson::{Catalog, Link, Tone};
 use patternscope::session::Action;
 use patternscope::session::variants::{Cell, Line, Outcome, Variant, Variants};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
+
+/// Number of findings that stay in view above the table, which has all of them.
+const FINDINGS_SHOWN: usize = 2;
 
 /// What happens to the panel.
 pub enum Msg {
@@ -137,6 +141,7 @@ impl Component for Compare {
                     <p class="hint">{ "Shown when the open question is answered." }</p>
                 }
                 if let Some(variants) = shown {
+                    { self.verdict(variants) }
                     { self.table(ctx, variants) }
                     { remarks(variants) }
                 }
@@ -165,10 +170,35 @@ impl Compare {
                         { icon("cross") }</button>
                 </div>
                 if let Some(variants) = shown {
+                    { self.verdict(variants) }
                     { self.table(ctx, variants) }
                     { remarks(variants) }
                 }
             </dialog>
+        }
+    }
+
+    /// The result in plain words, once every run is made.
+    fn verdict(&self, variants: &Variants) -> Html {
+        let lesson = self.catalog.get(&self.link.pattern);
+        let Some(lesson) = lesson.filter(|_| variants.done() == variants.all.len()) else {
+            return html! {};
+        };
+        let findings = variants.findings(lesson);
+        let more = findings.len().saturating_sub(FINDINGS_SHOWN);
+        html! {
+            <div class={classes!("pinned", if findings.is_empty() { "good" } else { "bad" })}
+                role="status" data-test="variants-verdict">
+                if findings.is_empty() {
+                    <p><b>{ "No guarantee is broken with any of these values." }</b></p>
+                }
+                { for findings.iter().take(FINDINGS_SHOWN).map(|finding| html! {
+                    <p><b>{ finding }</b></p>
+                }) }
+                if more > 0 {
+                    <p>{ format!("The table has {more} more.") }</p>
+                }
+            </div>
         }
     }
 
@@ -322,7 +352,7 @@ fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
             let label = format!("{text} at event {event}, with {}", variant.value);
             html! { <a href={href(&link)} aria-label={label}>{ text }</a> }
         }
-        Some(cell) => html! { &cell.text },
+        Some(cell) => prose(&cell.text),
         None if variant.done() => html! { "–" },
         None => html! { "…" },
     }
@@ -334,7 +364,7 @@ fn constant(line: &Line, all: usize) -> Html {
         <tr>
             <th scope="row">{ &line.label }</th>
             <td class={cell.and_then(tone)} colspan={all.to_string()}>
-                { cell.map_or("–", |cell| cell.text.as_str()) }
+                { prose(cell.map_or("–", |cell| cell.text.as_str())) }
             </td>
         </tr>
     }

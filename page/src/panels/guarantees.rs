@@ -48,9 +48,10 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                 </summary>
                 <p class="hint">
                     if now.sign == Sign::Broken {
-                        <b>{ "Broken. " }</b>
+                        <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
                     }
-                    { ended(words::capital(&now.words)) }{ place.unwrap_or_default() }
+                    { words::prose(&ended(words::capital(&now.words))) }
+                    { place.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {
                     <p class="hint"><em>{ "Not guaranteed here: " }</em>{ ended(why.clone()) }</p>

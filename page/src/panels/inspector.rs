@@ -41,7 +41,7 @@ pub fn inspector(panel: &Panel) -> Html {
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
                 { chooser(panel) }
             </div>
-            <p class="change" data-test="change">{ session.change_words(node) }</p>
+            <p class="change" data-test="change">{ words::prose(&session.change_words(node)) }</p>
             { rows(panel, node, card, old) }
             { beside(panel, node) }
             if let Some(Target::Letter(letter)) = session.selected {
@@ -161,7 +161,7 @@ fn beside(panel: &Panel, node: NodeId) -> Html {
             </label>
             if let Some(pair) = pair {
                 { columns(&pair.columns, trace.name(pair.nodes.0), trace.name(pair.nodes.1)) }
-                <p role="status" data-test="pair-words">{ pair.words }</p>
+                <p role="status" data-test="pair-words">{ words::prose(&pair.words) }</p>
             }
         </div>
     }
@@ -178,9 +178,9 @@ fn one(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) 
             html! {
                 <>
                     if let Some(was) = was {
-                        <del>{ &was.value }</del>{ " " }
+                        <del>{ words::prose(&was.value) }</del>{ " " }
                     }
-                    { &row.value }
+                    { words::prose(&row.value) }
                 </>
             }
         }

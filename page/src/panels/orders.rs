@@ -2,10 +2,12 @@
 
 use crate::address::href;
 use crate::widgets::underway::Underway;
+use crate::words::{capital, prose};
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
-    Bounds, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers, figure,
+    AnyLesson, Bounds, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers,
+    figure,
 };
 use patternscope::session::Session;
 use patternscope::session::jobs::{News, Order};
@@ -33,10 +35,26 @@ pub enum Msg {
     Told(usize, News, bool),
 }
 
+/// The verdict of a check for each of its outcomes.
+struct Headlines {
+    broken: String,
+    held: String,
+}
+
+impl Headlines {
+    fn new(lesson: &dyn AnyLesson, guarantee: &'static str) -> Headlines {
+        let statements = lesson.statements();
+        Headlines {
+            broken: capital(&statements.violation(guarantee, lesson.title_of(guarantee))),
+            held: capital(statements.absent(guarantee).unwrap_or("nothing was broken")),
+        }
+    }
+}
+
 /// The panel.
 pub struct Checks {
-    /// Every check, with its guarantee and its bounds in words.
-    all: Vec<(&'static Check, &'static str, AttrValue)>,
+    /// Every check, with its two possible verdicts and its bounds in words.
+    all: Vec<(&'static Check, Headlines, AttrValue)>,
     running: SortedMap<usize, Job>,
     checked: SortedMap<usize, Checked>,
 }
@@ -49,7 +67,11 @@ impl Component for Checks {
         let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
         let all = lesson.into_iter().flat_map(|lesson| {
             lesson.checks().iter().map(|check| {
-                (check, lesson.title_of(check.property), bounds(check, &lesson.asked(check)).into())
+                (
+                    check,
+                    Headlines::new(lesson, check.property),
+                    bounds(check, &lesson.asked(check)).into(),
+                )
             })
         });
         Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
@@ -101,7 +123,7 @@ impl Component for Checks {
 
 impl Checks {
     fn item(&self, ctx: &Context<Self>, at: usize) -> Html {
-        let (check, guarantee, bounds) = &self.all[at];
+        let (check, headlines, bounds) = &self.all[at];
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(at));
         let running = self.running.get(&at).is_some();
         let states = self.checked.get(&at).map_or(0, |checked| checked.states);
@@ -113,16 +135,16 @@ impl Checks {
                     <button class="button small" data-test="check-run" {onclick}
                         aria-label={format!("{word}: {}", check.title)}>{ word }</button>
                 </div>
-                <p class="hint">{ bounds }</p>
                 // How many states come before something breaks is not known.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
                     <Underway label="States tried" share={f64::from(states) / f64::from(all)} />
                 }
                 <div role="status">
                     if let Some(checked) = self.checked.get(&at) {
-                        { result(guarantee, check, checked) }
+                        { result(headlines, check, checked) }
                     }
                 </div>
+                <p class="hint">{ bounds }</p>
             </li>
         }
     }
@@ -185,40 +207,43 @@ fn counted(pace: &Pace) -> Vec<String> {
     words
 }
 
-fn result(guarantee: &str, check: &Check, checked: &Checked) -> Html {
+fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
     let states = figure(Some(f64::from(checked.states)));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{states} states so far …") }</p> },
         Some(Found::Holds) => html! {
-            <p class="verdict good" data-test="proved">
-                { format!("Holds in every one of {states} states, up to {} moves deep.",
+            <p class="pinned good" data-test="proved">
+                <b>{ &headlines.held }{ ". " }</b>
+                { format!("The search covered all {states} states, up to {} moves deep.",
                     checked.depth) }
             </p>
         },
         Some(Found::TooMany) => html! {
-            <p class="verdict">
-                { format!("Held in {states} states; there are more than are looked at.") }
+            <p class="pinned">
+                <b>{ &headlines.held }{ ". " }</b>
+                { format!("The search stopped after {states} states, and there are more.") }
             </p>
         },
-        Some(Found::Broken(shown)) => broken(guarantee, check, shown),
+        Some(Found::Broken(shown)) => broken(&headlines.broken, check, shown),
     }
 }
 
-fn broken(guarantee: &str, check: &Check, shown: &Counterexample) -> Html {
+fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
     let Counterexample { why, moves, run } = shown;
     let given = check.bounds.opening.len();
     let (count, then) = (moves.len() - given, if given > 0 { " more" } else { "" });
     let list = |moves: &[String]| {
         html! {
-            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ way }</li> }) }</ol>
+            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ prose(way) }</li> }) }
+            </ol>
         }
     };
     let noun = if count == 1 { "move" } else { "moves" };
     html! {
         <>
-            <p class="verdict bad" data-test="refuted">
-                { format!("“{guarantee}” breaks after {count}{then} {noun} at the least: ") }
-                { why }{ "." }
+            <p class="pinned bad" data-test="refuted">
+                <b>{ headline }{ ". " }</b>{ prose(&capital(why)) }
+                { format!(". The shortest such run takes {count}{then} {noun}.") }
             </p>
             if given > 0 {
                 <details>

@@ -5,16 +5,19 @@ use crate::address::href;
 use crate::panels::plot::{Answer, Asked};
 use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
-use patternscope::lesson::{AnyLesson, Catalog, Link, Plot, SortedMap, Sweep};
+use patternscope::lesson::statement::violation_by_title;
+use patternscope::lesson::{AnyLesson, Catalog, Link, Plot, SortedMap, Sweep, many};
 use patternscope::session::Session;
 use patternscope::session::jobs::{News, Order};
-use patternscope::session::survey::{Parcel, Survey, SurveyRow};
+use patternscope::session::survey::{Finding, Parcel, Survey, SurveyRow};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Runs for each value, where nobody declared how many.
 const RUNS: u32 = 400;
+/// Number of findings that stay in view above the charts.
+const FINDINGS_SHOWN: usize = 2;
 /// How long what is drawn may be behind what is measured.
 const PAINT_MS: f64 = 200.0;
 
@@ -136,6 +139,7 @@ impl Component for Many {
                 </div>
                 { self.progress(Question::Own) }
                 if let Some((survey, _)) = self.drawn.get(&Question::Own) {
+                    { self.verdict(survey) }
                     { self.result(survey, session) }
                 }
             </section>
@@ -246,6 +250,7 @@ impl Many {
                 <p class="hint">{ sweep.watch }</p>
                 { self.progress(asked) }
                 if let Some((survey, _)) = self.drawn.get(&asked) {
+                    { self.verdict(survey) }
                     <Answer survey={survey.clone()} plots={sweep.plots.to_vec()}
                         asked={Asked::Declared} />
                     <p class="hint">
@@ -253,7 +258,7 @@ impl Many {
                         <a href={href(&survey.link)}>{ "settings of their own" }</a>
                         { ". Bands and ± are 95% intervals of the mean, and a point opens a run." }
                     </p>
-                    { broken(survey) }
+                    { self.broken(survey) }
                 }
             </li>
         }
@@ -326,13 +331,44 @@ impl Many {
         }
     }
 
+    /// The most frequent violations in plain words, each with a run that shows it.
+    fn verdict(&self, survey: &Survey) -> Html {
+        let done: u32 = survey.rows().map(|row| row.done).sum();
+        let Some(lesson) = self.lesson().filter(|_| done > 0) else { return html! {} };
+        let (findings, runs) = (survey.findings(lesson), many(done, "run"));
+        let line = |Finding { statement, count, example, .. }: &Finding| {
+            html! {
+                <p data-test="many-broken">
+                    <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
+                    <a href={href(example)}>{ "Open one" }</a>
+                </p>
+            }
+        };
+        html! {
+            <div class={classes!("pinned", if findings.is_empty() { "good" } else { "bad" })}
+                data-test="many-verdict">
+                if findings.is_empty() {
+                    <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
+                }
+                { for findings.iter().take(FINDINGS_SHOWN).map(line) }
+            </div>
+        }
+    }
+
+    /// Every violation by row, unless the verdict already has all of it.
+    fn broken(&self, survey: &Survey) -> Html {
+        let is_in_verdict =
+            survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN);
+        self.lesson().filter(|_| !is_in_verdict).map(|it| broken(it, survey)).unwrap_or_default()
+    }
+
     fn result(&self, survey: &Rc<Survey>, session: &Session) -> Html {
         let plot = Plot::of(self.metric(session));
         html! {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
                 <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AtHand} />
-                { broken(survey) }
+                { self.broken(survey) }
             </div>
         }
     }
@@ -345,22 +381,23 @@ pub fn value(event: &Event) -> String {
 }
 
 /// In how many runs a guarantee was found broken.
-fn broken(survey: &Survey) -> Html {
+fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
     let told = |(name, row): (&str, &SurveyRow)| {
         let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
-        let place = survey.over.map(|over| format!("{} = {}{name}: ", over.label, row.value));
-        broken_in(row, &place.unwrap_or_default())
+        let place = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
+        broken_in(lesson, row, place.as_deref().unwrap_or("In"))
     };
     rows.map(told).collect()
 }
 
-fn broken_in(row: &SurveyRow, place: &str) -> Html {
-    let line = |(name, (count, seed)): (&&'static str, &(u32, u32))| {
+fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, place: &str) -> Html {
+    let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
+        let (runs, statement) = (many(row.done, "run"), violation_by_title(lesson, title));
         html! {
-            <p class="hint" data-test="many-broken">
-                { format!("{place}broken in {count} of {} runs: {name}. ", row.done) }
+            <p class="hint" data-test="many-broken-row">
+                { format!("{place} {count} of {runs}, {statement}. ") }
                 <a {href}>{ format!("See it: seed {seed}") }</a>
             </p>
         }

@@ -30,16 +30,8 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
         RecordKind::Fate => "message",
     };
     // The others are a click on “Guarantees” away.
-    let broken = record.breaks.first().map(|at| {
-        let verdict = &trace.verdicts[*at as usize];
-        match verdict.promised {
-            Ok(()) => ("Broken", verdict.title, ""),
-            Err(_) => {
-                let aside = ", nor is it guaranteed";
-                ("Does not hold here", verdict.title, aside)
-            }
-        }
-    });
+    let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
+    let broken = trace.statements().most_important(broken);
     let letters = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
     let is_long = letters + record.text.len() > LONG;
     // A scene draws only some connections, so it cannot show every cut.
@@ -55,13 +47,14 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }
-                { &record.text }
+                { words::prose(&record.text) }
                 { for record.notes.iter().map(|note| html! {
-                    <span class="note">{ " " }{ sentence(&note.text) }</span>
+                    <span class="note">{ " " }{ words::prose(&sentence(&note.text)) }</span>
                 }) }
-                { for broken.into_iter().map(|(word, name, aside)| html! {
-                    <strong class="breaks">{ format!(" {word}: “{name}”{aside}.") }</strong>
-                }) }
+                if let Some(verdict) = broken {
+                    <strong class="breaks">
+                        { format!(" {}.", trace.statements().headline(verdict)) }</strong>
+                }
                 <span class="hidden">{ beside(&panel.session) }</span>
             </p>
             { controls }

@@ -16,6 +16,17 @@ pub struct Props {
     /// Whom it is given to; else that is chosen in the form.
     #[prop_or_default]
     pub to: Option<NodeId>,
+    #[prop_or_default]
+    pub fields: Fields,
+}
+
+/// The arguments that a form has fields for.
+#[derive(Copy, Clone, Default, PartialEq, Eq)]
+pub enum Fields {
+    #[default]
+    All,
+    /// Only amounts and words, to fit into a node's menu. The others keep their usual value.
+    Values,
 }
 
 /// The form of one command.
@@ -69,36 +80,32 @@ pub fn Command(props: &Props) -> Html {
             send.emit(Action::AddAct(text));
         })
     };
-    let args = spec.args.iter().enumerate();
-    // The same command may be on the page twice.
-    let place = if props.to.is_some() { "node" } else { "act" };
+    let is_quick = props.fields == Fields::Values;
+    if is_quick && nothing {
+        return html! {};
+    }
+    let is_value = |arg: &ArgSpec| matches!(arg.kind, ArgKind::Number(..) | ArgKind::Word(_));
+    let args = spec.args.iter().enumerate().filter(|(_, arg)| !is_quick || is_value(arg));
+    // The same command may be on the page three times.
+    let (class, name, place) = match (props.fields, props.to) {
+        (Fields::Values, _) => ("quick", "quick", "quick"),
+        (Fields::All, Some(_)) => ("row command", "command", "node"),
+        (Fields::All, None) => ("row command", "command", "act"),
+    };
+    let place = format!("{place}-{}", spec.verb);
     html! {
-        <form class="row command" {onsubmit} data-test={format!("command-{}", spec.verb)}>
-            <button class="button small" type="submit" disabled={nothing}>{ spec.label }</button>
+        <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>
+            <button class="button small" type="submit" disabled={nothing}
+                data-test={is_quick.then(|| format!("do-{}", spec.verb))}>{ spec.label }</button>
             if props.to.is_none() {
                 { node_select(trace, spec.to, Some(to), &format!("{}: at", spec.label), pick) }
             }
             { for args.map(|(at, arg)| match arg.kind {
                 ArgKind::Row(..) => choice(arg.label, &offers[at], &said[at], set(at)),
-                _ => field(trace, (arg, place), &said[at], set(at)),
+                _ => field(trace, (arg, &place), &said[at], set(at)),
             }) }
         </form>
     }
-}
-
-/// The command as an intervention, with the usual value for every argument; `None` when an argument
-/// names something of which there is nothing yet.
-pub fn usual(session: &Session, spec: &CommandSpec, to: NodeId) -> Option<String> {
-    let mut text = format!("{}.{}", spec.verb, session.trace.cast[to.index()].code);
-    for (arg, said) in spec.args.iter().zip(defaults(session, spec, Some(to))) {
-        let said = match arg.kind {
-            ArgKind::Row(..) => offers(session, to, arg).first()?.name.clone(),
-            _ => said.replace('.', " "),
-        };
-        text.push('.');
-        text.push_str(&said);
-    }
-    Some(text)
 }
 
 /// A row of a card that an argument may name.
@@ -180,7 +187,7 @@ fn field(
             html! {
                 <>
                     <input class="text" type="text" maxlength="40" aria-label={arg.label}
-                        list={list.clone()} {value} {oninput} />
+                        title={arg.label} list={list.clone()} {value} {oninput} />
                     <datalist id={list}>
                         { for words.iter().map(|word| html! { <option value={*word} /> }) }
                     </datalist>
@@ -190,7 +197,7 @@ fn field(
         ArgKind::Row(..) => html! {},
         ArgKind::Number(least, most, _) => html! {
             <input class="text mono" type="number" aria-label={arg.label} min={least.to_string()}
-                max={most.to_string()} {value} {oninput} />
+                max={most.to_string()} title={arg.label} {value} {oninput} />
         },
         ArgKind::Node(kind) => {
             let chosen = trace.node(&value);

@@ -11,6 +11,7 @@ mod key_settings;
 mod partition_gesture;
 mod scene;
 pub mod toolbar;
+mod verdict;
 
 use crate::later::{Later, Part};
 use crate::motion::{Layer, Player};
@@ -26,6 +27,7 @@ use patternscope::view::aside::{Side, aside, beside};
 use patternscope::view::{Target, TopologyOptions, enlarged, sides_of_line, topology};
 use scene::{Fitted, SceneView};
 use std::rc::Rc;
+use verdict::VerdictBanner;
 use yew::prelude::*;
 
 /// About how large the toolbar of what is selected is, and that of a line.
@@ -138,6 +140,7 @@ pub fn Stage(props: &Props) -> Html {
     html! {
         <>
         { key_settings(&panel, verdict) }
+        <VerdictBanner ..panel.clone() />
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={room}>
             if let Some(fitted) = fitted {
                 <SceneView session={session.clone()} {fitted} {wishes} />

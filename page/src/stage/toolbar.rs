@@ -1,7 +1,7 @@
 //! What can be done to what is selected: a row of actions beside it.
 
 use super::clock::Clock;
-use super::command::{Command, usual};
+use super::command::{Command, Fields};
 use super::disk::Disk;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -12,7 +12,7 @@ use patternscope::view::Target;
 use patternscope::view::aside::Side;
 use yew::prelude::*;
 
-/// So many commands are buttons of their own; all are in the forms.
+/// Number of commands that the menu shows directly, each with its amount or value.
 const QUICK: usize = 2;
 
 /// The selected thing, with its actions: at `place` on the stage, else at this side of it.
@@ -61,12 +61,11 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
     let writes = session.trace.costs.forced_writes > 0 && session.offers("disk");
     let clock = session.offers("clock");
     let more = clock || writes || commands.clone().next().is_some();
-    let quick = commands.clone().take(QUICK).filter_map(|spec| {
-        let onclick = panel.on(Action::AddAct(usual(session, spec, node)?));
-        Some(html! {
-            <button class="button small" data-test={format!("do-{}", spec.verb)} {onclick}>
-                { spec.label }</button>
-        })
+    let quick = commands.clone().take(QUICK).map(|spec| {
+        html! {
+            <Command key={format!("{} {}", spec.verb, node.0)} spec={*spec} fields={Fields::Values}
+                session={session.clone()} send={panel.send.clone()} to={node} />
+        }
     });
     html! {
         <>

@@ -4,11 +4,8 @@
 use super::experiments;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
-use crate::words::capital;
 use patternscope::lesson::Link;
 use patternscope::lesson::digest::Reproduced;
-use patternscope::lesson::trace::Verdict;
-use patternscope::session::verdict::Sign;
 use patternscope::session::{Action, End};
 use yew::prelude::*;
 
@@ -16,9 +13,9 @@ use yew::prelude::*;
 pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
     let complaints: Vec<_> = session.complaints().collect();
-    // An exercise says itself what is broken, and what is still to be done.
+    // An exercise has its own verdict on every change.
     let tells = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
-    let notes = [shared(panel), tells(differs(panel)), tells(broken(panel)), ended(panel)];
+    let notes = [shared(panel), tells(differs(panel)), ended(panel)];
     html! {
         <div class="notices" role="status">
             if !complaints.is_empty() {
@@ -106,20 +103,6 @@ fn differs(panel: &Panel) -> Option<Html> {
         None => html! { "The run is the same as before the change." },
     };
     Some(notice(panel, "info", "differs", body))
-}
-
-/// What has been found broken: that is what experiments are for.
-fn broken(panel: &Panel) -> Option<Html> {
-    let session = &panel.session;
-    let is_broken = |verdict: &&Verdict| session.stands(verdict).sign == Sign::Broken;
-    let verdict = session.trace.verdicts.iter().find(is_broken)?;
-    let now = session.stands(verdict);
-    Some(html! {
-        <p class="notice bad" data-test="broken"><span><b>{ verdict.title }</b>
-            { if verdict.promised.is_ok() { ": broken. " } else { ": does not hold here. " } }
-            { capital(&now.words) }{ ". " }{ for now.event.map(|event| go_to(panel, event)) }</span>
-        </p>
-    })
 }
 
 /// Why the run ended, when that is not simply that nothing more can happen.

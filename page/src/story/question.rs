@@ -64,7 +64,7 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
                 }</span></p>
             <p class="reason">
                 if let Some(reason) = &judged.reason {
-                    { reason }{ " " }
+                    { crate::words::prose(reason) }{ " " }
                 }
                 if event != panel.session.cursor {
                     { "Look at " }{ go_to(panel, event) }{ "." }

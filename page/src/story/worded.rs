@@ -23,7 +23,7 @@ pub fn Worded(Props { text, panel }: &Props) -> Html {
         use_effect_with(text.clone(), move |_| open.set(None));
     }
     let piece = |piece: Piece| match piece {
-        Piece::Words(words) => html! { { words } },
+        Piece::Words(words) => crate::words::prose(words),
         Piece::Term(words, term) => {
             let is_open = open.is_some_and(|open| open.name == term.name);
             let setter = open.setter();

@@ -2,6 +2,7 @@
 
 use super::{Exercise, Spent};
 use crate::lesson::metric::Metric;
+use crate::lesson::statement::Statements;
 use crate::lesson::trace::{Trace, Verdict};
 use crate::sim::simulation::End;
 use std::borrow::Borrow;
@@ -55,6 +56,7 @@ pub(super) fn attempt(
     spent: Spent,
     complaint: Option<String>,
     outcome: &Outcome<'_>,
+    statements: Statements,
 ) -> Attempt {
     let bound = match outcome.end {
         End::Events => Some("events"),
@@ -65,7 +67,8 @@ pub(super) fn attempt(
     let bound = bound.map(|what| format!("not judged: the run reached its limit of {what}"));
     let wrong = exercise.wrong.first().map(|why| format!("the exercise cannot be judged: {why}"));
     let refused = spent.refused.first().cloned();
-    let goals = || exercise.goals.iter().find_map(|goal| goal.missing(outcome));
+    let goals =
+        || exercise.goals.iter().find_map(|goal| goal.unmet(outcome, statements, &exercise.goals));
     let missing = wrong.or(complaint).or(refused).or(bound).or_else(goals);
     Attempt { spent, missing }
 }

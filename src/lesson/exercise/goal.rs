@@ -9,6 +9,7 @@
 
 use super::attempt::Outcome;
 use crate::lesson::metric::figure;
+use crate::lesson::statement::Statements;
 use crate::lesson::trace::{Standing, Verdict};
 use std::fmt;
 
@@ -44,28 +45,50 @@ impl Goal {
         goal.filter(|_| !rest.is_empty()).ok_or_else(form)
     }
 
-    /// Why it is not reached; nothing when it is.
+    /// Returns why the goal is not reached, without the pattern's own statements.
     pub fn missing(&self, outcome: &Outcome<'_>) -> Option<String> {
-        match self {
-            Goal::Break(name) => guarantee(name, outcome, |it| match &it.standing {
-                Standing::Broken(..) => None,
-                Standing::Unjudged(why) => Some(format!("not judged ({why})")),
-                _ => Some("not broken".to_string()),
-            }),
-            Goal::Keep(name) => guarantee(name, outcome, |it| match &it.standing {
-                Standing::Broken(..) => Some("broken".to_string()),
-                Standing::NeverReached => Some("not reached".to_string()),
-                Standing::Unjudged(why) => Some(format!("not judged ({why})")),
-                _ if it.promised.is_err() => Some("kept, but only by luck".to_string()),
-                _ => None,
-            }),
-            Goal::Least(name, least) => {
-                amount(name, outcome, |value| (value < *least).then_some(("least", *least)))
-            }
-            Goal::Most(name, most) => {
-                amount(name, outcome, |value| (value > *most).then_some(("most", *most)))
-            }
-        }
+        self.unmet(outcome, Statements::default(), &[])
+    }
+
+    /// Returns a plain statement of why the goal is not reached. `all` are the exercise's goals.
+    pub(super) fn unmet(
+        &self,
+        outcome: &Outcome<'_>,
+        statements: Statements,
+        all: &[Goal],
+    ) -> Option<String> {
+        let (name, bound) = match self {
+            Goal::Break(name) => return guarantee(name, outcome, |it| unbroken(it, statements)),
+            Goal::Keep(name) => return guarantee(name, outcome, |it| unkept(it, statements)),
+            Goal::Least(name, bound) | Goal::Most(name, bound) => (name, *bound),
+        };
+        let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
+            return Some(format!("no figure is called “{name}”"));
+        };
+        let quantity = statements.quantity(name);
+        let Some(value) = metric.value else {
+            let quoted = || format!("this run has no value for “{}”", metric.label);
+            return Some(quantity.and_then(|it| it.unmeasured()).map_or_else(quoted, String::from));
+        };
+        let (demand, opposite) = match self {
+            Goal::Least(..) if value < bound => ("needs at least", Goal::Most(name.clone(), bound)),
+            Goal::Most(..) if value > bound => ("allows at most", Goal::Least(name.clone(), bound)),
+            _ => return None,
+        };
+        let demand = if all.contains(&opposite) { "needs exactly" } else { demand };
+        let Some(quantity) = quantity else {
+            let [value, bound] = [value, bound].map(|it| figure(Some(it)));
+            let label = metric.label;
+            return Some(format!(
+                "this run has {value} for “{label}”, but the task {demand} {bound}"
+            ));
+        };
+        let fact = quantity.describe(value);
+        Some(match quantity.zero() {
+            Some(zero) if value == 0.0 && bound > 0.0 => zero.to_string(),
+            _ if bound == 0.0 && value > 0.0 => format!("{fact}, but the task allows none"),
+            _ => format!("{fact}, but the task {demand} {}", quantity.amount(bound)),
+        })
     }
 }
 
@@ -89,23 +112,42 @@ fn guarantee(
     let Some(verdict) = outcome.verdicts.iter().find(own) else {
         return Some(format!("no guarantee is called “{name}”"));
     };
-    missing(verdict).map(|what| format!("{what}: {}", verdict.title))
+    missing(verdict)
 }
 
-fn amount(
-    name: &str,
-    outcome: &Outcome<'_>,
-    missing: impl Fn(f64) -> Option<(&'static str, f64)>,
-) -> Option<String> {
-    let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
-        return Some(format!("no figure is called “{name}”"));
+/// Returns why a `break` goal is not reached.
+fn unbroken(verdict: &Verdict, statements: Statements) -> Option<String> {
+    let title = verdict.title;
+    Some(match (&verdict.standing, statements.absent(verdict.name)) {
+        (Standing::Broken(..), _) => return None,
+        (Standing::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
+        (Standing::Reached(_) | Standing::NeverReached, _) => {
+            format!("the goal names something that no run can break (“{title}”)")
+        }
+        (Standing::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
+        (Standing::Held, Some(absent)) => format!("{absent} yet"),
+        (Standing::Held, None) => format!("the guarantee has not been broken yet (“{title}”)"),
+    })
+}
+
+/// Returns why a `keep` goal is not reached.
+fn unkept(verdict: &Verdict, statements: Statements) -> Option<String> {
+    let (name, title) = (verdict.name, verdict.title);
+    let by_chance = |fact: Option<&str>| {
+        let fact =
+            fact.map_or_else(|| format!("this run meets the goal (“{title}”)"), String::from);
+        verdict.promised.is_err().then(|| format!("{fact}, but that is not guaranteed here"))
     };
-    let Some(value) = metric.value else {
-        return Some(format!("{}: the run has no such figure", metric.label));
-    };
-    let (word, bound) = missing(value)?;
-    let [value, bound] = [value, bound].map(|it| figure(Some(it)));
-    Some(format!("{} is {value}, and must be at {word} {bound}", metric.label))
+    match &verdict.standing {
+        Standing::Broken(_, why) => Some(format!("{}: {why}", statements.violation(name, title))),
+        Standing::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
+        Standing::NeverReached => Some(match statements.absent(name) {
+            Some(absent) => format!("{absent} yet"),
+            None => format!("the goal has not been reached yet (“{title}”)"),
+        }),
+        Standing::Reached(_) => by_chance(statements.happened(name)),
+        Standing::Held => by_chance(statements.absent(name)),
+    }
 }
 
 impl fmt::Display for Goal {

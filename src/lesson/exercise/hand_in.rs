@@ -185,7 +185,7 @@ impl Marker {
         let Measured { metrics, verdicts, end } = lesson.measure(link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let spent = spent.with(refused.flatten());
-        let attempt = attempt::attempt(&self.exercise, spent, None, &outcome);
+        let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
         let attempt = attempt.checked(&self.exercise, || lesson.run(link));
         (attempt.spent.count, attempt.missing)
     }

@@ -319,6 +319,7 @@ impl Exercise {
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
-        attempt::attempt(self, spent, complaint, &outcome).checked(self, || trace)
+        attempt::attempt(self, spent, complaint, &outcome, trace.statements())
+            .checked(self, || trace)
     }
 }

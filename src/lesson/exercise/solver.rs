@@ -135,7 +135,7 @@ impl Solver {
         }
         let Measured { metrics, verdicts, end } = lesson.measure(&link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
-        let attempt = attempt::attempt(&self.exercise, spent, None, &outcome);
+        let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
         let attempt = attempt.checked(&self.exercise, || lesson.run(&link));
         attempt.is_solved().then_some((attempt.spent.count, link))
     }

@@ -13,6 +13,7 @@ use crate::lesson::digest::after;
 use crate::lesson::inspect::Tone;
 use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::metric::{Costs, Metric};
+use crate::lesson::statement::Statements;
 use crate::lesson::trace::{
     Actor, Announcement, Ending, Message, NarratedPart, Planned, Record, RecordKind, Source, Stage,
     Standing, Stretch, Trace, Verdict,
@@ -71,6 +72,7 @@ pub(super) struct Closed {
     pub(super) later: Vec<bool>,
     /// Whether the page opens at the first part of the story.
     pub(super) with_story: bool,
+    pub(super) statements: Statements,
 }
 
 impl Book {
@@ -238,6 +240,7 @@ impl Book {
             stage,
             cache: Cache::new(closed.keepers),
             waits: self.waits,
+            statements: closed.statements,
             recorded: None,
         }
     }

@@ -45,9 +45,11 @@ pub mod swim;
 #[cfg(test)]
 mod tests;
 mod text;
+mod verdicts;
 pub mod watch;
 
 use crate::lesson::algorithm::off;
+use crate::lesson::statement::Statements;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Chart, Check, Choice, CommandSpec, Cue,
     Distribution, Elsewhere, Group, Kind, Lasting, Lesson, Look, Metric, Moment, Param, Params,
@@ -450,6 +452,10 @@ impl Lesson for FailureDetector {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

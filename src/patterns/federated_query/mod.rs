@@ -77,9 +77,11 @@ mod tables;
 mod tests;
 mod text;
 mod tree;
+mod verdicts;
 
 use crate::lesson::algorithm::off;
 use crate::lesson::inspect::Lasting;
+use crate::lesson::statement::Statements;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
     Detail, Group, Latency, Lesson, Look, Metric, Milestone, Param, Params, Phrases, Preset, Run,
@@ -512,6 +514,10 @@ impl Lesson for Federation {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

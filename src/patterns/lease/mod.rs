@@ -45,9 +45,11 @@ mod tests;
 mod text;
 pub mod timing;
 pub mod trader;
+mod verdicts;
 
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
+use crate::lesson::statement::Statements;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
     Group, Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases,
@@ -329,6 +331,10 @@ impl Lesson for Lease {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

@@ -36,11 +36,13 @@ pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
+mod verdicts;
 
 use crate::draw::{Room, Scene};
 use crate::lesson::Choice;
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
@@ -315,6 +317,10 @@ impl Lesson for Quorum {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

@@ -58,10 +58,12 @@ mod stream;
 #[cfg(test)]
 mod tests;
 mod text;
+mod verdicts;
 pub mod voters;
 
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
+use crate::lesson::statement::Statements;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
@@ -466,6 +468,10 @@ impl Lesson for Raft {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

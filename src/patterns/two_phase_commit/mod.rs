@@ -47,11 +47,13 @@ pub mod termination;
 mod tests;
 mod text;
 mod transit;
+mod verdicts;
 
 use crate::draw::{Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
+use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
@@ -310,6 +312,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

@@ -34,10 +34,12 @@ pub mod story;
 mod tests;
 mod text;
 mod thread;
+mod verdicts;
 
 use crate::draw::{Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
@@ -273,6 +275,10 @@ impl Lesson for VectorClocks {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

@@ -36,12 +36,14 @@ pub mod story;
 mod tests;
 mod text;
 pub mod vectors;
+mod verdicts;
 pub mod version;
 pub mod warehouse;
 mod writes;
 
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
+use crate::lesson::statement::Statements;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run,
@@ -336,6 +338,10 @@ impl Lesson for VersionVectors {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn statements() -> Statements {
+        verdicts::STATEMENTS
     }
 
     fn presets() -> &'static [Preset] {

@@ -97,3 +97,70 @@ fn notes_stand_where_they_were_written() {
     assert_eq!(written.notes().len(), NOTES_MAX);
     assert!(written.link.address().len() < 7_000);
 }
+
+#[test]
+fn an_exercise_opens_after_its_setup() {
+    let own = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
+        &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1";
+    for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read.1", own] {
+        let start = open(text);
+        assert!(start.cursor > 0 && start.link.at.is_none(), "{text}");
+        let read = start.update(&catalog(), Action::AddAct("read.C".to_string()));
+        assert!(read.attempt().expect("an exercise").is_solved(), "{text}");
+    }
+}
+
+#[test]
+fn an_exercise_opens_before_the_commands_that_a_fault_has_to_disturb() {
+    for text in ["quorum?exercise=sloppy-quorum", "lease?exercise=old-price"] {
+        assert_eq!(open(text).cursor, 0, "{text}");
+    }
+    let text = "quorum?skip=all&given=1ms.crash.E~5ms.write.A.latex&goal=break.fresh&may=crash.1";
+    assert_eq!(open(text).act_time(), Time(1_000));
+}
+
+#[test]
+fn hand_ins_and_links_with_a_moment_open_where_they_did() {
+    for (text, cursor) in [
+        ("quorum?exercise=stale-read&at=0", 0),
+        ("quorum?exercise=stale-read&at=1", 1),
+        ("quorum?exercise=stale-read&do=40ms.read.B", 0),
+        ("quorum?exercise=choose-quorum&r=3&w=3", 0),
+        ("quorum?exercise=stale-read&note=0.Look", 0),
+    ] {
+        assert_eq!(open(text).cursor, cursor, "{text}");
+    }
+}
+
+#[test]
+fn the_address_of_an_exercise_keeps_every_moment() {
+    let catalog = catalog();
+    for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read&do=40ms.read.B"] {
+        let start = open(text);
+        for event in 0..=start.trace.last() {
+            let session = start.update(&catalog, Action::Go(event));
+            for link in [session.address(), session.share()] {
+                assert_eq!(open(&link.to_string()).cursor, event, "{link}");
+            }
+            assert_eq!(session.update(&catalog, Action::Explore).cursor, event, "{text}");
+        }
+    }
+}
+
+#[test]
+fn start_again_rewinds_to_the_opening() {
+    let read = Action::Insert("40ms.read.B".to_string());
+    let set = Action::SetParam("r", Some("3".to_string()));
+    for (text, action) in [
+        ("quorum?exercise=stale-read", read),
+        ("quorum?exercise=stale-read", Action::TogglePlay),
+        ("quorum?exercise=choose-quorum", set),
+        ("2pc?exercise=blocked", Action::Insert("30ms.crash.C".to_string())),
+    ] {
+        for moved in [Action::Home, Action::End] {
+            let (start, again) = (open(text), after(text, &[moved, action.clone(), Action::Reset]));
+            assert_eq!((again.cursor, again.playing), (start.cursor, false), "{text}");
+            assert_eq!(again.address(), start.address());
+        }
+    }
+}

@@ -31,7 +31,7 @@ fn a_rule_is_switched_off_and_on_again() {
     let page = open("#/quorum?n=3");
     page.click("[data-test=switch-read-repair]");
     page.wait_for("[data-test=line-read-repair].off");
-    page.wait_text("[data-test=without]", "breaks at");
+    page.wait_text("[data-test=without-broken]", "The clinics ended up with different charts");
     page.wait_for("[data-test=with-and-without]");
     assert!(page.link().contains("off=read-repair"), "{}", page.link());
     // A second one, by the keyboard: what is off is in one part of the link.
@@ -44,6 +44,18 @@ fn a_rule_is_switched_off_and_on_again() {
         page.wait_gone(&format!("[data-test=line-{line}].off"));
     }
     assert!(page.link().starts_with("#/quorum?n=3") && !page.link().contains("off="));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_banner_switches_the_rule_to_blame_back_on() {
+    let page = open("#/two-phase-commit?amount=3000&off=check-money");
+    assert_eq!(page.count("[data-test=broken]"), 0, "not before it happens");
+    page.click("[data-test=last]");
+    page.wait_text("[data-test=broken]", "An account was overdrawn");
+    page.click("[data-test=switch-back]");
+    page.wait_gone("[data-test=broken]");
+    assert!(!page.link().contains("off="), "{}", page.link());
     page.assert_no_console_errors();
 }
 
@@ -75,13 +87,13 @@ fn a_line_says_what_it_is_for() {
 #[test]
 fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
     let page = open("#/quorum?off=count-once&at=26");
-    page.wait_text("[data-test=without]", "does not need line 12");
+    page.wait_text("[data-test=nothing-broken]", "even with line 12 off");
     page.click("[data-test=needs-it]");
-    page.wait_text("[data-test=without]", "breaks at");
+    page.wait_text("[data-test=without-broken]", "this does not happen");
     page.click("[data-test=shortest]");
     page.wait_for("[data-test=shortest-run]");
     page.click("[data-test=shortest-run]");
-    page.wait_text("[data-test=without]", "breaks at");
+    page.wait_text("[data-test=without-broken]", "this does not happen");
     page.assert_no_console_errors();
 }
 

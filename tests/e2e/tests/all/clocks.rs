@@ -93,7 +93,7 @@ fn what_is_proved_is_tried_in_the_page_and_what_breaks_is_opened() {
         page.click(&format!("[data-test=check]:nth-child({number}) [data-test=check-run]"));
     };
     run(1);
-    page.wait_text("[data-test=check]:nth-child(1) [data-test=proved]", "Holds in every one of");
+    page.wait_text("[data-test=check]:nth-child(1) [data-test=proved]", "The search covered all");
     let wins = at("If the last writer wins");
     run(wins);
     page.wait_for(&format!("[data-test=check]:nth-child({wins}) [data-test=refuted]"));

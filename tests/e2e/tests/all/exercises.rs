@@ -37,12 +37,12 @@ fn an_exercise_is_found_and_a_hand_in_shows_its_verdict() {
     page.click("[data-test=give-hint]");
     page.wait_for("[data-test=hint]");
     page.visit("#/quorum?exercise=stale-read&do=40ms.read.A");
-    page.wait_text("[data-test=unsolved]", "Not broken");
+    page.wait_text("[data-test=unsolved]", "No doctor has seen an outdated chart yet");
     page.click("[data-test=take-back]");
     page.wait_gone("[data-test=unsolved]");
     page.visit(SOLUTION);
     page.wait_text("[data-test=solved]", "Solved with 1 intervention");
-    page.wait_text("[data-test=solved]", "stale read");
+    page.wait_text("[data-test=explanation]", "stale read");
     page.wait_for("[data-test=borrowed]");
     page.click("[data-test=mode-exercises]");
     page.wait_for("[data-test=exercise-link]");

@@ -226,7 +226,7 @@ fn a_broken_guarantee_is_told_where_it_breaks() {
     page.click("[data-test=last]");
     page.wait_for("[data-test=guarantee].broken");
     page.click("[data-test=guarantee].broken button");
-    page.wait_text("[data-test=caption]", "Does not hold here:");
+    page.wait_text("[data-test=caption]", "A doctor saw an outdated chart");
     assert!(position(&page) > 0);
 }
 

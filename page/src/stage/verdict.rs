@@ -1,0 +1,92 @@
+//! The banner above the scene that reports a broken guarantee.
+
+use crate::algorithm::off;
+use crate::panel::{Panel, go_to};
+use crate::widgets::icon::icon;
+use crate::words::{capital, prose};
+use crate::workers::{self, Job};
+use patternscope::lesson::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Action;
+use patternscope::session::blame::Blame;
+use patternscope::session::variants::Outcome;
+use yew::prelude::*;
+
+/// The banner. It is empty until the cursor reaches a violation.
+#[derive(Default)]
+pub struct VerdictBanner {
+    /// The experiment that `blame` belongs to.
+    blamed: Option<Link>,
+    blame: Blame,
+    /// The runs with a rule switched back on. Dropping a job cancels it.
+    jobs: Vec<Job>,
+}
+
+impl Component for VerdictBanner {
+    /// The index of a finished run, and its outcome.
+    type Message = (usize, Outcome);
+    type Properties = Panel;
+
+    fn create(ctx: &Context<Self>) -> VerdictBanner {
+        let mut banner = VerdictBanner::default();
+        banner.follow(ctx);
+        banner
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
+        self.follow(ctx);
+        true
+    }
+
+    fn update(&mut self, _: &Context<Self>, (at, outcome): (usize, Outcome)) -> bool {
+        self.blame.take(at, outcome);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let panel = ctx.props();
+        let violation = panel.session.violation(&self.blame);
+        let Some(violation) = violation.filter(|_| !panel.session.embedded()) else {
+            return html! {};
+        };
+        html! {
+            <section class="verdict-banner" data-test="broken" role="status" aria-label="Verdict">
+                <span class="verdict-sign">{ icon("cross") }</span>
+                <p class="verdict-headline">
+                    <strong>{ prose(&violation.headline) }</strong>{ " " }
+                    { go_to(panel, violation.event) }
+                    if let Some(why) = &violation.unpromised {
+                        <span class="tag" title={capital(why)}>{ "not guaranteed here" }</span>
+                    }
+                </p>
+                <p class="verdict-reason" title={violation.reason.clone()}>
+                    { prose(&violation.reason) }</p>
+                if let Some(line) = violation.culprit {
+                    <button class="button" data-test="switch-back"
+                        onclick={panel.on(Action::Switch(line, true))}>
+                        { "Switch the rule back on" }</button>
+                }
+            </section>
+        }
+    }
+}
+
+impl VerdictBanner {
+    /// Starts the runs that show which rule is to blame, once per experiment. They start before the
+    /// cursor reaches the violation, so that the button appears together with the banner.
+    fn follow(&mut self, ctx: &Context<Self>) {
+        let session = &ctx.props().session;
+        if self.blamed.as_ref().is_some_and(|link| link.same_experiment(&session.link)) {
+            return;
+        }
+        *self = VerdictBanner::default();
+        if session.embedded() || session.exercise.is_some() || session.part().is_some() {
+            return;
+        }
+        self.blamed = Some(session.link.experiment());
+        if let Some(lesson) = catalog().get(session.trace.pattern) {
+            self.blame = Blame::new(lesson, session, &off(session));
+            self.jobs = workers::outcomes(self.blame.open(), &ctx.link().callback(|tried| tried));
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! Plain statements of what happened in a run, shown in place of a guarantee's title or a metric's
+//! label.
+//!
+//! A statement starts in lower case and has no full stop, like the reason for a violation. It must
+//! be true for every run in which it is shown, whatever the settings.
+
+use super::lesson::AnyLesson;
+use super::metric::figure;
+use super::text::capital;
+use super::trace::Verdict;
+
+/// A pattern's statements about its guarantees and metrics.
+#[derive(Copy, Clone, Debug, Default)]
+pub struct Statements {
+    guarantees: &'static [Statement],
+    metrics: &'static [Quantity],
+}
+
+/// The two outcomes of a guarantee.
+#[derive(Copy, Clone, Debug)]
+pub struct Statement {
+    guarantee: &'static str,
+    happened: &'static str,
+    absent: &'static str,
+}
+
+/// Declares the outcomes of the guarantee with this name.
+///
+/// `happened` describes a violation, or for a "sometimes" property the state that is reached.
+/// `absent` says that this has not happened. It must read well with "yet" appended, unless the
+/// guarantee is judged only at the end of a run.
+pub const fn statement(
+    guarantee: &'static str,
+    happened: &'static str,
+    absent: &'static str,
+) -> Statement {
+    Statement { guarantee, happened, absent }
+}
+
+/// The statement of a metric's value, for the goals of exercises.
+#[derive(Copy, Clone, Debug)]
+pub struct Quantity {
+    metric: &'static str,
+    unit: Unit,
+    template: &'static str,
+    zero: Option<&'static str>,
+    unmeasured: Option<&'static str>,
+}
+
+/// The unit of a metric.
+#[derive(Copy, Clone, Debug)]
+#[non_exhaustive]
+pub enum Unit {
+    /// A count, with the singular and plural of its noun.
+    Count(&'static str, &'static str),
+    /// Milliseconds.
+    Millis,
+    /// Dollars.
+    Dollars,
+}
+
+/// Declares the statement for a metric. The value and its unit replace `{}` in `template`.
+pub const fn quantity(metric: &'static str, unit: Unit, template: &'static str) -> Quantity {
+    Quantity { metric, unit, template, zero: None, unmeasured: None }
+}
+
+impl Quantity {
+    /// Sets the whole verdict for a value of 0 where the goal needs more.
+    pub const fn if_zero(self, text: &'static str) -> Quantity {
+        Quantity { zero: Some(text), ..self }
+    }
+
+    /// Sets the whole verdict for a run in which the metric has no value.
+    pub const fn if_unmeasured(self, text: &'static str) -> Quantity {
+        Quantity { unmeasured: Some(text), ..self }
+    }
+
+    pub(crate) fn zero(&self) -> Option<&'static str> {
+        self.zero
+    }
+
+    pub(crate) fn unmeasured(&self) -> Option<&'static str> {
+        self.unmeasured
+    }
+
+    /// Returns the statement that the metric has this value.
+    pub(crate) fn describe(&self, value: f64) -> String {
+        let amount = self.amount(value);
+        let amount = match self.unit {
+            Unit::Count(one, _) if value == 1.0 => format!("{amount} {one}"),
+            Unit::Count(_, many) => format!("{amount} {many}"),
+            Unit::Millis | Unit::Dollars => amount,
+        };
+        self.template.replace("{}", &amount)
+    }
+
+    /// Formats a value without its noun. Times are not rounded to three digits, because a near miss
+    /// would then read the same as its goal.
+    pub(crate) fn amount(&self, value: f64) -> String {
+        let digits = |value: f64| figure(Some(value)).replace('\u{202f}', ",");
+        match self.unit {
+            Unit::Count(..) => digits(value),
+            Unit::Millis if value >= 1_000.0 => format!("{}\u{a0}s", digits(value / 1_000.0)),
+            Unit::Millis => format!("{}\u{a0}ms", digits(value)),
+            Unit::Dollars if value < 0.0 => format!("−${}", digits(-value)),
+            Unit::Dollars => format!("${}", digits(value)),
+        }
+    }
+}
+
+impl Statements {
+    /// Creates the table. If several guarantees are broken, the first one listed is reported.
+    pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
+        Statements { guarantees, metrics }
+    }
+
+    /// Returns the position of a guarantee in the table.
+    pub(crate) fn rank(&self, guarantee: &str) -> Option<usize> {
+        self.guarantees.iter().position(|it| it.guarantee == guarantee)
+    }
+
+    /// Returns the verdict whose guarantee is listed first.
+    pub fn most_important<'v>(
+        &self,
+        verdicts: impl Iterator<Item = &'v Verdict>,
+    ) -> Option<&'v Verdict> {
+        verdicts.min_by_key(|verdict| self.rank(verdict.name))
+    }
+
+    /// Returns the statement that a guarantee was broken, or that a "sometimes" state was reached.
+    pub fn happened(&self, guarantee: &str) -> Option<&'static str> {
+        Some(self.guarantees[self.rank(guarantee)?].happened)
+    }
+
+    /// Returns the opposite of [`Statements::happened`].
+    pub fn absent(&self, guarantee: &str) -> Option<&'static str> {
+        Some(self.guarantees[self.rank(guarantee)?].absent)
+    }
+
+    /// Returns the statement that a guarantee was broken. Without one, it quotes the title.
+    pub fn violation(&self, guarantee: &str, title: &str) -> String {
+        let quoted = || format!("a guarantee was broken (“{title}”)");
+        self.happened(guarantee).map_or_else(quoted, str::to_string)
+    }
+
+    /// Returns the violation of `verdict` with a capital letter.
+    pub fn headline(&self, verdict: &Verdict) -> String {
+        capital(&self.violation(verdict.name, verdict.title))
+    }
+
+    pub(crate) fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
+        self.metrics.iter().find(|it| it.metric == metric)
+    }
+}
+
+/// Returns the violation of the guarantee with this title, by which measurements identify it.
+pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
+    let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
+    lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::Link;
+    use crate::lesson::exercise::{Goal, declared, named};
+    use crate::patterns::catalog;
+
+    #[test]
+    fn every_guarantee_has_its_statements() {
+        for lesson in catalog().iter() {
+            let (pattern, statements) = (lesson.about().name, lesson.statements());
+            let phrases = lesson.phrases().guarantees;
+            assert_eq!(statements.guarantees.len(), phrases.len(), "{pattern}");
+            for phrase in phrases {
+                let both = [statements.happened(phrase.id), statements.absent(phrase.id)];
+                for text in both.map(|text| text.unwrap_or_else(|| panic!("{}", phrase.id))) {
+                    assert!(text.chars().count() <= 75, "{text}");
+                    assert!(!text.contains([':', '.']) && !text.ends_with("yet"), "{text}");
+                }
+                assert_eq!(Some(&*violation_by_title(lesson, phrase.title)), both[0]);
+            }
+            for verdict in lesson.run_within(&Link::of(pattern), 1).verdicts {
+                let absent = statements.absent(verdict.name).expect(verdict.name);
+                assert!(verdict.when == "finally" || absent.starts_with("no "), "{absent} yet");
+            }
+        }
+    }
+
+    #[test]
+    fn every_goal_of_a_built_in_exercise_has_its_statement() {
+        for lesson in catalog().iter() {
+            let (pattern, text) = (lesson.about().name, lesson.exercises());
+            let (statements, mut all) = (lesson.statements(), declared(pattern, text));
+            let ids = all.iter().flat_map(|it| (1..=4).map(move |n| format!("{}.{n}", it.id)));
+            let variants: Vec<_> = ids.filter_map(|id| named(pattern, text, &id)).collect();
+            all.extend(variants);
+            for goal in all.iter().flat_map(|exercise| &exercise.goals) {
+                let is_stated = match goal {
+                    Goal::Break(name) | Goal::Keep(name) => statements.absent(name).is_some(),
+                    Goal::Least(name, _) | Goal::Most(name, _) => {
+                        statements.quantity(name).is_some_and(|it| it.template.contains("{}"))
+                    }
+                };
+                assert!(is_stated, "{pattern}: {goal}");
+            }
+        }
+    }
+
+    #[test]
+    fn values_are_written_with_their_unit() {
+        for (unit, value, text) in [
+            (Unit::Count("query", "queries"), 1.0, "1 query"),
+            (Unit::Count("query", "queries"), 1_350.0, "1,350 queries"),
+            (Unit::Millis, 57.5, "57.5\u{a0}ms"),
+            (Unit::Millis, 4_899.0, "4.899\u{a0}s"),
+            (Unit::Dollars, 1_000.0, "$1,000"),
+            (Unit::Dollars, -40.0, "−$40"),
+        ] {
+            assert_eq!(quantity("metric", unit, "{}").describe(value), text);
+        }
+    }
+
+    #[test]
+    fn a_guarantee_without_a_statement_is_quoted() {
+        let text = Statements::default().violation("echo", "Every ping is answered");
+        assert_eq!(text, "a guarantee was broken (“Every ping is answered”)");
+    }
+}

@@ -1,0 +1,67 @@
+//! Plain statements of what happened, for verdicts and exercises.
+
+use crate::lesson::statement::Unit::Count;
+use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
+
+pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
+
+/// Ordered by how directly a user would notice the violation.
+const GUARANTEES: &[Statement] = &[
+    statement(
+        "not_oversold",
+        "a warehouse showed a stock below zero",
+        "no warehouse has shown a stock below zero",
+    ),
+    statement(
+        "keeps",
+        "a write was replaced by an author who had not read it",
+        "no write has been replaced unread",
+    ),
+    statement(
+        "stock",
+        "a warehouse ended up with the wrong stock",
+        "every warehouse ended up with the right stock",
+    ),
+    statement(
+        "counted",
+        "a warehouse knew every movement and still showed the wrong stock",
+        "no warehouse that knew every movement has shown the wrong stock",
+    ),
+    statement(
+        "true_conflicts",
+        "a warehouse reported a false conflict",
+        "no warehouse has reported a false conflict",
+    ),
+    statement(
+        "converged",
+        "the warehouses ended up with different records",
+        "connected warehouses ended up with the same record",
+    ),
+    statement(
+        "same",
+        "two warehouses had the same versions but showed different stock",
+        "no two warehouses with the same versions have shown different stock",
+    ),
+    statement(
+        "grows",
+        "a record forgot a write that it had heard of",
+        "no record has forgotten a write that it had heard of",
+    ),
+    statement(
+        "laws",
+        "syncing in another order, or twice, gave another result",
+        "no sync has depended on order or repetition",
+    ),
+    statement(
+        "met",
+        "all warehouses held the same record",
+        "no write has led to equal records at all warehouses",
+    ),
+];
+
+const METRICS: &[Quantity] = &[
+    quantity("stock_least", Count("piece", "pieces"), "the lowest stock shown at the end is {}")
+        .if_unmeasured("no warehouse shows a stock at the end"),
+    quantity("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
+        .if_zero("no sync has found a conflict yet"),
+];

@@ -12,11 +12,31 @@
 //! The lines are those of an enum of the pattern, in the same order ([`lines!`]), and the engine
 //! asks by their names: [`Context::line`](crate::sim::Context::line) says whether a line is on, and
 //! lights it.
+//!
+//! Patterns of this crate can also write pseudocode, in which only some lines have an id and the
+//! order is free: see `algorithm/pseudocode.rs`.
+
+mod pseudocode;
+#[cfg(test)]
+mod tests;
+mod tokens;
+
+pub(crate) use pseudocode::Pseudocode;
+pub use tokens::Token;
 
 use super::check::Check;
 use super::params::{Params, Values};
 use crate::sim::lines::Lines;
+use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
+
+/// A marker that a step runs like a line. Where pseudocode lists a line in two handlers, it selects
+/// the second one. It has no id, so exports never show it.
+pub(crate) const SECOND_PLACE: Lines = Lines::at(63);
+/// Marks a line of pseudocode that is switched off with another one but not lit with it.
+const NEVER_LIT: Lines = Lines::at(62);
+/// The comment on code that runs in place of a rule that is off.
+const INSTEAD: &str = "  // instead";
 
 /// An enum of the lines of a listing, from top to bottom; declare it with [`lines!`].
 pub trait Named: Copy + Into<Lines> + 'static {
@@ -78,9 +98,10 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The line itself, as the engine knows it.
+    /// The line itself, as the engine knows it. A line without an id holds the line that it belongs
+    /// to, if any: see [`Algorithm::owner`].
     pub line: Lines,
-    /// Its name in links and exports, which never changes.
+    /// Its name in links and exports, which never changes. Empty if it has none.
     pub id: &'static str,
     /// Its number: "10a".
     pub number: String,
@@ -202,17 +223,76 @@ impl Algorithm {
         self
     }
 
-    /// The lines, from top to bottom.
-    pub fn lines(&self) -> impl Iterator<Item = &Line> {
+    /// Changes the words of `line`. Leading spaces indent it further.
+    ///
+    /// # Panics
+    /// If the line is not listed.
+    pub(crate) fn reword(&mut self, line: impl Into<Lines>, words: &str) {
+        let line = find(&mut self.rows, line.into());
+        line.depth += depth(words);
+        line.parts = parts(words.trim_start());
+    }
+
+    /// Returns all lines from top to bottom, including those without an id.
+    pub fn all_lines(&self) -> impl Iterator<Item = &Line> {
         self.rows.iter().filter_map(|row| match row {
             Row::Line(line) => Some(line),
             Row::Role(..) => None,
         })
     }
 
+    /// Returns the lines that have an id, in the order that exports and links use. A numbered
+    /// listing has them from top to bottom. Pseudocode has them in the order of their declaration,
+    /// so rearranging it changes no export.
+    pub fn lines(&self) -> impl Iterator<Item = &Line> {
+        let mut lines: Vec<&Line> = self.all_lines().filter(|line| line.is_named()).collect();
+        if self.is_pseudocode() {
+            sort_by_key(&mut lines, |line| line.line);
+        }
+        lines.into_iter()
+    }
+
+    /// Returns whether the listing is pseudocode, in which some lines have no id.
+    pub fn is_pseudocode(&self) -> bool {
+        self.all_lines().any(|line| !line.is_named())
+    }
+
     /// The line of this name.
     pub fn line(&self, id: &str) -> Option<&Line> {
-        self.lines().find(|line| line.id == id)
+        self.all_lines().find(|line| line.is_named() && line.id == id)
+    }
+
+    /// Returns the named line that `line` is or belongs to.
+    pub fn owner(&self, line: &Line) -> Option<&Line> {
+        let owns = |it: &&Line| it.line == line.line || it.line.with(NEVER_LIT) == line.line;
+        self.all_lines().filter(|it| it.is_named()).find(owns)
+    }
+
+    /// Returns whether `line` is switched off, by itself or with its [owner](Algorithm::owner).
+    pub fn is_off(&self, line: &Line) -> bool {
+        let is_switchable = line.is_named() || !line.line.meets(SECOND_PLACE);
+        is_switchable && !line.is_replacement() && self.off.meets(line.line)
+    }
+
+    /// Returns the lines that are lit by steps which came to these lines.
+    pub(crate) fn lit(&self, steps: impl IntoIterator<Item = Lines>) -> Lit {
+        let twice = self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_PLACE));
+        let twice = twice.fold(Lines::NONE, |all, line| all.with(line.line));
+        let mut lit = Lit { first: Lines::NONE, second: Lines::NONE };
+        for came in steps {
+            let ran = came.without(self.off);
+            let first = if came.meets(SECOND_PLACE) { ran.without(twice) } else { ran };
+            lit.first = lit.first.with(first);
+            lit.second = lit.second.with(ran.without(first));
+        }
+        lit
+    }
+
+    /// Returns the [present](Algorithm::present) line, or its second place if the step ran that.
+    pub(crate) fn current(&self, came: Lines) -> Option<&Line> {
+        let line = self.present(came)?;
+        let is_second = |it: &&Line| it.line == line.line.with(SECOND_PLACE);
+        self.all_lines().find(is_second).filter(|_| came.meets(SECOND_PLACE)).or(Some(line))
     }
 
     /// Of the lines that a step came to, the one to look at.
@@ -242,11 +322,33 @@ impl Algorithm {
                     let words = line.words(params, values);
                     let width = NAMES.saturating_sub(indent);
                     let (number, id) = (&line.number, line.id);
-                    writeln!(out, "{number:>3} {sign} {:indent$}{words:width$} {id}", "")
+                    let text = format!("{number:>3} {sign} {:indent$}{words:width$} {id}", "");
+                    writeln!(out, "{}", text.trim_end())
                 }
             };
         }
         out
+    }
+}
+
+/// The lines of a listing that some steps have run.
+#[derive(Copy, Clone, Debug)]
+pub struct Lit {
+    first: Lines,
+    /// Lines that ran in their second place.
+    second: Lines,
+}
+
+impl Lit {
+    /// Returns whether `line` has run.
+    pub fn contains(self, line: &Line) -> bool {
+        if line.is_named() {
+            self.first.meets(line.line)
+        } else if line.line.meets(SECOND_PLACE) {
+            self.second.meets(line.line.without(SECOND_PLACE))
+        } else {
+            !line.line.meets(NEVER_LIT) && self.first.meets(line.line)
+        }
     }
 }
 
@@ -256,6 +358,16 @@ const FIRST: usize = 6;
 const NAMES: usize = 48;
 
 impl Line {
+    /// Returns whether the line has an id.
+    pub fn is_named(&self) -> bool {
+        !self.id.is_empty()
+    }
+
+    /// Returns whether this is the code that runs in place of a rule that is off.
+    pub fn is_replacement(&self) -> bool {
+        matches!(self.parts.last(), Some(Part::Text(text)) if text == INSTEAD)
+    }
+
     /// What it says, with the values of its parameters.
     pub fn words(&self, params: &Params, values: &Values) -> String {
         let part = |part: &Part| match part {
@@ -267,6 +379,19 @@ impl Line {
         };
         self.parts.iter().map(part).collect()
     }
+}
+
+fn find(rows: &mut [Row], line: Lines) -> &mut Line {
+    let found = rows.iter_mut().find_map(|row| match row {
+        Row::Line(it) if it.is_named() && it.line == line => Some(it),
+        _ => None,
+    });
+    found.expect("a variant of a line that is listed")
+}
+
+/// Returns the indentation of `text`, in steps of two spaces.
+fn depth(text: &str) -> u8 {
+    ((text.len() - text.trim_start().len()) / 2) as u8
 }
 
 fn parts(mut text: &str) -> Vec<Part> {

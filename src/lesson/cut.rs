@@ -168,7 +168,7 @@ impl Judged {
             return format!(
                 "Not consistent: {} has arrived at {to} (event {arrived}), but {from} has not \
                  sent it yet (event {} lies after the cut).{more}",
-                letter.label,
+                super::text::in_sentence(trace.message_title(letter)),
                 origin(trace, letter),
             );
         }
@@ -225,18 +225,19 @@ mod tests {
         }
         check(
             "0,2,0",
-            "Not consistent: WRITE v2A has arrived at Clinic B (event 2), but Clinic A has not \
-             sent it yet (event 1 lies after the cut).",
+            "Not consistent: “Write: Penicillin” has arrived at Clinic B (event 2), but Clinic A \
+             has not sent it yet (event 1 lies after the cut).",
         );
         check(
             "6,0,4",
-            "Not consistent: ACK v2A has arrived at Clinic A (event 6), but Clinic B has not \
+            "Not consistent: ACK has arrived at Clinic A (event 6), but Clinic B has not \
              sent it yet (event 2 lies after the cut).",
         );
         check(
             "0,2,4",
-            "Not consistent: WRITE v2A has arrived at Clinic B (event 2), but Clinic A has not \
-             sent it yet (event 1 lies after the cut). 1 more message arrives before it is sent.",
+            "Not consistent: “Write: Penicillin” has arrived at Clinic B (event 2), but Clinic A \
+             has not sent it yet (event 1 lies after the cut). 1 more message arrives before it \
+             is sent.",
         );
     }
 

@@ -96,6 +96,7 @@ pub struct MessageLine<'t> {
     held_us: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     due_us: Option<u64>,
+    title: &'t str,
 }
 
 /// A stretch in which a node or the network was not itself.
@@ -274,6 +275,7 @@ impl<'t> Document<'t> {
                 routine: letter.is_routine,
                 held_us: letter.held.map(|held| held.0),
                 due_us: due.map(|due| due.0),
+                title: trace.message_title(letter),
             }
         });
         let actors = trace.cast.iter();

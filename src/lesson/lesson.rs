@@ -226,6 +226,15 @@ pub trait Lesson: Protocol {
     fn tell(&self, _moment: &Moment<'_, Self>) -> Option<String> {
         None
     }
+    /// The name of a message on the page, if it differs from the message's `Display`. That text is
+    /// the label in exports and in the model checker's paths, so it should not change.
+    fn message_title(&self, _world: &World<Self>, _message: &Self::Message) -> Option<String> {
+        None
+    }
+    /// The sentence for an announcement, if it depends on more than the note.
+    fn tell_note(&self, _world: &World<Self>, note: &Self::Note) -> String {
+        note.to_string()
+    }
     /// Whether a released version handled this step differently, because of a bug that has been
     /// fixed since. A shared digest that differs from here on is reported as one of an earlier
     /// version instead of as another run.

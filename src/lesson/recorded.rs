@@ -75,6 +75,7 @@ impl Recorded {
             links: Vec::new(),
             records: self.records,
             letters: self.letters,
+            titles: Vec::new(),
             stretches: self.stretches,
             dials: Dials::default(),
             bars: Vec::new(),

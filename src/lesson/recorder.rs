@@ -36,7 +36,7 @@ use ledger::Ledger;
 use plan::{Waiting, due};
 use play::Play;
 use step_summary::StepSummary;
-use words::letter;
+use words::{letter, titles};
 
 #[cfg(test)]
 pub use measure::watch;
@@ -210,6 +210,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.book.dials.kept_by(ids().filter(|id| self.lesson.keeps_time(*id)).collect());
         let keepers = ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
         let later = ids().map(|id| self.lesson.joins_later(id)).collect();
+        let titles = titles(self.lesson, world, simulation.flights());
         let letters = simulation.into_flights().into_iter().map(letter::<L>).collect();
         let allowed = links::allowed(self.lesson, self.book.cast.len());
         let (tree, estimated) = (self.lesson.tree_name(), self.lesson.estimated());
@@ -219,6 +220,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let closed = Closed {
             pattern,
             letters,
+            titles,
             allowed,
             verdicts,
             costs,

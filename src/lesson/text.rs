@@ -31,6 +31,16 @@ pub(super) const SETTINGS: &[Phrase] = &[
 /// The first event of every run.
 pub(super) const START: &str = "The cluster starts.";
 
+/// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation.
+pub(crate) fn in_sentence(title: &str) -> String {
+    let has_punctuation = title.contains([':', '?']) || title.contains(", ");
+    if has_punctuation && !title.contains('“') {
+        format!("“{title}”")
+    } else {
+        title.to_string()
+    }
+}
+
 /// A message arrives.
 pub(crate) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
     format!("{to} receives {message} from {from}.")

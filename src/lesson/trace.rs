@@ -141,7 +141,7 @@ pub enum Ending {
 pub struct Message {
     /// Its name; a copy shares it with the original.
     pub name: MessageName,
-    /// A short label.
+    /// Its label in exports. The page shows [`Trace::message_title`].
     pub label: String,
     /// What it is for.
     pub look: Look,
@@ -377,6 +377,8 @@ pub struct Trace {
     pub opening: u32,
     /// The event from which a story needs each node, in order of ids.
     pub(super) entrances: Vec<u32>,
+    /// The titles that the pattern gives to messages, sorted by name.
+    pub(super) titles: Vec<(MessageName, String)>,
     /// The first event that a released version [got wrong](super::Lesson::is_corrected).
     pub(super) corrected: Option<u32>,
     pub(super) stage: Box<dyn Stage>,
@@ -428,6 +430,13 @@ impl Trace {
     pub fn title_of(&self, name: &'static str) -> &'static str {
         let verdict = self.verdicts.iter().find(|verdict| verdict.name == name);
         verdict.map_or(name, |verdict| verdict.title)
+    }
+
+    /// Returns the name of a message of this run as the page shows it: the pattern's
+    /// [title](super::Lesson::message_title), or else its label.
+    pub fn message_title<'t>(&'t self, message: &'t Message) -> &'t str {
+        let found = self.titles.binary_search_by_key(&message.name, |(name, _)| *name);
+        found.map_or(&message.label, |at| &self.titles[at].1)
     }
 
     /// When a letter arrived or was lost; when it was due, if it is still open.

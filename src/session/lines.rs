@@ -2,7 +2,7 @@
 
 use super::Session;
 use crate::lesson::Link;
-use crate::lesson::algorithm::Line;
+use crate::lesson::algorithm::{Line, Lit, Row};
 use crate::sim::lines::Lines;
 
 /// What stands between the names of rules in `off=`.
@@ -16,18 +16,40 @@ impl Session {
         came.without(self.trace.algorithm.off)
     }
 
+    /// Returns the same as [`Session::ran`], but also for lines without an id.
+    pub fn lit_so_far(&self) -> Lit {
+        let past = self.trace.records.iter().take(self.cursor as usize + 1);
+        self.trace.algorithm.lit(past.map(|record| record.lines))
+    }
+
     /// The line to look at: of those that run now the one that says most.
     pub fn line_now(&self) -> Option<&Line> {
-        self.trace.algorithm.present(self.trace.record(self.cursor).lines)
+        self.trace.algorithm.current(self.trace.record(self.cursor).lines)
     }
 
     /// Returns the lines of the handler that holds the [current line](Session::line_now).
     pub fn running_handler(&self) -> Vec<&Line> {
-        let lines: Vec<&Line> = self.trace.algorithm.lines().collect();
+        let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
         let now = self.line_now();
         let mut handlers = lines.chunk_by(|_, next| next.depth > 0);
         let is_now = |line: &&Line| now.is_some_and(|now| std::ptr::eq(now, *line));
         handlers.find(|handler| handler.iter().any(is_now)).unwrap_or_default().to_vec()
+    }
+
+    /// Returns the heading of the [running handler](Session::running_handler): "The coordinator
+    /// runs this". Numbered listings also have roles such as "Sync", so there it names the node.
+    pub fn running_heading(&self) -> Option<String> {
+        let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
+        if !algorithm.is_pseudocode() {
+            let node = self.trace.record(self.cursor).node?;
+            return Some(format!("{} runs this", self.trace.name(node)));
+        }
+        let is_now = |row: &Row| matches!(row, Row::Line(line) if std::ptr::eq(line, now));
+        let above = &algorithm.rows[..algorithm.rows.iter().position(is_now)?];
+        above.iter().rev().find_map(|row| match row {
+            Row::Role(role, _) => Some(format!("The {} runs this", role.to_ascii_lowercase())),
+            Row::Line(_) => None,
+        })
     }
 
     /// Returns whether the link switches a rule of the algorithm off.
@@ -37,7 +59,7 @@ impl Session {
 
     /// Whether the line is switched on.
     pub fn is_on(&self, line: &Line) -> bool {
-        !self.trace.algorithm.off.meets(line.line)
+        !self.trace.algorithm.is_off(line)
     }
 
     /// Whether the parameter of this name has its default value.
@@ -95,9 +117,56 @@ impl Session {
                 off.retain(|name| together().all(|line| line != *name));
             }
         }
-        // In the order of the listing, so that the same experiment is the same link.
+        // In a fixed order, so that the same experiment is the same link.
         let listed = algorithm.lines().map(|line| line.id).filter(|id| off.contains(id));
         let text = listed.collect::<Vec<&str>>().join(&BETWEEN.to_string());
         link.with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Link, Session};
+    use crate::patterns::catalog;
+
+    /// Returns the heading, the handler's first line and the current line at each event.
+    fn running(link: &str) -> Vec<[String; 3]> {
+        let mut session = Session::open(&catalog(), Link::parse(link)).expect("a known pattern");
+        let at = |event: u32| {
+            session.cursor = event;
+            let declared = &session.declared;
+            let words = |line: &super::Line| line.words(&declared.params, &declared.values);
+            let first = words(session.running_handler().first()?);
+            Some([session.running_heading()?, first, words(session.line_now()?)])
+        };
+        (0..20).filter_map(at).collect()
+    }
+
+    #[test]
+    fn the_running_handler_is_the_one_that_the_event_runs() {
+        let (coordinator, participant) = ("The coordinator runs this", "The participant runs this");
+        let no = "on Vote(node, no), or vote timeout:";
+        for (query, expected) in [
+            ("", [coordinator, "on Vote(node, yes):", "send Commit to all nodes"]),
+            ("", [coordinator, "on Ack(node):", "acks.add(node)"]),
+            ("", [participant, "on Prepare(change):", "send Vote(me, yes)"]),
+            ("&amount=3000", [coordinator, no, "log.append(ABORT)"]),
+            ("&amount=3000", [coordinator, no, "send Abort to all but the no voters"]),
+            (
+                "&do=30ms.crash.N2~40ms.restart.N2",
+                [participant, "on restart:", "send DecisionRequest(me)"],
+            ),
+        ] {
+            let all = running(&format!("2pc?latency=constant{query}"));
+            assert!(all.iter().any(|it| *it == expected), "{expected:?} in {all:#?}");
+        }
+        let aborted = running("2pc?latency=constant&amount=3000");
+        assert!(!aborted.iter().any(|[.., now]| now.contains("COMMIT")), "{aborted:#?}");
+    }
+
+    #[test]
+    fn a_numbered_listing_names_the_node_that_runs() {
+        let all = running("version-vector");
+        assert!(all[0][0].starts_with("Warehouse"), "{all:?}");
     }
 }

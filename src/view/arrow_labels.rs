@@ -18,11 +18,12 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
     let mut shapes = Vec::new();
     let sent = plot.trace.letters.iter().filter(|message| events.contains(&message.sent_by));
     for message in sent.filter(|message| message.sent_by <= plot.cursor) {
-        let broadcast = (message.sent_by, message.label.as_str());
+        let title = plot.trace.message_title(message);
+        let broadcast = (message.sent_by, title);
         let ways = route(plot, message).ways;
         let shown = between(&ways[0], plot.scale.left, plot.edge.min(plot.now));
         let (Some(from), Some(to)) = (shown.first(), shown.last()) else { continue };
-        let width = text_width(&message.label, SIZE, Face::Mono);
+        let width = text_width(title, SIZE, Face::Mono);
         if labeled.contains(&broadcast) || to.x - from.x < 30.0 {
             continue;
         }
@@ -40,7 +41,7 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
         let at = centers[place].offset(0.0, 4.0);
         shapes.push(Shape::Group(Group {
             class: look_class(message.look).into(),
-            shapes: vec![Shape::text(at, Anchor::Middle, &message.label, "arrow-label")],
+            shapes: vec![Shape::text(at, Anchor::Middle, title, "arrow-label")],
             ..Group::default()
         }));
     }

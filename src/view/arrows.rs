@@ -159,7 +159,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     shapes.push(Shape::text(at, Anchor::Middle, text, "dragged-time"));
     Some(Group {
         class: format!("letter dragged {}", words::look_class(letter.look)).into(),
-        label: Some(format!("{} would arrive at {time}", letter.label)),
+        label: Some(format!("{} would arrive at {time}", plot.trace.message_title(letter))),
         shapes,
         ..Group::default()
     })

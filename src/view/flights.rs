@@ -242,7 +242,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
         let name = flight.letter.name;
         let start = flight.motion.from.distance(flight.at);
         let place = (start / 24.0).floor() as i64;
-        let label = flight.letter.label.as_str();
+        let label = stage.trace.message_title(flight.letter);
         let key = (name.from.0, name.to.0, place, label);
         alike.entry(key).or_default().push(number);
     }
@@ -254,7 +254,8 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     });
     for group in groups {
         let last = group[group.len() - 1];
-        let text = fit(&flights[last].letter.label, LABEL_TEXT, LABEL_SIZE, Face::Mono);
+        let title = stage.trace.message_title(flights[last].letter);
+        let text = fit(title, LABEL_TEXT, LABEL_SIZE, Face::Mono);
         let text = match group.len() {
             1 => text,
             many => format!("{text} ×{many}"),

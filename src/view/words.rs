@@ -89,7 +89,7 @@ fn letter_name(trace: &Trace, letter: &Message) -> String {
         Some(_) => " (a copy)",
         None => "",
     };
-    format!("{}{copy} from {from} to {to}", letter.label)
+    format!("{}{copy} from {from} to {to}", trace.message_title(letter))
 }
 
 /// The whole story of a message: "ACK v2 from Clinic B to Clinic A, sent 13 ms, arrives 10 ms

@@ -46,7 +46,7 @@ fn the_command_prints_one_json_document() {
         ("/events/1", "index time_us node kind text notes facts cause before message sent clock"),
         (
             "/messages/0",
-            "from to ordinal label sent_by sent_us arrived_by lost_by lost_why copy_of",
+            "from to ordinal label sent_by sent_us arrived_by lost_by lost_why copy_of title",
         ),
         ("/cards/0", "badge badge_tone line cells tone rows"),
         ("/cards/0/rows/0", "name value cells keep tone"),

@@ -20,3 +20,4 @@ mod serve;
 #[path = "../support/mod.rs"]
 mod support;
 mod sweeps;
+mod titles;

@@ -11,7 +11,7 @@ use crate::panels::field::Editor;
 use crate::widgets::icon::icon;
 use gloo_timers::callback::Timeout;
 use patternscope::lesson::Kind;
-use patternscope::lesson::algorithm::{Line, Part, Row};
+use patternscope::lesson::algorithm::{Line, Lit, Row, Token};
 use patternscope::session::{Action, Session};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -42,8 +42,8 @@ pub enum Msg {
 #[derive(Default)]
 pub struct Listing {
     list: NodeRef,
-    /// The line that was brought into sight last.
-    in_sight: Option<&'static str>,
+    /// The number of the line that was brought into sight last.
+    in_sight: Option<String>,
     /// Set until the list is laid out.
     sight: Option<Timeout>,
     /// The line that somebody asks about.
@@ -75,8 +75,8 @@ impl Component for Listing {
 
     /// The line that runs is brought into sight once, so that who scrolls away from it may.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let now = ctx.props().panel.session.line_now().map(|line| line.id);
-        if now != self.in_sight && self.sight.is_none() {
+        let now = ctx.props().panel.session.line_now().map(|line| &line.number);
+        if now != self.in_sight.as_ref() && self.sight.is_none() {
             // After the frame is laid out: asking now for a place would lay it out twice.
             let told = ctx.link().callback(|()| Msg::Sight);
             self.sight = Some(Timeout::new(0, move || told.emit(())));
@@ -95,24 +95,33 @@ impl Component for Listing {
             1 => html! { <span class="tone-bad">{ "1 rule is off" }</span> },
             more => html! { <span class="tone-bad">{ format!("{more} rules are off") }</span> },
         };
-        let handler = panel.session.running_handler();
-        let row = |row: &Row| match row {
+        let progress = Progress::of(&panel.session);
+        let heading = panel.session.running_heading();
+        let row = |(at, row): (usize, &Row)| match row {
             Row::Role(role, who) => html! {
                 <li class="role"><h3>{ role }</h3><span class="soft">{ who }</span></li>
             },
-            Row::Line(line) => self.listed(ctx, line, &handler),
+            Row::Line(line) => self.listed(ctx, line, algorithm.rows.get(at + 1), &progress),
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::Optional);
         html! {
             <section class="algorithm" aria-labelledby="algorithm-title" data-test="algorithm">
                 <div class="title">
-                    <h2 id="algorithm-title" tabindex="-1">{ "The algorithm" }</h2>
+                    <h2 id="algorithm-title" tabindex="-1">
+                        if let Some(heading) = heading {
+                            <span class="for-whole">{ "The algorithm" }</span>
+                            <span class="for-handler" data-test="runs-this">{ heading }</span>
+                        } else {
+                            { "The algorithm" }
+                        }
+                    </h2>
                     { count }
                     { ctx.props().control.clone() }
                 </div>
-                <ol class="listing" ref={self.list.clone()}>
-                    { for algorithm.rows.iter().map(row) }
+                <ol class={classes!("listing", algorithm.is_pseudocode().then_some("pseudocode"))}
+                    ref={self.list.clone()}>
+                    { for algorithm.rows.iter().enumerate().map(row) }
                     if more > 0 {
                         <li class="optional"><button class="inline" data-test="optional-rules"
                             onclick={toggle} aria-expanded={self.optional.to_string()}>
@@ -137,7 +146,7 @@ impl Listing {
     fn bring_into_sight(&mut self, now: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
-        self.in_sight = now.map(|line| line.id);
+        self.in_sight = now.map(|line| line.number.clone());
         let line = list.query_selector(".line.now").ok().flatten();
         if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
             let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
@@ -170,35 +179,74 @@ fn is_hidden(session: &Session, line: &Line) -> bool {
     !session.is_on(line) && is_optional(session, line)
 }
 
+/// The position of the run in the listing, computed once for all lines.
+struct Progress<'s> {
+    now: Option<&'s Line>,
+    handler: Vec<&'s Line>,
+    ran: Lit,
+}
+
+impl<'s> Progress<'s> {
+    fn of(session: &'s Session) -> Progress<'s> {
+        let (now, handler) = (session.line_now(), session.running_handler());
+        Progress { now, handler, ran: session.lit_so_far() }
+    }
+
+    /// Returns the class and the icon of a line, and its state for screen readers.
+    fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
+        let has_run = self.ran.contains(line);
+        let with_now = |now: &Line| has_run && now.line == line.line;
+        if line.is_replacement() {
+            ["instead", "", "runs in place of a rule that is off"]
+        } else if !session.is_on(line) && is_optional(session, owner) {
+            ["idle", "", "is not switched on"]
+        } else if !session.is_on(line) {
+            ["off", "cross", "is switched off"]
+        } else if self.now.is_some_and(|now| std::ptr::eq(now, line)) {
+            ["now", "right", "runs now"]
+        } else if self.now.is_some_and(with_now) {
+            ["with-now", "", "runs now"]
+        } else if has_run {
+            ["ran", "check", "has run"]
+        } else if line.is_named() {
+            ["", "", "has not run yet"]
+        } else {
+            // The engine does not report on this line.
+            ["", "", ""]
+        }
+    }
+}
+
 impl Listing {
     /// A line: whether it has run, its number, what it says, and its switch.
-    fn listed(&self, ctx: &Context<Self>, line: &Line, handler: &[&Line]) -> Html {
-        let is_running = handler.iter().any(|other| other.number == line.number);
+    fn listed(
+        &self,
+        ctx: &Context<Self>,
+        line: &Line,
+        next: Option<&Row>,
+        progress: &Progress<'_>,
+    ) -> Html {
         let panel = &ctx.props().panel;
         let session = &panel.session;
-        let id = line.id;
+        let algorithm = &session.trace.algorithm;
+        let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
         let explain = ctx.link().callback(move |_: MouseEvent| Msg::Explain(id));
-        let hidden = is_hidden(session, line) && !self.optional;
-        let asked = (self.asked == Some(id)).then_some("asked");
-        let (on, ran) = (session.is_on(line), session.ran().meets(line.line));
-        let now = session.line_now().is_some_and(|now| now.id == line.id);
+        let hidden = is_hidden(session, owner) && !self.optional;
+        let on = session.is_on(line);
         let words = line.words(&session.declared.params, &session.declared.values);
-        let optional = is_optional(session, line);
-        let (class, sign, word) = match (on, now, ran) {
-            (false, ..) if optional => ("idle", "", "is not switched on"),
-            (false, ..) => ("off", "cross", "is switched off"),
-            (_, true, _) => ("now", "right", "runs now"),
-            (_, _, true) => ("ran", "check", "has run"),
-            _ => ("", "", "has not run yet"),
-        };
-        let part = |part: &Part| match part {
-            Part::Text(text) => html! { text },
-            Part::Param(name) => value(panel, name),
-        };
+        let [state, sign, word] = progress.state(session, line, owner);
+        let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
+        let class = classes!(
+            "line",
+            state,
+            (self.asked == Some(id)).then_some("asked"),
+            progress.handler.iter().any(|it| std::ptr::eq(*it, line)).then_some("running"),
+            (line.depth == 0).then_some("first"),
+            (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
+        );
         html! {
-            <li class={classes!("line", class, asked, is_running.then_some("running"))}
-                data-test={format!("line-{id}")} {hidden}
-                aria-current={now.then_some("step")}>
+            <li {class} data-test={line.is_named().then(|| format!("line-{id}"))} {hidden}
+                aria-current={(state == "now").then_some("step")}>
                 <span class="sign">{ icon(sign) }</span>
                 if line.rule.is_some() {
                     <button class="number" data-test={format!("why-{id}")} onclick={explain}
@@ -208,9 +256,11 @@ impl Listing {
                     <span class="number">{ &line.number }</span>
                 }
                 <span class="code" style={format!("--depth:{}", line.depth)}
-                    title={line.rule.map(|rule| rule.why)}>
-                    { for line.parts.iter().map(part) }
-                    <span class="hidden">{ format!(" (line {} {word})", line.number) }</span>
+                    title={owner.rule.map(|rule| rule.why)}>
+                    { for line.tokens().into_iter().map(|it| token(panel, it)) }
+                    if !word.is_empty() {
+                        <span class="hidden">{ format!(" (line {} {word})", line.number) }</span>
+                    }
                 </span>
                 if line.rule.is_some() {
                     <input type="checkbox" role="switch" class="switch" checked={on}
@@ -220,6 +270,15 @@ impl Listing {
                 }
             </li>
         }
+    }
+}
+
+fn token(panel: &Panel, token: Token<'_>) -> Html {
+    match token {
+        Token::Keyword(word) => html! { <span class="keyword">{ word }</span> },
+        Token::Comment(text) => html! { <span class="comment">{ text }</span> },
+        Token::Code(text) => html! { text },
+        Token::Param(name) => value(panel, name),
     }
 }
 

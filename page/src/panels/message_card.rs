@@ -18,7 +18,7 @@ pub fn letter_card(panel: &Panel, at: u32) -> Html {
     let Stands { enter, leave, .. } = panel.stands_for(Some(Target::Letter(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
-            <h3>{ &letter.label }</h3>
+            <h3>{ trace.message_title(letter) }</h3>
             <p>{ format!("From {from} to {to}. Sent at {} in ", words::time(letter.sent)) }
                 { go_to(panel, letter.sent_by) }{ ". " }{ ending(panel, letter) }</p>
             <div class="row">{ letter_buttons(panel, at, letter) }</div>

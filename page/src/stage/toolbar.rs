@@ -32,7 +32,9 @@ pub fn toolbar(
         // The diagram tells what is to be told of events.
         Target::Event(_) => return html! {},
         Target::Letter(at) => match trace.letters.get(at as usize) {
-            Some(letter) => (letter.label.clone(), letter_buttons(panel, at, letter)),
+            Some(letter) => {
+                (trace.message_title(letter).to_string(), letter_buttons(panel, at, letter))
+            }
             None => return html! {},
         },
     };

@@ -18,6 +18,7 @@ use crate::lesson::trace::{
     Standing, Stretch, Trace, Verdict,
 };
 use crate::lesson::wait::Waits;
+use crate::sim::fault::MessageName;
 use crate::sim::simulation::End;
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::{NodeId, Time};
@@ -56,6 +57,7 @@ pub(super) struct Said {
 pub(super) struct Closed {
     pub(super) pattern: &'static str,
     pub(super) letters: Vec<Message>,
+    pub(super) titles: Vec<(MessageName, String)>,
     pub(super) allowed: Vec<(NodeId, NodeId)>,
     /// One for each property.
     pub(super) verdicts: Vec<Verdict>,
@@ -218,6 +220,7 @@ impl Book {
             links,
             records: self.records,
             letters,
+            titles: closed.titles,
             stretches: self.stretches,
             dials: self.dials,
             bars: self.bars.all,

@@ -104,8 +104,8 @@ impl<'m> StepSummary<'m> {
         }
     }
 
-    /// The step in general words.
-    pub(super) fn sentence(&self, cast: &[Actor]) -> String {
+    /// The step in general words. `title` is the pattern's name for the message, if it has one.
+    pub(super) fn sentence(&self, cast: &[Actor], title: Option<String>) -> String {
         let name = |id: NodeId| cast[id.index()].name.as_str();
         let why = match self.outcome {
             Outcome::Done => None,
@@ -113,10 +113,14 @@ impl<'m> StepSummary<'m> {
         };
         match self.what {
             What::Start => text::START.to_string(),
-            What::Deliver(from, to, message) => match why {
-                None => text::arrives(message, name(from), name(to)),
-                Some(why) => text::is_lost(message, name(from), name(to), why),
-            },
+            What::Deliver(from, to, label) => {
+                let title = title.as_deref().map(text::in_sentence);
+                let message = title.as_ref().map_or(label, |title| title as &dyn Display);
+                match why {
+                    None => text::arrives(message, name(from), name(to)),
+                    Some(why) => text::is_lost(message, name(from), name(to), why),
+                }
+            }
             What::Timer(node, timer) => text::goes_off(name(node), timer),
             What::Forced(node) => text::is_on_disk(name(node)),
             What::Command(node, command) => text::is_asked(name(node), command, why),

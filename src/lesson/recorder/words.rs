@@ -7,9 +7,11 @@ use crate::lesson::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::lesson::trace::{Announcement, Ending, Message};
+use crate::sim::fault::MessageName;
 use crate::sim::search::hash;
 use crate::sim::simulation::{Envelope, Journey};
-use crate::sim::world::Outcome;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::world::{Event, Outcome, World};
 
 impl<L: Lesson> Recorder<'_, L> {
     pub(super) fn describe(&mut self, moment: &Moment<'_, L>, step: &StepSummary<'_>) -> Said {
@@ -23,7 +25,11 @@ impl<L: Lesson> Recorder<'_, L> {
         let chip = up.and_then(|id| self.book.chip(id, lesson.badge(world, id)));
         let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
         let clock = stepped.and_then(|node| lesson.clock(world, node));
-        let text = lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.book.cast));
+        let title = || match &moment.step.event {
+            Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
+            _ => None,
+        };
+        let text = lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.book.cast, title()));
         let text = match step.crashed {
             Some(id) => {
                 let name = &self.book.cast[id.index()].name;
@@ -34,7 +40,7 @@ impl<L: Lesson> Recorder<'_, L> {
         let notes = moment.notes().map(|(node, note)| Announcement {
             node,
             fact: lesson.fact(note),
-            text: note.to_string(),
+            text: lesson.tell_note(world, note),
             flag: lesson.flag(note),
             tone: lesson.flag_tone(note),
         });
@@ -45,6 +51,18 @@ impl<L: Lesson> Recorder<'_, L> {
         let states = states.fold(0, |all, state| hash(&(all, state)));
         Said { text, notes: notes.collect(), chip, clock, states }
     }
+}
+
+/// Returns the titles that the pattern gives to messages, sorted by name.
+pub(super) fn titles<L: Lesson>(
+    lesson: &L,
+    world: &World<L>,
+    flights: &[Envelope<L>],
+) -> Vec<(MessageName, String)> {
+    let title = |it: &Envelope<L>| Some((it.name, lesson.message_title(world, &it.message)?));
+    let mut titles: Vec<(MessageName, String)> = flights.iter().filter_map(title).collect();
+    sort_by_key(&mut titles, |(name, _)| *name);
+    titles
 }
 
 pub(super) fn letter<L: Lesson>(flight: Envelope<L>) -> Message {

@@ -127,28 +127,26 @@ The member itself: on news of itself
 
 /// The listing under these settings.
 pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
+    let asides = all([Line::ShuffledRound, Line::SpreadNews, Line::TellSuspect]);
+    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(detector), asides);
     match detector.model {
         Model::Normal | Model::Logistic => {}
-        Model::Exponential => say("−log10 P(gap > silence)", "0.43 · silence ÷ mean gap"),
+        Model::Exponential => listing.reword(Line::TrueTail, "φ ← 0.43 · silence ÷ mean gap"),
         Model::Timeout | Model::Adaptive => {
-            say("silence and φ are 0", "its silence is over");
-            say("at φ = {phi}: suspect", "after that: suspect");
+            listing.reword(Line::TrustAgain, "trust it again: its silence is over");
+            listing.reword(Line::Suspect, "after that: suspect the service");
         }
     }
     if detector.model == Model::Adaptive {
-        say("limit ← {timeout}", "limit ← longest usual gap + {margin}");
+        listing.reword(Line::Limit, "limit ← longest usual gap + {margin}");
     }
     if !detector.keeps(Line::TimeToRefute) {
-        say("no ACK: suspect it", "no ACK: declare it dead");
+        listing.reword(Line::SuspectSilent, "if the last one sent no ACK: declare it dead");
     }
     if detector.swim.probe == Order::Everybody {
-        say("every {period}: PING one other member", "every {period}:");
+        listing.reword(Line::ProbePeriod, "every {period}:");
     }
-    let asides = all([Line::ShuffledRound, Line::SpreadNews, Line::TellSuspect]);
-    let all = Algorithm::read::<Line>(&text, &RULES, switched_off(detector), asides);
-    let mut algorithm = all.without(hidden(detector));
+    let mut algorithm = listing.without(hidden(detector));
     for row in &mut algorithm.rows {
         // In other models the tail is computed in another way, and its rule changes nothing.
         if let Row::Line(line) = row

@@ -47,7 +47,7 @@ lines! {
 /// The first two lines take the place of the next ones when there is a central copy.
 const LISTING: &str = "\
 Engine: answers one query from many sources
- 1    every {copy}: copy all tables
+ 1    periodically: copy all tables
  2    on ASK: read the rows in my copy
  1    on ASK: split the query by source
  2  ●   skip a source only if it has no rows
@@ -80,27 +80,26 @@ Replica: follows its original
 
 /// The listing under these settings.
 pub(super) fn algorithm(it: &Federation) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
-    say("{copy}", &short(COPY_EVERY));
+    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(it), Lines::NONE);
+    listing.reword(Line::CopyTables, &format!("every {}: copy all tables", short(COPY_EVERY)));
+    if it.freshness.is_none() {
+        listing.reword(Line::RejectOld, "data older than the bound: TOO OLD");
+    }
     match (it.cut, it.execution) {
         (Moment::Common, _) => {
             let ago = format!("send QUERY for the rows of {} ago", short(it.back()));
-            say("send each QUERY to one replica", &ago);
-            say("data older than {freshness}: TOO OLD", "that moment is not known yet: TOO OLD");
+            listing.reword(Line::SendQuery, &ago);
+            listing.reword(Line::RejectOld, "that moment is not known yet: TOO OLD");
         }
         (Moment::Latest, Execution::Sequential) => {
-            say("send each QUERY to one replica", "send one QUERY after another");
+            listing.reword(Line::SendQuery, "send one QUERY after another");
         }
         (Moment::Latest, Execution::Parallel) => {}
     }
-    if it.freshness.is_none() {
-        say("data older than {freshness}", "data older than the bound");
-    }
     if it.replicas == 1 {
-        say(": new prices, send UPDATE", ": new prices");
+        listing.reword(Line::NewPrices, "every {tick}: new prices");
     }
-    Algorithm::read::<Line>(&text, &RULES, switched_off(it), Lines::NONE).without(idle(it))
+    listing.without(idle(it))
 }
 
 /// The lines that mean nothing under these settings.

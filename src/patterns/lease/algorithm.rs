@@ -101,28 +101,24 @@ fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
 
 /// The listing under these settings.
 pub(super) fn algorithm(lease: &Lease) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
+    let asides = all([Line::Margin]);
+    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(lease), asides);
     if !lease.keeps(Line::Margin) {
-        say("start + {deadline}", "start + {lease}");
+        listing.reword(Line::OwnClock, "I hold the lease until start + {lease}");
     }
     if !lease.fencing {
-        say("otherwise set the price", "on WRITE: set the price");
+        listing.reword(Line::SetPrice, "on WRITE: set the price, send WROTE");
     }
     match lease.keeping {
         Keeping::Single => {}
-        Keeping::Durable => say("{lease}, send GRANT(token)", "{lease}, on disk, send GRANT"),
+        Keeping::Durable => listing.reword(Line::Grant, "keep it for {lease}, on disk, send GRANT"),
         Keeping::Replicated => {
-            say("on GRANT(token):", "on GRANT(token) from 2 of 3:");
-            say("send ACQUIRE", "send ACQUIRE to all 3");
-            say("highest token ever + 1", "highest they know + 1");
-            say("{lease}, send GRANT(token)", "{lease}, send PROMISE");
+            listing.reword(Line::OnGrant, "on GRANT(token) from 2 of 3:");
+            listing.reword(Line::Ask, "no lease yet: send ACQUIRE to all 3");
+            listing.reword(Line::GrowingToken, "token ← highest they know + 1");
+            listing.reword(Line::Grant, "keep it for {lease}, send PROMISE");
+            give_the_token_to_the_node(&mut listing);
         }
-    }
-    let asides = all([Line::Margin]);
-    let mut listing = Algorithm::read::<Line>(&text, &RULES, switched_off(lease), asides);
-    if lease.keeping == Keeping::Replicated {
-        give_the_token_to_the_node(&mut listing);
     }
     listing.without(unused(lease))
 }

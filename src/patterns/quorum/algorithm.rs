@@ -3,13 +3,13 @@
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::text;
 use super::{Contact, Handoff, Mistake, Quorum};
-use crate::lesson::algorithm::words;
+use crate::lesson::algorithm::{Pseudocode, words};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         OnWrite = "on-write",
         AskFirst = "ask-first",
@@ -37,54 +37,112 @@ lines! {
     }
 }
 
-const LISTING: &str = "\
-Coordinator: the clinic where the doctor is
- 1    on write(value):
- 1a ○   ask R = {r} clinics for versions
- 2      version ← now, but later than any known
- 3  ●   remember it: never used twice
- 4      send WRITE to all N = {n} clinics
- 5  ●   wait for W = {w} ACKs
- 5a ○   no ACK in time: keep a HINT
- 6      tell the doctor: confirmed
- 7    on read:
- 8      send READ to all N = {n} clinics
- 9  ●   wait for R = {r} copies
-10  ●   show the newest of these copies
-10a ○   first write it to W = {w} clinics
-11  ●   send REPAIR to old copies
-12  ● count each clinic only once
-13  ● after {timeout}: outcome unknown
-Replica: every clinic, also the coordinator
-14    on WRITE or REPAIR:
-15  ●   if it is newer than my copy
-16  ●   (same time: B is newer than A)
-17  ●     save it to disk
-18      after a WRITE, always send ACK
-19    on READ: send my copy
-20  ○ every {anti_entropy}: SYNC with one clinic";
+const LISTING: &str = "
+## Every clinic
+state, on disk:
+  copy = (\"No allergies\", v1)
+  lastVersion = none
+
+## Coordinator: the clinic where the doctor is
+on ClientWrite(value):                      # on-write
+  if askFirst: read {r} versions            # ask-first
+  v = (now, above any version I know)       # new-version
+  lastVersion = v                           # number-once
+  send Write(value, v) to all {n}  // N     # send-write
+  wait until replies.size >= {w}  // W      # wait-for-w
+  tell the doctor \"saved\"                   # confirm
+
+on ClientRead:                              # on-read
+  send Read to all {n}  // N                # send-read
+  wait until replies.size >= {r}  // R      # wait-for-r
+  wait until one reply                      # -wait-for-r
+  newest = max(replies, by version)         # newest-copy
+  newest = the first reply                  # -newest-copy
+  if writeBack: write newest to {w}         # write-back
+  show newest to the doctor
+  for each old reply, even a late one:      # +read-repair
+    send Repair(newest) to its sender       # read-repair
+
+on Ack or ReadReply from clinic:
+  // one entry per clinic and request       # ~count-once
+  replies[clinic] = message                 # count-once
+  replies.add(message)                      # -count-once
+
+after {timeout} without a quorum:           # +give-up
+  tell the doctor \"outcome unknown\"         # give-up
+
+## Replica: every clinic, also the coordinator
+on Write(new) or Repair(new):               # on-copy
+  a, b = new.version, copy.version
+  newer = a > b                             # keep-newest
+  newer = true                              # -keep-newest
+  if a and b tie:                           # +break-ties
+    newer = a.clinic > b.clinic             # break-ties
+  if newer: copy = new; save to disk        # save-first
+  if newer: copy = new                      # -save-first
+  if Write: send Ack                        # send-ack
+
+on Read:
+  send ReadReply(copy)                      # send-copy
+
+about every {anti_entropy}:                 # +compare
+  if antiEntropy: sync with a clinic        # compare";
+
+const SIBLING_VERSION: &str = "
+  v = highest number I know + 1             # new-version
+  v.replaces = all versions I know          # +new-version";
+
+const ON_SIBLINGS: &str = "
+on Write(new) or Repair(new):               # on-copy
+  all = siblings of copy and new            # +keep-newest
+  new = all that none replaces              # keep-newest
+  if new != copy:
+    copy = new; save to disk                # save-first
+    copy = new                              # -save-first
+  if Write: send Ack                        # send-ack";
+
+const NO_ANTI_ENTROPY: &str = "
+periodically:                               # +compare
+  if antiEntropy: sync with a clinic        # compare";
 
 /// The listing under these settings.
 pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
-    if !quorum.goes_by_times() {
-        say("now, but later than any known", "highest number known + 1");
-        say("same time:", "same number:");
+    let mut code = Pseudocode::read(LISTING, &RULES, switched_off(quorum));
+    code.add_after(Line::CountOnce, &hinted_handoff(quorum));
+    if quorum.keeps_siblings() {
+        code.replace(Line::NewVersion, SIBLING_VERSION);
+        code.reword(Line::NewestCopy, "newest = all that none replaces");
+        code.replace_handler(Line::OnCopy, ON_SIBLINGS);
+    } else if !quorum.goes_by_times() {
+        code.reword(Line::NewVersion, "v = highest number I know + 1");
     }
     if quorum.contact == Contact::Quorum {
-        say("WRITE to all N = {n} clinics", "WRITE to W = {w} clinics, by lot");
-        say("READ to all N = {n} clinics", "READ to R = {r} clinics, by lot");
+        code.reword(Line::SendWrite, "send Write(value, v) to {w} at random");
+        code.reword(Line::SendRead, "send Read to {r} at random");
     }
-    if quorum.handoff == Handoff::Sloppy {
-        say("keep a HINT", "HINT to a stand-in");
+    if quorum.handoff != Handoff::Off {
+        code.reword(Line::OnCopy, "on Write, Repair or HintDelivery(new):");
+        code.add_after(Line::OnCopy, "  if HintDelivery: send HintAck");
     }
-    if quorum.keeps_siblings() {
-        say("if it is newer than my copy", "drop what its clinic knew of");
-        say("show the newest of these copies", "show what no other replaces");
+    if quorum.anti_entropy.is_none() {
+        code.replace(Line::Compare, NO_ANTI_ENTROPY);
     }
-    let asides = Lines::from(Line::CountOnce).with(Line::SendAck.into());
-    Algorithm::read::<Line>(&text, &RULES, switched_off(quorum), asides)
+    code.finish(Lines::from(Line::CountOnce).with(Line::SendAck.into()))
+}
+
+/// Returns the handler that keeps and delivers hints. Its timeout is derived, not a parameter.
+fn hinted_handoff(quorum: &Quorum) -> String {
+    let keep = if quorum.handoff == Handoff::Sloppy {
+        "  send Hint(c) to a fallback node      # keep-hint\n  \
+           // its Ack counts in place of c's    # ~keep-hint"
+    } else {
+        "  if handoff: keep a Hint for c        # keep-hint"
+    };
+    format!(
+        "after {} without an Ack from c:        # +keep-hint\n{keep}\n  \
+           // HintDelivery to c until HintAck   # ~keep-hint",
+        quorum.patience().exact()
+    )
 }
 
 /// The lines that do not run under these settings, by whatever words they are switched off.
@@ -120,7 +178,7 @@ const TWO_WRITES: &[&str] = &["write.A.latex", "write.A.iodine"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
 pub(super) static RULES: [Rule; 14] = [
     Rule {
         on: Some(("write_back", "on")),

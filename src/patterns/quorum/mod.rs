@@ -420,6 +420,10 @@ impl Lesson for Quorum {
         story::tell(moment)
     }
 
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::message_title(message))
+    }
+
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
             Note::Reading { op, .. } | Note::Asking { op, .. } | Note::Writing { op, .. } => {

@@ -4,14 +4,15 @@
 //! a function of facts, so nothing here decides when something is said.
 
 use super::message::{Ask, Command, Message, Note, Timer};
-use super::record::{Copy, Version, clinic};
+use super::record::{Copy, Item, Version, clinic};
 use super::{Contact, Handoff, Line, Quorum};
 use crate::lesson::phrase::said_of;
+use crate::lesson::text::{capital, in_sentence};
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names::letter;
 use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::tables::{bad, good};
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::{listed, many};
 use crate::sim::{NodeId, Time};
 use std::fmt;
 
@@ -643,6 +644,53 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
     }
 }
 
+/// Returns "v2". The scene and the event lines leave out the clinic that wrote a version.
+fn number(version: Version) -> String {
+    format!("v{}", version.counter)
+}
+
+/// Returns "v2", or "2 siblings".
+fn numbers(copy: &Copy) -> String {
+    match copy.items() {
+        [one] => number(one.version),
+        siblings => format!("{} siblings", siblings.len()),
+    }
+}
+
+/// Returns “latex” (v2) for each value, because two values can have the same number.
+fn contents(copy: &Copy) -> String {
+    if *copy == Copy::default() {
+        return numbers(copy);
+    }
+    let one = |item: &Item| format!("“{}” ({})", item.value, number(item.version));
+    listed(&copy.items().iter().map(one).collect::<Vec<_>>())
+}
+
+/// Returns the name of a message on the page.
+pub(super) fn message_title(message: &Message) -> String {
+    let allergies = |copy: &Copy| {
+        if *copy == Copy::default() {
+            return "No allergies".to_string();
+        }
+        capital(&listed(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>()))
+    };
+    match message {
+        Message::Write { copy, .. } => format!("Write: {}", allergies(copy)),
+        Message::Hint { copy, owner, .. } => {
+            format!("Hint for {}: {}", letter(owner.0), allergies(copy))
+        }
+        Message::Ack { .. } => "ACK".to_string(),
+        Message::Read { .. } => "Read".to_string(),
+        Message::Has { copy, .. } => format!("ReadReply: {}, {}", allergies(copy), numbers(copy)),
+        Message::Repair { copy } => format!("Repair: {}", allergies(copy)),
+        Message::Replay { copy } => format!("HintDelivery: {}", allergies(copy)),
+        Message::Replayed { .. } => "HintAck".to_string(),
+        Message::Sync { copy, .. } => {
+            format!("AntiEntropy: {}, {}", allergies(copy), numbers(copy))
+        }
+    }
+}
+
 /// What a clinic does with a message to itself, when its own copy is `mine` by then.
 pub(super) fn own_message(
     quorum: &Quorum,
@@ -655,25 +703,32 @@ pub(super) fn own_message(
     let has = |version: Version| mine.items().iter().any(|item| item.version == version);
     let newer = if is_newer { ", which is newer" } else { "" };
     let (on, store) = if quorum.keeps(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
+    let (title, kept) = (in_sentence(&message_title(message)), contents(mine));
     match message {
         Message::Write { copy, .. } | Message::Repair { copy } if !has(copy.newest()) => {
-            format!("{who} gets its own {message}, but its {store} has {mine}{newer}.")
+            format!("{who} gets its own {title}, but its {store} has {kept}{newer}.")
         }
-        Message::Write { copy, .. } => format!("{who} writes {copy} to its own {store}."),
-        Message::Repair { copy } => format!("{who} updates its own copy to {copy}."),
+        Message::Write { copy, .. } => {
+            format!("{who} writes {} to its own {store}.", contents(copy))
+        }
+        Message::Repair { copy } => format!("{who} updates its own copy to {}.", contents(copy)),
         Message::Ack { version, .. } if !has(*version) => {
-            format!("{who} acknowledges {version}. By now its {store} has {mine}{newer}.")
+            let version = number(*version);
+            format!("{who} acknowledges {version}. By now its {store} has {kept}{newer}.")
         }
-        Message::Ack { version, .. } => format!("{version} is {on} the {store} of {who}."),
+        Message::Ack { version, .. } => {
+            format!("{} is {on} the {store} of {who}.", number(*version))
+        }
         Message::Read { .. } => format!("{who} reads its own copy."),
         Message::Has { copy, .. } if copy != mine => {
-            format!("{who} finds {copy} in its own copy, which has changed since.")
+            format!("{who} finds {} in its own copy, which has changed since.", contents(copy))
         }
-        Message::Has { copy, .. } => format!("{who} finds {copy} in its own copy."),
-        other => format!("{who} handles its own message: {other}."),
+        Message::Has { .. } => format!("{who} finds {kept} in its own copy."),
+        _ => format!("{who} handles its own message: {title}."),
     }
 }
 
+/// The released labels, which exports and the model checker use. The page shows [`message_title`].
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -726,7 +781,8 @@ impl fmt::Display for Note {
             ),
             Note::Writing { version, value, to, needs, .. } => write!(
                 f,
-                "It sends “{value}”, version {version}, to {} and waits for {}.",
+                "It sends “{value}” ({}) to {} and waits for {}.",
+                number(*version),
                 many(*to, "clinic"),
                 match needs {
                     0 => "no acknowledgement".to_string(),
@@ -735,23 +791,26 @@ impl fmt::Display for Note {
             ),
             Note::WritingBack { copy, needs, .. } => write!(
                 f,
-                "Before it answers, it writes {copy} back and waits for {}.",
+                "Before it answers, it writes {} back and waits for {}.",
+                contents(copy),
                 many(*needs, "acknowledgement")
             ),
             Note::Saved { version, needs: 0, .. } => {
+                let version = number(*version);
                 write!(f, "{version} is confirmed before any clinic has acknowledged it.")
             }
             Note::Saved { version, last, needs, .. } => write!(
                 f,
-                "The acknowledgement of {} is number {needs}, so {version} is confirmed.",
-                clinic(*last)
-            ),
-            Note::Answered { copy, last, needs, .. } => write!(
-                f,
-                "The reply of {} is number {needs}, so the doctor sees {copy}: “{}”.",
+                "The acknowledgement of {} is number {needs}, so {} is confirmed.",
                 clinic(*last),
-                copy.value()
+                number(*version)
             ),
+            Note::Answered { copy, last, needs, .. } => {
+                let is_blank = *copy == Copy::default();
+                let sees = if is_blank { "no allergies (v1)".to_string() } else { contents(copy) };
+                let last = clinic(*last);
+                write!(f, "The reply of {last} is number {needs}, so the doctor sees {sees}.")
+            }
             Note::Refused { ask, had, needs, sent, .. } => {
                 let what = if *sent { "acknowledgement" } else { "answer" };
                 let fails = match (ask, sent) {
@@ -762,14 +821,17 @@ impl fmt::Display for Note {
                 write!(f, "{}, so {fails}.", came_in_time(*had, "", *needs, what))
             }
             Note::Stale { owner, had, newest } => {
+                let (had, newest) = (contents(had), contents(newest));
                 write!(f, "{} answered with {had}, so {newest} is sent to it.", clinic(*owner))
             }
             Note::Hinted { owner, version } => write!(
                 f,
-                "It keeps {version} as a hint for {}, whose acknowledgement has not come in time.",
+                "It keeps {} as a hint for {}, whose acknowledgement has not come in time.",
+                number(*version),
                 clinic(*owner)
             ),
             Note::HandedOver { owner, version } => {
+                let version = number(*version);
                 write!(f, "{} has acknowledged {version}, so the hint is deleted.", clinic(*owner))
             }
         }

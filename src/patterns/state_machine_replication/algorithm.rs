@@ -114,21 +114,6 @@ fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
 
 /// The listing under these settings.
 pub(super) fn algorithm(raft: &Raft) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
-    if !raft.keeps(Line::AskFirst) {
-        say("{election_most}, random:", "{election_most}, random: stand");
-    }
-    if !raft.keeps(Line::QuorumCheck) {
-        say("I hear a leader,", "it is PREVOTE? and I hear a leader,");
-    }
-    if raft.force.is_none() {
-        say("save my vote to disk, then", "keep my vote, then");
-        say("when they are on disk: send HAVE", "keep them, then send HAVE");
-    }
-    if raft.leases() {
-        say("on a read: hear", "  otherwise hear");
-    }
     let asides = all([
         Line::OnAppend,
         Line::DiskFirst,
@@ -136,7 +121,21 @@ pub(super) fn algorithm(raft: &Raft) -> Algorithm {
         Line::LeaseStart,
         Line::LeaseMargin,
     ]);
-    let algorithm = Algorithm::read::<Line>(&text, &ALL_RULES, switched_off(raft), asides);
+    let mut algorithm = Algorithm::read::<Line>(LISTING, &ALL_RULES, switched_off(raft), asides);
+    if !raft.keeps(Line::AskFirst) {
+        let stand = "no leader for {election} to {election_most}, random: stand";
+        algorithm.reword(Line::RandomTimeout, stand);
+    }
+    if !raft.keeps(Line::QuorumCheck) {
+        algorithm.reword(Line::HearsLeader, "it is PREVOTE? and I hear a leader,");
+    }
+    if raft.force.is_none() {
+        algorithm.reword(Line::VoteOnDisk, "keep my vote, then send it");
+        algorithm.reword(Line::DiskFirst, "keep them, then send HAVE");
+    }
+    if raft.leases() {
+        algorithm.reword(Line::AskBeforeRead, "  otherwise hear from a majority first");
+    }
     let alone = all([Line::ActAlone, Line::SayAlone]);
     let leased = if raft.leases() { Lines::NONE } else { all(LEASED) };
     algorithm.without(match (raft.replication, raft.snapshot) {

@@ -91,3 +91,20 @@ pub(crate) fn listing<L: Lesson>(query: &str) -> String {
     let values = L::params().resolve(&typed).0;
     L::new(&values).algorithm().text(&L::params(), &values)
 }
+
+/// Checks that the pseudocode under `query` lists exactly the lines `ids`, in the order of exports,
+/// and that it fits the column beside the scene.
+#[track_caller]
+pub(crate) fn lists<L: Lesson>(query: &str, ids: &str) {
+    const COLUMNS: usize = 42;
+    let typed = crate::lesson::Link::parse(&format!("{}?{query}", L::about().name)).params;
+    let (values, complaints) = L::params().resolve(&typed);
+    assert_eq!(complaints, [], "{query}");
+    let algorithm = L::new(&values).algorithm();
+    let listed: Vec<&str> = algorithm.lines().map(|line| line.id).collect();
+    assert_eq!(listed, ids.split_whitespace().collect::<Vec<_>>(), "{query}");
+    for line in algorithm.all_lines() {
+        let words = line.words(&L::params(), &values);
+        assert!(2 * usize::from(line.depth) + words.chars().count() <= COLUMNS, "{words}");
+    }
+}

@@ -1,16 +1,16 @@
 //! The listing beside the run: the lines that the engine asks for, and which of them are rules.
-//! Each protocol shows its own lines.
+//! Each protocol has its own pseudocode, in `pseudocode.rs`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;
-use super::{Mistake, TwoPhaseCommit, Variant};
+use super::{Mistake, TwoPhaseCommit};
 use crate::lesson::algorithm::{Named, words};
-use crate::lesson::{Algorithm, Bounds, Rule, Timers, lines};
+use crate::lesson::{Bounds, Rule, Timers, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, TWICE, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         OnTransfer = "on-transfer",
         SendPrepare = "send-prepare",
@@ -75,130 +75,6 @@ lines! {
     }
 }
 
-const LISTING: &str = "\
-Coordinator: decides whether a transfer happens
- 1    on transfer:
- 2      write BEGIN, send PREPARE to all
- 3  ●   all vote YES: decide COMMIT
- 3a     all READY, or {retry} over: COMMIT
- 4  ●   one NO, or {vote_timeout} over: ABORT
- 5      write the decision to my log
- 6  ●   wait until it is on disk
- 7      send it to nodes that did not vote NO
- 8  ●   again every {retry} until all ACK
- 9    asked for the decision: look in my log
-10  ●   nothing in my log: say ABORT
-11  ● on restart: read my log and finish it
-Participant: each node with an account
-12    on PREPARE:
-13      wait while another transfer has the lock
-14  ●   money missing: write REFUSED, send NO
-15  ●   lock the account
-16      write PREPARED to my log
-17  ●   wait until it is on disk
-18      send YES
-18a   on PRECOMMIT: save it to disk, send READY
-19  ● no decision for {retry}: ask, never guess
-19a     nor for {vote_timeout}: ask the others too
-19a   no word for PATIENCE: take over, ask the rest
-19b ●   one has PRECOMMIT: all get it, then COMMIT
-19c ●   otherwise: ABORT
-19b   asked by another node: say what I know
-19c     no vote yet: write REFUSED, say ABORT
-20    on COMMIT or ABORT:
-21  ●   done before: change nothing, ACK again
-22      do it, unlock, write it to my log
-23  ●   wait until it is on disk, only then ACK
-24  ● on restart: lock again what is PREPARED
-Coordinator: writes nothing down
- 1    on transfer: send DEBIT
- 2    on DONE: send CREDIT
- 3    no answer for {retry}: send it again
-Participant: each node with an account
- 4    money missing: write REFUSED and send it
- 5    not done before: change it, write it down
- 6    when that is on disk: send DONE
-Coordinator: does one step after the other
- 1    on transfer: write all steps to my log
- 2  ●   wait until they are on disk
- 3    send the next step: debits before credits
- 4    all DONE: write COMMIT, then send RELEASE
- 5  ● REFUSED, or {vote_timeout} over: write ABORT
- 6      send COMPENSATE where a step may be done
- 7  ●   again every {retry} until all answer
- 8    on restart: read my log and go on
-Participant: each node with an account
- 9    money missing: write REFUSED and send it
-10    not done before: change it, write it down
-11  ●   a credit is pending until RELEASE
-12      when that is on disk: send DONE
-13    on COMPENSATE: undo my step, write it down
-14  ●   step not done: change nothing, never do it
-15  ●   already undone: change nothing
-16    on RELEASE: the money can be spent
-Coordinators: several nodes keep a decision
-25    all vote YES: send ACCEPT COMMIT to the others
-26  ●   a majority of {coordinators} has it on disk: COMMIT
-27    on ACCEPT: keep it, unless a newer ballot came
-28    asked by a node in doubt: take over
-29  ●   first ask a majority what it has accepted
-30      propose that, or ABORT if there is nothing";
-
-/// The listing under these settings.
-pub(super) fn algorithm(lesson: &TwoPhaseCommit) -> Algorithm {
-    let mut text = LISTING.replace("PATIENCE", &lesson.patience().exact().to_string());
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
-    match lesson.variant {
-        Variant::PresumedAbort => {
-            say("{vote_timeout} over: ABORT", "{vote_timeout} over: send ABORT");
-            say("write the decision to my log", "write COMMIT to my log");
-            say("send it to nodes that did not vote NO", "send it to all");
-            say("wait until it is on disk, only then ACK", "COMMIT: wait for the disk, then ACK");
-        }
-        Variant::Cooperative if lesson.retry > lesson.vote_timeout => {
-            say("nor for {vote_timeout}", "nor for {retry}");
-        }
-        Variant::ThreePhase => {
-            say("all vote YES: decide COMMIT", "all vote YES: save and send PRECOMMIT");
-            say("no decision for {retry}: ask, never guess", "after a restart: ask, never guess");
-            say("19b   asked by another", "19d   asked by another");
-            say("19c     no vote yet", "19e     no vote yet");
-        }
-        Variant::None | Variant::Basic | Variant::Cooperative | Variant::Saga => {}
-    }
-    let others = Line::ALL.iter().filter(|(line, _)| !is_of(*line, lesson));
-    let others = others.fold(Lines::NONE, |all, (line, _)| all.with((*line).into()));
-    let asides = Line::LockAgain.into();
-    Algorithm::read::<Line>(&text, &RULES, switched_off(lesson), asides).without(others)
-}
-
-/// Whether this line belongs to this protocol.
-fn is_of(line: Line, lesson: &TwoPhaseCommit) -> bool {
-    let variant = lesson.variant;
-    match line {
-        line if line as u8 >= Line::SendAccept as u8 => lesson.is_replicated(),
-        // What one log says, or does not say, is not the decision then.
-        Line::CommitPoint | Line::PresumeAbort if lesson.is_replicated() => false,
-        Line::SendDebit
-        | Line::SendCredit
-        | Line::RepeatMove
-        | Line::RejectDebit
-        | Line::ChangeOnce
-        | Line::SendDone => variant == Variant::None,
-        Line::AllReady
-        | Line::OnPrecommit
-        | Line::TakeOver
-        | Line::OnePrecommitted
-        | Line::NonePrecommitted => variant == Variant::ThreePhase,
-        Line::AskPeers => variant == Variant::Cooperative,
-        Line::AnswerPeers | Line::RefuseFirst => {
-            matches!(variant, Variant::Cooperative | Variant::ThreePhase)
-        }
-        line if line as u8 >= Line::Plan as u8 => variant == Variant::Saga,
-        _ => !matches!(variant, Variant::None | Variant::Saga),
-    }
-}
-
 /// The lines that do not run under these settings, by whatever words they are switched off.
 pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     let mistake = match lesson.mistake {
@@ -247,7 +123,7 @@ pub(super) const SPENT: &str = "protocol=saga&participants=3&latency=constant&\
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
 pub(super) static RULES: [Rule; 23] = [
     Rule {
         check: shortest("off=all-votes", MUCH, Bounds::CALM, AGREEMENT, 7),

@@ -5,6 +5,7 @@ use super::message::{Command, Message, Note, Timer, Why};
 use super::nodes::Boot;
 use super::record::{Changes, Decision, Log, Record, Task, Tx};
 use super::{TwoPhaseCommit, Variant};
+use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
@@ -318,7 +319,7 @@ impl TwoPhaseCommit {
                 desk.log.force(Record::Commit { tx }, io);
             }
             (Decision::Abort, _) => {
-                io.line(Line::WriteDecision);
+                io.line(SECOND_PLACE.with(Line::WriteDecision.into()));
                 desk.log.force(Record::Abort { tx }, io);
             }
         }
@@ -334,6 +335,7 @@ impl TwoPhaseCommit {
             _ if self.variant == Variant::Saga => self.saga_is_durable(desk, record, io),
             (Record::Precommit { .. }, Phase::Readying) => {
                 self.light(Line::AllVotes, io);
+                io.line(SECOND_PLACE);
                 for who in deal.changes.keys() {
                     io.send(*who, Message::Precommit { tx });
                 }
@@ -365,6 +367,9 @@ impl TwoPhaseCommit {
     ) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         io.line(Line::SendDecision);
+        if decision == Decision::Abort {
+            io.line(SECOND_PLACE);
+        }
         deal.phase = Phase::Telling(decision);
         deal.answered.clear();
         io.note(Note::Verdict { tx, decision, why: deal.why });
@@ -408,6 +413,7 @@ impl TwoPhaseCommit {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         if deal.phase == Phase::Telling(done) {
             self.light(Line::SendAgain, io);
+            io.line(SECOND_PLACE);
             deal.answered.insert(from);
             self.end_if_all_know(desk, tx, io);
         }

@@ -35,6 +35,7 @@ mod measures;
 pub mod message;
 pub mod nodes;
 pub mod participant;
+mod pseudocode;
 pub mod record;
 mod refusal;
 pub mod replicas;
@@ -353,7 +354,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        pseudocode::listing(self)
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
@@ -449,6 +450,14 @@ impl Lesson for TwoPhaseCommit {
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         story::tell(moment)
+    }
+
+    fn message_title(&self, world: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::Names::Words(self, world.history()).message(message))
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::note(note, text::Names::Words(self, world.history()))
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {

@@ -9,6 +9,7 @@ use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use super::termination::Tally;
 use super::{TwoPhaseCommit, Variant};
+use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
@@ -232,7 +233,7 @@ impl TwoPhaseCommit {
             io.note(Note::Recovered { open: bank.held.len() as u32 });
         }
         if !bank.undecided().is_empty() {
-            io.line(Line::LockAgain);
+            io.line(SECOND_PLACE.with(Line::LockAgain.into()));
         }
         let open: Vec<Tx> = bank.held.keys().copied().collect();
         for tx in open {

@@ -117,9 +117,10 @@ impl Record {
     }
 }
 
-impl fmt::Display for Record {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let word = match self {
+impl Record {
+    /// Returns the name of this kind of record: "PREPARED".
+    pub(super) fn kind(&self) -> &'static str {
+        match self {
             Record::Begin { .. } => "BEGIN",
             Record::Prepared { .. } => "PREPARED",
             Record::Refused { .. } => "REFUSED",
@@ -133,12 +134,20 @@ impl fmt::Display for Record {
             Record::Compensated { change: 0, .. } => "CANCELLED",
             Record::Compensated { .. } => "COMPENSATED",
             Record::Released { .. } => "RELEASED",
-            Record::Promised { tx, ballot } => return write!(f, "PROMISED {tx} #{ballot}"),
-            Record::Accepted { tx, decision, .. } => {
-                return write!(f, "ACCEPTED {decision} {tx}");
-            }
-        };
-        write!(f, "{word} {}", self.tx())
+            Record::Promised { .. } => "PROMISED",
+            Record::Accepted { .. } => "ACCEPTED",
+        }
+    }
+}
+
+impl fmt::Display for Record {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (kind, tx) = (self.kind(), self.tx());
+        match self {
+            Record::Promised { ballot, .. } => write!(f, "{kind} {tx} #{ballot}"),
+            Record::Accepted { decision, .. } => write!(f, "{kind} {decision} {tx}"),
+            _ => write!(f, "{kind} {tx}"),
+        }
     }
 }
 

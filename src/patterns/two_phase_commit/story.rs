@@ -550,6 +550,10 @@ pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(command));
     }
+    let names = text::Names::Words(now.protocol, now.world.history());
+    if let Some(Event::Timer { node, timer }) = now.step.event {
+        return Some(text::timer_fires(node, timer, names));
+    }
     let (who, written) = forced(now)?;
-    Some(text::on_disk(who, &written))
+    Some(text::on_disk(who, &written, names))
 }

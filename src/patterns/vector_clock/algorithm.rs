@@ -2,14 +2,14 @@
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::text;
-use super::{Delivery, Disk, Merge, Mistake, VectorClocks};
-use crate::lesson::algorithm::words;
+use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
+use crate::lesson::algorithm::{Pseudocode, words};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         MergeClock = "merge-clock",
         CountEvents = "count-events",
@@ -33,55 +33,169 @@ lines! {
     }
 }
 
-const LISTING: &str = "\
-Every event: clock is the vector clock
- 1  ● on a message: keep the larger of each entry
- 2  ● clock[me] ← clock[me] + 1
- 3    put the clock on every message sent
-A user's click: version counts changes to the likes
- 4    on like or unlike:
- 5  ●   count in my own entry, no other
- 6      version[me] ← version[me] + 1
- 7  ●   count unlikes apart, never downwards
- 8      show likes − unlikes
-Exchange: between neighbours
- 9    on sync: send STATE to my neighbours
-10  ● every {gossip}: again, until all have it
-11    on STATE:
-12  ●   compare the versions entry by entry
-13      if theirs is newer or concurrent:
-14  ●     keep the larger of each entry
-15      send ACK
-16  ● on ACK: stop, unless I have news
-Restart: when the disk is lost
-17  ● count in a new entry, such as S1#2
-Comments: below the post
-18    on comment: send it with all it follows
-19  ● on COMMENT: first show all it follows";
+/// The listing after the variables that depend on the merge rule.
+const HANDLERS: &str = "
+  revision = 0
+  upToDate[each neighbor] = true
+
+on Like or Unlike:                          # on-like
+  i = my own entry                          # own-entry
+  i = Server 1's entry                      # -own-entry
+  clock[i] += 1                             # add-one
+  if Like: likes[i] += 1                    # +add-one
+  if Unlike: unlikes[i] += 1                # count-apart
+  if Unlike: likes[i] -= 1                  # -count-apart
+  changed()                                 # +add-one
+  show sum(likes) - sum(unlikes)            # show-likes
+
+on Sync:                                    # on-sync
+  send State to all neighbors               # +on-sync
+
+about every {gossip}:                       # send-again
+  for each neighbor n:                      # +send-again
+    if not upToDate[n]: send State to n     # +send-again
+
+on State(msg) from n:                       # on-state
+  order = compare(msg.clock, clock)         # by-entry
+  order = compare the sums                  # -by-entry
+  if order is NEWER or CONCURRENT:          # if-news
+    clock = max(clock, msg.clock)           # keep-larger
+    likes = max(likes, msg.likes)           # +keep-larger
+    unlikes = max(unlikes, msg.unlikes)     # +keep-larger
+    take msg as it is                       # -keep-larger
+    changed()                               # +if-news
+  upToDate[n] = (msg.clock == clock)        # +send-ack
+  send Ack(msg.revision) to n               # send-ack
+
+on Ack(r) from n:
+  if r == revision:                         # ack-this-state
+    upToDate[n] = true
+
+compare(a, b):
+  ahead = any a[i] > b[i]
+  behind = any a[i] < b[i]
+  if ahead and behind: return CONCURRENT
+  if ahead: return NEWER
+  if behind: return OLDER
+  return EQUAL
+
+changed():
+  revision += 1
+  upToDate[each neighbor] = false
+
+## Server: comments (State carries them, too)
+on NewComment(text):                        # on-comment
+  c = Comment(text, after = all shown)      # +on-comment
+  show c; changed()                         # +on-comment
+  send c to all neighbors                   # +on-comment
+
+on Comment(c):
+  wait until all of c.after are shown       # show-in-order
+  show c; changed()
+
+## Server: the event clock (more detail)
+before every event:
+  if it is a message m:                     # +merge-clock
+    events = max(events, m.events)          # merge-clock
+  events[me] += 1                           # count-events
+
+before sending a message m:
+  m.events = events                         # send-clock";
+
+const WITHOUT_GOSSIP: &str = "
+  if gossip is on:
+    upToDate[n] = (msg.clock == clock)      # +send-ack
+    send Ack(msg.revision) to n             # send-ack";
+
+const FORWARD_COMMENT: &str = "
+  if c is new: send it to the others
+  wait until all of c.after are shown       # show-in-order";
+
+const ON_RESTART: &str = "
+on Restart:  // the disk is lost            # +new-entry
+  my own entry = a new entry                # new-entry";
+
+/// The lines that differ where the likes are not a PN-Counter.
+struct Likes {
+    state: &'static str,
+    like: &'static str,
+    unlike: &'static str,
+    show: &'static str,
+    merge: &'static str,
+}
+
+impl Likes {
+    fn of(merge: Merge) -> Option<Likes> {
+        match merge {
+            Merge::PerSlotMax => None,
+            Merge::SetOfUsers => Some(Likes {
+                state: "likes = empty set  // OR-Set",
+                like: "likes.add(user, new tag)",
+                unlike: "remove the user's tags",
+                show: "show likes.size",
+                merge: "likes = union, less removed tags",
+            }),
+            Merge::LastWriterWins => Some(Likes {
+                state: "likes = (0, no time)  // LWW",
+                like: "write (count + 1, now)",
+                unlike: "write (count - 1, now)",
+                show: "show the latest count",
+                merge: "likes = the later of the two",
+            }),
+            Merge::Add => Some(Likes {
+                state: "likes = 0",
+                like: "likes += 1",
+                unlike: "likes -= 1",
+                show: "show likes",
+                merge: "likes += msg.likes",
+            }),
+        }
+    }
+
+    fn apply(&self, code: &mut Pseudocode<Line>) {
+        let Likes { like, unlike, show, merge, .. } = self;
+        let click = [
+            "  clock[i] += 1 # add-one",
+            &format!("  if Like: {like} # +add-one"),
+            &format!("  if Unlike: {unlike} # +add-one"),
+            "  changed() # +add-one",
+        ];
+        let merge = [
+            "    clock = max(clock, msg.clock) # keep-larger",
+            &format!("    {merge} # +keep-larger"),
+            "    take msg as it is # -keep-larger",
+        ];
+        code.remove(Line::CountApart);
+        code.replace(Line::AddOne, &click.join("\n"));
+        code.reword(Line::ShowLikes, show);
+        code.replace(Line::KeepLarger, &merge.join("\n"));
+    }
+}
 
 /// The listing under these settings.
 pub(super) fn algorithm(lesson: &VectorClocks) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
-    let (shown, kept) = match lesson.merge {
-        Merge::PerSlotMax => ("show likes − unlikes", "keep the larger of each entry"),
-        Merge::SetOfUsers => ("show how many users like it", "keep a like unless they removed it"),
-        Merge::LastWriterWins => ("write the new number and my time", "keep the later number"),
-        Merge::Add => ("show the new number", "add their number to mine"),
-    };
-    say("show likes − unlikes", shown);
-    say("●     keep the larger of each entry", &format!("●     {kept}"));
+    let state = "## Server: likes\nstate:\n  // one entry for each server";
+    let mut code = Pseudocode::read(state, &RULES, switched_off(lesson));
+    if let Some(likes) = Likes::of(lesson.merge) {
+        code.append(&format!("  clock = [0, ..., 0]\n  {}{HANDLERS}", likes.state));
+        likes.apply(&mut code);
+    } else {
+        code.append(&format!("  clock, likes, unlikes = [0, ..., 0]{HANDLERS}"));
+    }
     if lesson.gossip.is_none() {
-        say("every {gossip}: again", "again and again");
+        code.reword(Line::SendAgain, "periodically:");
+        code.replace(Line::SendAck, WITHOUT_GOSSIP);
+    }
+    if lesson.topology != Topology::Full {
+        code.replace(Line::ShowInOrder, FORWARD_COMMENT);
+    }
+    if lesson.disk == Disk::Lost {
+        code.add_after(Line::AckThisState, ON_RESTART);
     }
     let asides = [Line::MergeClock, Line::CountEvents, Line::SendClock, Line::ShowLikes]
         .into_iter()
         .fold(Lines::from(Line::SendAck), |all, line| all.with(line.into()));
-    let algorithm = Algorithm::read::<Line>(&text, &RULES, switched_off(lesson), asides);
-    let apart =
-        if lesson.merge == Merge::PerSlotMax { Lines::NONE } else { Line::CountApart.into() };
-    let entry = if lesson.disk == Disk::Lost { Lines::NONE } else { Line::NewEntry.into() };
-    algorithm.without(apart.with(entry))
+    code.finish(asides)
 }
 
 /// The lines that do not run under these settings, by whatever words they are switched off.
@@ -110,7 +224,7 @@ const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
 pub(super) static RULES: [Rule; 10] = [
     WHY.rule("merge-clock", ORDERED, "skip=all&do=10ms.like.S1.B~20ms.sync.S1"),
     WHY.rule("count-events", ORDERED, "skip=all&do=10ms.like.S1.B~12ms.like.S1.C"),

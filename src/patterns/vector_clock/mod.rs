@@ -371,6 +371,10 @@ impl Lesson for VectorClocks {
         moment.command().map(|(who, command)| text::asked(who, command))
     }
 
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::message_title(message))
+    }
+
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
             Note::Liked(counted) | Note::Unliked(counted) => Some(Milestone::Completes(counted.op)),

@@ -569,7 +569,7 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
         Command::Unlike(user) => format!("User {user} takes the like back on {who}."),
         Command::DoubleLike(user) => format!("User {user} double-clicks the like button on {who}."),
         Command::Comment { user, text } => format!("User {user} writes “{text}” on {who}."),
-        Command::Sync => format!("{who} sends its copy to its neighbours."),
+        Command::Sync => format!("{who} sends its copy to its neighbors."),
     }
 }
 
@@ -635,6 +635,19 @@ fn lacking(dots: &[Dot<Slot>]) -> String {
 
 // Events.
 
+/// Returns the name of a message on the page.
+pub(super) fn message_title(message: &Message) -> String {
+    match &message.body {
+        Body::State { feed, .. } => {
+            let all = held(feed.post.likes.count(), feed.thread.len() as u32);
+            format!("State: {all}, {}", feed.post.clock)
+        }
+        Body::Have { .. } => "ACK".to_string(),
+        Body::Comment(comment) => format!("Comment “{}”", comment.text),
+    }
+}
+
+/// The released labels, which exports and the model checker use. The page shows [`message_title`].
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {
@@ -658,7 +671,7 @@ impl fmt::Display for Message {
 
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("time to tell its neighbours")
+        f.write_str("time to tell its neighbors")
     }
 }
 
@@ -669,7 +682,7 @@ impl fmt::Display for Command {
             Command::Unlike(user) => write!(f, "user {user} takes the like back"),
             Command::DoubleLike(user) => write!(f, "user {user} double-clicks the like button"),
             Command::Comment { user, text } => write!(f, "user {user} writes “{text}”"),
-            Command::Sync => f.write_str("send the copy to the neighbours"),
+            Command::Sync => f.write_str("send the copy to the neighbors"),
         }
     }
 }
@@ -735,18 +748,18 @@ impl fmt::Display for Note {
         match self {
             Note::Liked(Counted { slot, clock, count, .. }) => {
                 let shown = likes(*count);
-                write!(f, "It counts the like in entry {slot}: {shown}, version {clock}.")
+                write!(f, "It counts the like in entry {slot}: {shown}, clock {clock}.")
             }
             Note::Unliked(Counted { slot, clock, count, .. }) => {
                 let shown = likes(*count);
-                write!(f, "It counts the unlike in entry {slot}: {shown}, version {clock}.")
+                write!(f, "It counts the unlike in entry {slot}: {shown}, clock {clock}.")
             }
             Note::NotLiked { user } => {
                 write!(f, "It knows of no like from user {user}, so there is nothing to undo.")
             }
             Note::Pushed { to, clock, count, comments } => {
                 let all = held(*count, *comments);
-                write!(f, "It sends its copy to {}: {all} at version {clock}.", servers(to))
+                write!(f, "It sends its copy to {}: {all}, clock {clock}.", servers(to))
             }
             Note::Compared(comparison) => comparison.fmt(f),
             Note::Commented { comment, to } => {
@@ -765,7 +778,7 @@ impl fmt::Display for Note {
                 write!(f, "It holds back {comment} and waits for the earlier {earlier} {lacks}.")
             }
             Note::Booted { slot, clock, disk: Disk::Kept } => {
-                write!(f, "Its disk still has version {clock}, so it goes on in entry {slot}.")
+                write!(f, "Its disk still has clock {clock}, so it goes on in entry {slot}.")
             }
             Note::Booted { slot, clock, disk: Disk::Lost } => {
                 write!(f, "Its disk is empty. It starts again at {clock} and counts in {slot}.")

@@ -81,29 +81,26 @@ Clerk: works through a warehouse
 
 /// The listing under these settings.
 pub(super) fn algorithm(lesson: &VersionVectors) -> Algorithm {
-    let mut text = LISTING.to_string();
-    let mut say = |old: &str, new: &str| text = text.replace(old, new);
+    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(lesson), ASIDES);
     match lesson.scheme {
         Scheme::VersionVector => {}
         Scheme::Dotted => {
-            say("vector ← the versions read, merged", "read ← the vector of what was read");
-            say("vector[me] ← my number of writes + 1", "name it by a dot: my letter, my number");
-            say("replace only what the vector includes", "replace only versions counted in read");
-            say("neither does: keep both, a conflict", "several are left: a conflict, keep all");
+            listing.reword(Line::SayWhatYouRead, "read ← the vector of what was read");
+            listing.reword(Line::CountWrite, "name it by a dot: my letter, my number");
+            listing.reword(Line::ReplaceWhatWasRead, "replace only versions counted in read");
+            listing.reword(Line::KeepBoth, "several are left: a conflict, keep all");
         }
         Scheme::LastWriterWins => {
-            say("vector ← the versions read, merged", "build on the stock that was read");
-            say("neither does: keep both, a conflict", "in conflict: keep both versions");
-            say("remember the stock and its vector", "remember the stock");
-            say("send BOOK with both", "send BOOK with it");
+            listing.reword(Line::SayWhatYouRead, "build on the stock that was read");
+            listing.reword(Line::KeepBoth, "in conflict: keep both versions");
+            listing.reword(Line::OnLook, "on look: remember the stock");
+            listing.reword(Line::OnBook, "on receive or ship: send BOOK with it");
         }
     }
     if lesson.sync.is_none() {
-        say("every {sync}: again", "again and again");
+        listing.reword(Line::SendAgain, "again and again to those without it");
     }
-    let asked = asked(lesson);
-    Algorithm::read::<Line>(&text, &RULES, switched_off(lesson), ASIDES)
-        .without(absent(lesson, asked))
+    listing.without(absent(lesson, asked(lesson)))
 }
 
 /// These lines together.

@@ -61,12 +61,32 @@ fn no_line_denies_what_happened_to_a_transfer() {
     never_denied(&Table { pattern: "two-phase-commit", facts: FACTS, events: 300, more, ..USUAL });
 }
 
-/// "T1" of "YES T1", "DECISION T1?" and "It aborts T1: …".
+/// "T1" of "YES T1", "DECISION T1?" and "It aborts T1: …" in labels, logs and the story.
 fn transaction(text: &str) -> &str {
     let word = text.split(' ').find(|word| {
         word.strip_prefix('T').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     });
     word.unwrap_or_default().trim_end_matches(['?', ':', '.', ','])
+}
+
+/// Returns "T1" for an event line about "Transfer 1" or "the transfer", and likewise for audits.
+fn subject<'t>(trace: &'t Trace, text: &str) -> &'t str {
+    let first = |fact: &str| {
+        let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);
+        Some(facts.filter(|it| it.starts_with("begins")).position(|it| it == fact)? + 1)
+    };
+    let words: Vec<&str> = text.split(' ').map(|it| it.trim_end_matches([':', '.', ','])).collect();
+    let number = words.windows(2).find_map(|two| match two {
+        ["Transfer" | "Audit", number] => number.parse().ok(),
+        ["the" | "The", "transfer"] => first("begins"),
+        ["the" | "The", "audit"] => first("begins-audit"),
+        _ => None,
+    });
+    // The only transfer is not named in a log record.
+    let number = number.or_else(|| first("begins").filter(|_| text.contains("PREPARED")));
+    let code = number.map(|number| format!("T{number}"));
+    let mut codes = trace.letters.iter().map(|letter| transaction(&letter.label));
+    codes.find(|it| Some(*it) == code.as_deref()).unwrap_or_default()
 }
 
 /// The records in the log of `node` after event `at`, and whether a crash would lose each.
@@ -113,7 +133,7 @@ fn every_yes(trace: &Trace) -> Option<u32> {
             }
         }
         if record.text.contains("the time for votes") {
-            settled.insert(transaction(&record.text));
+            settled.insert(subject(trace, &record.text));
         }
         if trace.stretches.iter().any(crashes) {
             settled.extend(asked.keys().copied());
@@ -127,13 +147,13 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
     let notes =
         || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
     let reads = notes().filter(|(_, note)| note.text.contains(" is to read "));
-    let audits: BTreeSet<&str> = reads.map(|(_, note)| transaction(&note.text)).collect();
+    let audits: BTreeSet<&str> = reads.map(|(_, note)| subject(trace, &note.text)).collect();
     let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
     let is_end = |(what, _): (String, Durability)| {
         what.starts_with("END") && !audits.contains(transaction(&what))
     };
     let ends = |(_, note): &(u32, &Announcement)| {
-        note.fact == "ends" && !audits.contains(transaction(&note.text))
+        note.fact == "ends" && !audits.contains(subject(trace, &note.text))
     };
     let told = || notes().find(ends).map(|(at, _)| at);
     last.filter(|at| log(trace, *at, C).any(is_end)).or_else(told)
@@ -212,7 +232,7 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
             }
         }
         for note in record.notes.iter().filter(|note| note.text.starts_with("It ")) {
-            open.remove(&(node, transaction(&note.text)));
+            open.remove(&(node, subject(trace, &note.text)));
         }
         if record.text.contains("crashes") {
             open.retain(|(who, _), _| *who != node);
@@ -232,7 +252,7 @@ fn lock_after_waiting(trace: &Trace) -> Option<u32> {
     for at in 0..=trace.last() {
         let record = trace.record(at);
         for note in &record.notes {
-            let what = (note.node, transaction(&note.text));
+            let what = (note.node, subject(trace, &note.text));
             if note.fact == "prepares" && waited.contains(&what) {
                 return Some(at);
             }

@@ -53,15 +53,34 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<Quorum>;
-    assert!(text("w=4").contains("wait for W = 4 ACKs"));
-    assert!(text("contact=quorum").contains("send WRITE to W = 3 clinics, by lot"));
-    assert!(text("write_back=on").contains("highest number known + 1"));
-    assert!(text("off=read-repair").contains("11 ○   send REPAIR"));
-    assert!(text("").contains("11 ●   send REPAIR"));
+    assert!(text("w=4").contains("wait until replies.size >= 4"));
+    assert!(text("contact=quorum").contains("send Write(value, v) to 3 at random"));
+    assert!(text("write_back=on").contains("v = highest number I know + 1"));
+    assert!(text("off=read-repair").contains("19 ○     send Repair(newest)"));
+    assert!(text("").contains("19 ●     send Repair(newest)"));
+    assert!(text("").contains("22 ●   replies[clinic] = message"));
+    assert!(text("handoff=sloppy").contains("send Hint(c) to a fallback node"));
+    assert!(text("handoff=hints&timeout=1s").contains("after 250ms without an Ack"));
+    assert!(text("off=keep-newest").contains("newer = true  // instead"));
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Quorum::new(&Quorum::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =
         listed.lines().filter(|line| line.rule.is_some()).map(|line| line.id).collect();
-    assert_eq!(names, rules, "in the order of the listing");
+    assert_eq!(names, rules, "in the order of exports");
     assert_eq!(Lines::from(Line::Compare).numbers().next(), Some(22));
+}
+
+#[test]
+fn every_variant_lists_its_lines_and_fits_the_column() {
+    let all = "on-write ask-first new-version number-once send-write wait-for-w keep-hint confirm \
+               on-read send-read wait-for-r newest-copy write-back read-repair count-once give-up \
+               on-copy keep-newest break-ties save-first send-ack send-copy compare";
+    for query in [
+        "",
+        "write_back=on&contact=quorum&handoff=hints&anti_entropy=40ms",
+        "handoff=sloppy&off=wait-for-r~newest-copy~count-once~keep-newest~save-first",
+    ] {
+        rules::lists::<Quorum>(query, all);
+    }
+    rules::lists::<Quorum>("conflict=siblings&handoff=hints", &all.replace("break-ties", ""));
 }

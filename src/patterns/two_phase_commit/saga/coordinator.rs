@@ -1,5 +1,6 @@
 //! The coordinator of a saga: the next step when one is done, compensations when one fails.
 
+use crate::lesson::algorithm::SECOND_PLACE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::coordinator::{Deal, Desk, Phase};
@@ -257,6 +258,7 @@ impl TwoPhaseCommit {
             _ => return,
         };
         self.light(Line::RepeatUndo, io);
+        io.line(SECOND_PLACE);
         let is_new = deal.answered.insert(from);
         let answered = deal.answered.len();
         if self.open_acks(desk, tx).is_empty() {

@@ -87,19 +87,48 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<TwoPhaseCommit>;
-    assert!(text("").contains("one NO, or 300ms over: ABORT"));
-    assert!(text("off=lock").contains("15 ○   lock the account"));
-    assert!(text("mistake=no-locks").contains("15 ○   lock the account"));
-    assert!(!text("").contains("19a") && !text("").contains("DEBIT"));
-    assert!(text("protocol=presumed-abort").contains("over: send ABORT"));
-    assert!(text("protocol=cooperative").contains("19a     nor for 300ms: ask the others too"));
+    assert!(text("").contains("start the 300ms vote timer"));
+    assert!(text("off=lock").contains("○   lock the account"));
+    assert!(text("mistake=no-locks").contains("○   lock the account"));
+    assert!(text("off=never-guess").contains("abort and unlock  // instead"));
+    assert!(!text("").contains("peer") && !text("").contains("Debit"));
+    assert!(text("protocol=presumed-abort").contains("log.append(ABORT)  // no fsync"));
+    assert!(text("protocol=cooperative").contains("if I first asked 300ms ago:"));
+    assert!(text("protocol=cooperative&retry=1s").contains("if I first asked 1s ago:"));
     let three = text("protocol=three-phase");
-    assert!(three.contains("19a   no word for 400ms: take over") && three.contains("19e"));
+    assert!(three.contains("after 400ms of silence:") && three.contains("if I have not voted:"));
     let none = text("protocol=none");
-    assert!(none.starts_with("Coordinator") && none.lines().count() == 8, "{none}");
-    assert!(!none.contains("PREPARE"));
+    assert!(none.starts_with("Coordinator") && !none.contains("Prepare"), "{none}");
     let saga = text("protocol=saga");
-    assert!(saga.contains("REFUSED, or 300ms over: write ABORT") && !saga.contains("PREPARE"));
-    assert!(saga.contains("send COMPENSATE where a step may be done"), "in no order: {saga}");
-    assert_eq!(saga.lines().count(), 18, "{saga}");
+    assert!(saga.contains("on Refused, or no Done in 300ms:") && !saga.contains("Prepare"));
+    assert!(saga.contains("for each step that may be done:"), "{saga}");
+}
+
+#[test]
+fn every_protocol_lists_its_lines_and_fits_the_column() {
+    let lists = rules::lists::<TwoPhaseCommit>;
+    let basic = "on-transfer send-prepare all-votes vote-timeout write-decision commit-point \
+                 send-decision send-again on-question presume-abort read-log on-prepare \
+                 wait-for-lock check-money lock write-prepared log-then-vote send-yes never-guess \
+                 on-decision only-once carry-out log-then-ack lock-again";
+    let peers = "answer-peers refuse-first on-decision";
+    let cooperative = basic.replace("on-decision", &format!("ask-peers {peers}"));
+    let three = basic
+        .replace("all-votes", "all-votes all-ready")
+        .replace("never-guess", "on-precommit never-guess take-over")
+        .replace("on-decision", &format!("one-precommitted none-precommitted {peers}"));
+    let replicated = basic.replace("commit-point", "").replace("presume-abort", "")
+        + " send-accept by-majority keep-decision take-lead ask-majority propose-found";
+    lists("off=all-votes~never-guess", basic);
+    lists("protocol=presumed-abort", basic);
+    lists("protocol=cooperative", &cooperative);
+    lists("protocol=three-phase", &three);
+    lists("coordinators=3&off=ask-majority", &replicated);
+    lists("coordinators=3&protocol=presumed-abort", &replicated);
+    lists("protocol=none", "send-debit send-credit repeat-move reject-debit change-once send-done");
+    lists(
+        "protocol=saga&off=turn-back",
+        "plan log-then-step send-step all-done turn-back send-undo repeat-undo go-on reject-step \
+         do-step pending step-done on-compensate undo-done undo-once on-release",
+    );
 }

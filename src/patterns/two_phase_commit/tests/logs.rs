@@ -101,7 +101,7 @@ fn a_forced_write_takes_everything_before_it_along() {
 #[test]
 fn a_lost_end_is_told_again() {
     let trace = run("latency=constant&do=80ms.crash.C~200ms.restart.C");
-    let commits = trace.records.iter().filter(|r| r.text.contains("receives COMMIT T1")).count();
+    let commits = trace.records.iter().filter(|r| r.text.contains("receives COMMIT from")).count();
     assert_eq!(commits, 4, "twice to each");
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
     assert_eq!(trace.costs.messages, 12);

@@ -1,18 +1,20 @@
 //! Names, and what is said of an event: messages, timers, orders and announcements.
 
+use super::names::Names;
+use crate::lesson::text::{capital, goes_off};
 use crate::patterns::kit::names::letter;
 use crate::patterns::kit::words::{listed, many};
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Vote, Why};
-use crate::patterns::two_phase_commit::record::{Decision, Record, Task, Tx, money};
+use crate::patterns::two_phase_commit::record::{Decision, Record, Task, money};
 use crate::sim::NodeId;
 use std::fmt;
 
 // Flags on the diagram.
 
-/// "COMMIT T1", "no".
+/// "COMMIT", "no".
 pub fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Verdict { tx, decision, .. } => Some(format!("{decision} {tx}")),
+        Note::Verdict { decision, .. } => Some(decision.to_string()),
         Note::Voted { vote: Vote::No, .. } => Some("no".to_string()),
         Note::Blocked { .. } => Some("blocked".to_string()),
         Note::TakesOver { .. } => Some("takes over".to_string()),
@@ -54,12 +56,13 @@ pub fn signed(dollars: i64) -> String {
 // Events.
 
 /// The forced write of `who` is done, and these records are on its disk.
-pub fn on_disk(who: NodeId, records: &[Record]) -> String {
-    let says: Vec<String> = records.iter().map(ToString::to_string).collect();
+pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
+    let says: Vec<String> = records.iter().map(|record| names.record(record)).collect();
     let are = if records.len() == 1 { "is" } else { "are" };
     format!("{} {are} on {}'s disk.", listed(&says), node(who))
 }
 
+/// The released labels, which exports and the model checker use. The page shows [`Names::message`].
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -100,15 +103,25 @@ impl fmt::Display for Message {
 
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Timer::Deadline(tx) => write!(f, "the time for votes on {tx} is up"),
-            Timer::Resend(tx) => write!(f, "not every node has answered about {tx}"),
-            Timer::Ask(tx) => write!(f, "still no decision on {tx}"),
-            Timer::Silence(tx) => write!(f, "the coordinator is silent about {tx}"),
-            Timer::Tally(tx) => write!(f, "the time for replies about {tx} is up"),
-            Timer::Step(tx) => write!(f, "the time for this step of {tx} is up"),
-        }
+        f.write_str(&timer(*self, Names::Codes))
     }
+}
+
+fn timer(timer: Timer, names: Names<'_>) -> String {
+    match timer {
+        Timer::Deadline(tx) => format!("the time for votes on {} is up", names.of(tx)),
+        Timer::Resend(tx) => format!("not every node has answered about {}", names.of(tx)),
+        Timer::Ask(tx) => format!("still no decision on {}", names.of(tx)),
+        Timer::Silence(tx) => format!("the coordinator is silent about {}", names.of(tx)),
+        Timer::Tally(tx) => format!("the time for replies about {} is up", names.of(tx)),
+        Timer::Step(tx) => format!("the time for this step of {} is up", names.of(tx)),
+    }
+}
+
+/// Returns the event line for a timer of `who` that goes off.
+pub fn timer_fires(who: NodeId, fired: Timer, names: Names<'_>) -> String {
+    let who = if who.0 == 0 { COORDINATOR.to_string() } else { node(who) };
+    goes_off(&who, &timer(fired, names))
 }
 
 impl fmt::Display for Command {
@@ -154,8 +167,8 @@ impl fmt::Display for Why {
     }
 }
 
-/// What a participant does, and why: “commits T1, as Node 1 says”.
-pub fn does(tx: Tx, decision: Decision, why: Why) -> String {
+/// What a participant does, and why: “commits the transfer, as Node 1 says”.
+pub fn does(tx: impl fmt::Display, decision: Decision, why: Why) -> String {
     let does = match decision {
         Decision::Commit => "commits",
         Decision::Abort => "aborts",
@@ -169,98 +182,97 @@ pub fn does(tx: Tx, decision: Decision, why: Why) -> String {
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Begun { tx, task: Task::Transfer, changes } => {
-                let change = |(who, change): (&NodeId, &i64)| {
-                    format!("{} by {}", account(*who), signed(*change))
-                };
-                let all: Vec<String> = changes.iter().map(change).collect();
-                write!(f, "{tx} is to change {}.", listed(&all))
-            }
-            Note::Begun { tx, task: Task::Audit, changes } => {
-                let all: Vec<String> = changes.keys().map(|who| account(*who).into()).collect();
-                write!(f, "{tx} is to read {}.", listed(&all))
-            }
-            Note::Queued { tx, behind } => {
-                write!(f, "{tx} has to wait, because {behind} has locked the account.")
-            }
-            Note::Preparing { tx, locks: true } => {
-                write!(f, "It locks the account and writes PREPARED {tx} to its log.")
-            }
-            Note::Preparing { tx, locks: false } => {
-                write!(f, "It writes PREPARED {tx} to its log but leaves the account unlocked.")
-            }
-            Note::Voted { tx, vote: Vote::Yes } => write!(f, "It votes yes on {tx}."),
-            Note::Voted { tx, vote: Vote::No } => write!(f, "It votes no on {tx}."),
-            Note::Verdict { tx, decision: Decision::Commit, why } => {
-                write!(f, "It declares {tx} committed, because {why}.")
-            }
-            Note::Verdict { tx, decision: Decision::Abort, why } => {
-                write!(f, "It declares {tx} aborted, because {why}.")
-            }
-            Note::Applied { tx, decision, why, balance } => {
-                let is = match decision {
-                    Decision::Commit => "is now",
-                    Decision::Abort => "is still",
-                };
-                let does = does(*tx, *decision, *why);
-                write!(f, "It {does}. The balance {is} {}.", money(*balance))
-            }
-            Note::InDoubt { tx, peers: false } => {
-                write!(f, "It is in doubt about {tx} and asks the coordinator.")
-            }
-            Note::InDoubt { tx, peers: true } => {
-                write!(f, "It is in doubt about {tx} and asks all other nodes.")
-            }
-            Note::Pointless { bank } => {
-                write!(f, "It rejects the transfer: both accounts are {}.", account(*bank))
-            }
-            Note::Blocked { tx } => write!(
-                f,
-                "Every other participant has replied that it is in doubt about {tx}, too."
-            ),
-            Note::Precommitted { tx } => write!(f, "It is ready to commit {tx}."),
-            Note::TakesOver { tx } => write!(f, "It takes over {tx} from the coordinator."),
-            Note::Ended { tx, .. } => write!(f, "It waits for no further reply and closes {tx}."),
-            Note::Recovered { open: 0 } => f.write_str("It has no transfer to resume."),
-            Note::Recovered { open } => {
-                write!(f, "It finds {} in its log.", many(*open, "unfinished transfer"))
-            }
-            Note::Moved { tx, change: 0, balance } => {
-                write!(f, "{tx} reads the balance: {}.", money(*balance))
-            }
-            Note::Moved { tx, change, balance } => {
-                write!(
-                    f,
-                    "{tx} changes the balance by {}, to {}.",
-                    signed(*change),
-                    money(*balance)
-                )
-            }
-            Note::Denied { tx } => {
-                write!(f, "{tx} is rejected: the account did not hold enough money.")
-            }
-            Note::Audited { sum, .. } => {
-                write!(f, "{} is the sum of the balances that it has read.", money(*sum))
-            }
-            Note::Pending { tx, amount } => {
-                write!(f, "{} of it is pending until {tx} is complete.", money(*amount))
-            }
-            Note::Compensated { tx, change: 0, .. } => {
-                write!(f, "It has not done its step of {tx}, and notes that it never will.")
-            }
-            Note::Compensated { tx, change, balance, seen } => {
-                let (change, balance) = (signed(*change), money(*balance));
-                write!(f, "It undoes its step of {tx}: {change} makes the balance {balance}.")?;
-                match seen {
-                    Some(by) => write!(f, " {by} has used the account in between."),
-                    None => Ok(()),
-                }
-            }
-            Note::AsksBackups { tx } => {
-                write!(f, "It also asks every other node that keeps the decision on {tx}.")
-            }
-            Note::Released { tx } => write!(f, "The money from {tx} can be spent now."),
-        }
+        f.write_str(&note(self, Names::Codes))
     }
+}
+
+/// Returns the sentence for an announcement. It is long because it has one arm per announcement.
+pub fn note(note: &Note, names: Names<'_>) -> String {
+    let tx = note.tx().map(|tx| names.of(tx)).unwrap_or_default();
+    let sentence = match note {
+        Note::Begun { task: Task::Transfer, changes, .. } => {
+            let change = |(who, change): (&NodeId, &i64)| {
+                format!("{} by {}", account(*who), signed(*change))
+            };
+            let all: Vec<String> = changes.iter().map(change).collect();
+            format!("{tx} is to change {}.", listed(&all))
+        }
+        Note::Begun { task: Task::Audit, changes, .. } => {
+            let all: Vec<String> = changes.keys().map(|who| account(*who).into()).collect();
+            format!("{tx} is to read {}.", listed(&all))
+        }
+        Note::Queued { behind, .. } => {
+            format!("{tx} has to wait, because {} has locked the account.", names.of(*behind))
+        }
+        Note::Preparing { tx, locks } => {
+            let record = names.entry("PREPARED", *tx);
+            if *locks {
+                format!("It locks the account and writes {record} to its log.")
+            } else {
+                format!("It writes {record} to its log but leaves the account unlocked.")
+            }
+        }
+        Note::Voted { vote: Vote::Yes, .. } => format!("It votes yes on {tx}."),
+        Note::Voted { vote: Vote::No, .. } => format!("It votes no on {tx}."),
+        Note::Verdict { decision: Decision::Commit, why, .. } => {
+            format!("It declares {tx} committed, because {why}.")
+        }
+        Note::Verdict { decision: Decision::Abort, why, .. } => {
+            format!("It declares {tx} aborted, because {why}.")
+        }
+        Note::Applied { decision, why, balance, .. } => {
+            let is = match decision {
+                Decision::Commit => "is now",
+                Decision::Abort => "is still",
+            };
+            format!("It {}. The balance {is} {}.", does(&tx, *decision, *why), money(*balance))
+        }
+        Note::InDoubt { peers: false, .. } => {
+            format!("It is in doubt about {tx} and asks the coordinator.")
+        }
+        Note::InDoubt { peers: true, .. } => {
+            format!("It is in doubt about {tx} and asks all other nodes.")
+        }
+        Note::Pointless { bank } => {
+            format!("It rejects the transfer: both accounts are {}.", account(*bank))
+        }
+        Note::Blocked { .. } => {
+            format!("Every other participant has replied that it is in doubt about {tx}, too.")
+        }
+        Note::Precommitted { .. } => format!("It is ready to commit {tx}."),
+        Note::TakesOver { .. } => format!("It takes over {tx} from the coordinator."),
+        Note::Ended { .. } => format!("It waits for no further reply and closes {tx}."),
+        Note::Recovered { open: 0 } => "It has no transfer to resume.".to_string(),
+        Note::Recovered { open } => {
+            format!("It finds {} in its log.", many(*open, "unfinished transfer"))
+        }
+        Note::Moved { change: 0, balance, .. } => {
+            format!("{tx} reads the balance: {}.", money(*balance))
+        }
+        Note::Moved { change, balance, .. } => {
+            format!("{tx} changes the balance by {}, to {}.", signed(*change), money(*balance))
+        }
+        Note::Denied { .. } => format!("{tx} is rejected: the account did not hold enough money."),
+        Note::Audited { sum, .. } => {
+            format!("{} is the sum of the balances that it has read.", money(*sum))
+        }
+        Note::Pending { amount, .. } => {
+            format!("{} of it is pending until {tx} is complete.", money(*amount))
+        }
+        Note::Compensated { change: 0, .. } => {
+            format!("It has not done its step of {tx}, and notes that it never will.")
+        }
+        Note::Compensated { change, balance, seen, .. } => {
+            let (change, balance) = (signed(*change), money(*balance));
+            let seen = seen.map_or_else(String::new, |by| {
+                format!(" {} has used the account in between.", capital(&names.of(by)))
+            });
+            format!("It undoes its step of {tx}: {change} makes the balance {balance}.{seen}")
+        }
+        Note::AsksBackups { .. } => {
+            format!("It also asks every other node that keeps the decision on {tx}.")
+        }
+        Note::Released { .. } => format!("The money from {tx} can be spent now."),
+    };
+    capital(&sentence)
 }

@@ -6,6 +6,7 @@
 pub(super) mod card;
 mod events;
 mod guarantees;
+mod names;
 pub(super) mod replicas;
 pub(super) mod saga;
 mod story;
@@ -16,9 +17,10 @@ use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
 
-pub(super) use events::{COORDINATOR, flag, on_disk};
+pub(super) use events::{COORDINATOR, flag, note, on_disk, timer_fires};
 pub use events::{account, node, signed};
 pub(super) use guarantees::{broken, open, unless};
+pub(super) use names::Names;
 pub(super) use story::*;
 
 // The pattern.
@@ -171,8 +173,8 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "two-transfers",
         "Two transfers of $1,500 cannot share $2,500",
-        "T2 has to wait until T1 is decided. Then Node 1 checks it against the money that is left, \
-         and votes no.",
+        "Transfer 2 has to wait until Transfer 1 is decided. Then Node 1 checks it against the \
+         money that is left, and votes no.",
     ),
     phrase(
         "peer-knows",
@@ -225,8 +227,8 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "waits-in-doubt",
         "A transfer waits behind an account in doubt",
-        "T1 is in doubt, so both accounts stay locked. Watch T2 wait until the coordinator is back \
-         at 2 s. Then change the time of the restart.",
+        "Transfer 1 is in doubt, so both accounts stay locked. Watch Transfer 2 wait until the \
+         coordinator is back at 2 s. Then change the time of the restart.",
     ),
     phrase(
         "log-then-vote",
@@ -332,7 +334,7 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "undo-once",
         "Broken rule: a compensation is applied twice",
-        "The network delivers COMPENSATE to Node 1 twice. Watch the balance of A: it gets its \
+        "The network delivers UNDO to Node 1 twice. Watch the balance of A: it gets its \
          $1,000 back two times.",
     ),
 ];
@@ -450,8 +452,8 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
     (
         "only-once",
-        "Networks repeat messages, and line 8 does so on purpose. A node must recognise a decision \
-         that it has carried out (Helland 2012).",
+        "Networks repeat messages, and the coordinator does so on purpose. A node must recognize a \
+         decision that it has carried out (Helland 2012).",
     ),
     (
         "log-then-ack",
@@ -490,8 +492,8 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
     (
         "undo-once",
-        "Line 7 repeats compensations, and so may the network. A node must recognise one that it \
-         has applied (Helland 2012).",
+        "The coordinator repeats compensations, and so may the network. A node must recognize one \
+         that it has applied (Helland 2012).",
     ),
     (
         "by-majority",

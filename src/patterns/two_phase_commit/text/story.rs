@@ -390,7 +390,7 @@ pub fn without(line: Line, who: NodeId) -> String {
             "{node} undoes a step that it has not done, so the balance of {account} is wrong now."
         ),
         Line::UndoOnce => format!(
-            "COMPENSATE arrives when nothing is left to undo, but {node} applies it to {account}."
+            "UNDO arrives when nothing is left to undo, but {node} applies it to {account}."
         ),
         line => without_at_coordinator(line).to_string(),
     }

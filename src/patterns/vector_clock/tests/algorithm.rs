@@ -46,9 +46,23 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<VectorClocks>;
-    assert!(text("gossip=200ms").contains("every 200ms: again"));
-    assert!(text("merge=set-of-users").contains("show how many users like it"));
-    assert!(!text("merge=set-of-users").contains("count unlikes apart"));
-    assert!(!text("").contains("count in a new entry") && !text("").contains("Restart"));
-    assert!(text("disk=lost").contains("17 ● count in a new entry"));
+    assert!(text("gossip=200ms").contains("about every 200ms:"));
+    assert!(text("merge=set-of-users").contains("show likes.size"));
+    assert!(!text("merge=set-of-users").contains("unlikes"));
+    assert!(!text("").contains("a new entry") && !text("").contains("Restart"));
+    assert!(text("disk=lost").contains("●   my own entry = a new entry"));
+    assert!(text("merge=add").contains("likes += msg.likes"));
+}
+
+#[test]
+fn every_variant_lists_its_lines_and_fits_the_column() {
+    let all = "merge-clock count-events send-clock on-like own-entry add-one count-apart \
+               show-likes on-sync send-again on-state by-entry if-news keep-larger send-ack \
+               ack-this-state new-entry on-comment show-in-order";
+    let kept = all.replace("new-entry", "");
+    rules::lists::<VectorClocks>("disk=lost&gossip=off&servers=4&topology=ring", all);
+    rules::lists::<VectorClocks>("off=own-entry~count-apart~by-entry~keep-larger", &kept);
+    for merge in ["set-of-users", "last-writer-wins", "add"] {
+        rules::lists::<VectorClocks>(&format!("merge={merge}"), &kept.replace("count-apart", ""));
+    }
 }

@@ -46,7 +46,7 @@ fn a_message_is_held_from_the_diagram_too() {
         "document.querySelector('[data-test=diagram] .letter[data-target=l2] .hit')\
          .dispatchEvent(new MouseEvent('click', {bubbles: true}))",
     );
-    page.wait_text("[data-test=selected]", "WRITE");
+    page.wait_text("[data-test=selected]", "Write: Penicillin");
     page.click("[data-test=selected] [data-test=letter-drop]");
     page.wait_until("the address", "location.hash.includes('.drop.A-C.1')");
     page.wait_for("[data-test=diagram] .letter.lost");

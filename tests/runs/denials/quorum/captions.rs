@@ -82,19 +82,26 @@ fn captions_state_what_happened() {
 /// A read is mentioned exactly if the clinic of one write had returned the other write before.
 fn had_read(trace: &Trace) -> Option<bool> {
     let text = &trace.beats.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
-    let versions: Vec<&str> =
-        text.split("” (").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect();
+    // The story writes “latex” (v2A), and event lines “latex” (v2) without the clinic.
+    let write = |rest: &str| {
+        let (words, version) = rest.split_once("” (")?;
+        let version = version.split_once(')')?.0;
+        let (number, clinic) = version.split_at(version.len() - 1);
+        Some((format!("“{words}” ({number})"), trace.node(clinic)))
+    };
+    let writes: Vec<_> = text.split('“').filter_map(write).collect();
     let says = |at: u32, words: &str| trace.record(at).notes.iter().any(|n| n.text.contains(words));
-    let has_read = |read: &str, written: &str| {
-        let mut writes = announced(trace, "writes");
-        let sent = writes.find(|at| says(*at, &format!("version {written},"))).expect("a write");
+    let has_read = |read: usize, written: usize| {
+        let (words, clinic) = &writes[written];
+        let is_it = |at: &u32| trace.record(*at).node == *clinic && says(*at, words);
+        let sent = announced(trace, "writes").find(is_it).expect("a write");
         announced(trace, "answered").any(|at| {
             at < super::asked(trace, sent)
-                && trace.record(at).node == trace.record(sent).node
-                && says(at, &format!("sees {read}:"))
+                && trace.record(at).node == *clinic
+                && says(at, &format!("sees {}.", writes[read].0))
         })
     };
-    let is_so = has_read(versions[0], versions[1]) || has_read(versions[1], versions[0]);
+    let is_so = has_read(0, 1) || has_read(1, 0);
     Some(text.contains("had read") == is_so && !text.contains("had seen"))
 }
 

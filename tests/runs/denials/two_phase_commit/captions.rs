@@ -2,7 +2,7 @@
 //! and messages of the run. Set `NEMESIS_RUNS` to search further than CI does.
 
 use super::super::seen::{announced, of_kind};
-use super::{C, has_one_ballot, log, majority_has_commit, transaction};
+use super::{C, has_one_ballot, log, majority_has_commit, subject, transaction};
 use crate::support::agreement::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
 use crate::support::{chance, disturbed, link, pick};
@@ -167,7 +167,7 @@ fn closed_saga(trace: &Trace) -> Option<bool> {
         .into_iter()
         .flat_map(|fact| announced(trace, fact).filter(move |event| *event > at));
     let mut notes = later.flat_map(|event| &trace.record(event).notes);
-    Some(notes.all(|note| transaction(&note.text) != transaction(text)))
+    Some(notes.all(|note| subject(trace, &note.text) != transaction(text)))
 }
 
 fn refusal(trace: &Trace) -> Option<bool> {

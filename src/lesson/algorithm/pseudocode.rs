@@ -1,0 +1,156 @@
+//! Reader for listings in pseudocode, and their variants by line id.
+//!
+//! ```text
+//! ## Participant: each node with an account     a role, and who plays it
+//! on Prepare(change):            # on-prepare   the line with this id
+//!   if balance + change < 0:     # check-money
+//!     send Vote(me, no)          # +check-money lit and switched off with that line
+//!   lock the account  // a comment              never lit
+//! ```
+//!
+//! | Tag | Lit | Switched off |
+//! |---|---|---|
+//! | `# id` | when the engine runs the line | if it is a rule |
+//! | `# +id` | with the line | with the line |
+//! | `# ~id` | never, because it runs only sometimes | with the line |
+//! | `# ^id` | in place of the line, when the step also runs [`SECOND_PLACE`] | never |
+//! | `# -id` | never | listed only while the line is off, as the code that runs instead |
+//!
+//! Ids may come in any order, and an id that the settings do not use is left out. Lines are
+//! numbered from top to bottom, and blank lines are ignored.
+
+use super::{Algorithm, INSTEAD, Line, NEVER_LIT, Named, Part, Row, Rule, SECOND_PLACE, parts};
+use crate::sim::lines::Lines;
+use std::marker::PhantomData;
+use std::ops::Range;
+
+/// A listing under construction. Every method panics on an id that is unknown or not listed, so a
+/// variant cannot silently stop applying.
+pub(crate) struct Pseudocode<L> {
+    rows: Vec<Row>,
+    rules: &'static [Rule],
+    off: Lines,
+    ids: PhantomData<L>,
+}
+
+impl<L: Named> Pseudocode<L> {
+    /// Reads `text`, in which the lines `off` are switched off.
+    pub(crate) fn read(text: &str, rules: &'static [Rule], off: Lines) -> Self {
+        let mut code = Pseudocode { rows: Vec::new(), rules, off, ids: PhantomData };
+        code.append(text);
+        code
+    }
+
+    /// Adds `text` at the end.
+    pub(crate) fn append(&mut self, text: &str) {
+        self.splice(self.rows.len()..self.rows.len(), text);
+    }
+
+    /// Changes the words of `line`, and keeps its indentation.
+    pub(crate) fn reword(&mut self, line: L, words: &str) {
+        super::find(&mut self.rows, line.into()).parts = parts(words);
+    }
+
+    /// Puts `text` in place of `line`, and removes the lines tagged `+`, `~` or `-` with its id.
+    pub(crate) fn replace(&mut self, line: L, text: &str) {
+        let belongs = |row: &Row| match row {
+            Row::Line(it) => it.line.without(NEVER_LIT) == line.into(),
+            Row::Role(..) => false,
+        };
+        let at = self.rows[..self.position(line)].iter().filter(|row| !belongs(row)).count();
+        self.rows.retain(|row| !belongs(row));
+        self.splice(at..at, text);
+    }
+
+    /// Removes `line` and the lines that belong to it.
+    pub(crate) fn remove(&mut self, line: L) {
+        self.replace(line, "");
+    }
+
+    /// Puts `text` in place of the whole handler that holds `line`.
+    pub(crate) fn replace_handler(&mut self, line: L, text: &str) {
+        self.splice(self.handler(line), text);
+    }
+
+    /// Adds `text` after the handler that holds `line`.
+    pub(crate) fn add_after(&mut self, line: L, text: &str) {
+        let end = self.handler(line).end;
+        self.splice(end..end, text);
+    }
+
+    /// Numbers the lines. A replacement does not count, so a switch changes no number.
+    pub(crate) fn finish(mut self, asides: Lines) -> Algorithm {
+        let (mut number, mut named) = (0, Lines::NONE);
+        for row in &mut self.rows {
+            let Row::Line(line) = row else { continue };
+            if line.is_named() {
+                assert!(!named.meets(line.line), "{} is listed twice", line.id);
+                named = named.with(line.line);
+            }
+            if line.is_replacement() {
+                line.number = format!("{number}a");
+            } else {
+                number += 1;
+                line.number = number.to_string();
+            }
+        }
+        Algorithm { rows: self.rows, off: self.off, asides }
+    }
+
+    fn position(&self, line: L) -> usize {
+        let is_it =
+            |row: &Row| matches!(row, Row::Line(it) if it.is_named() && it.line == line.into());
+        self.rows.iter().position(is_it).expect("a variant of a line that is listed")
+    }
+
+    fn handler(&self, line: L) -> Range<usize> {
+        let is_body = |row: &Row| matches!(row, Row::Line(it) if it.depth > 0);
+        let at = self.position(line);
+        let start = self.rows[..=at].iter().rposition(|row| !is_body(row)).unwrap_or(0);
+        start..at + 1 + self.rows[at + 1..].iter().take_while(|row| is_body(row)).count()
+    }
+
+    fn splice(&mut self, range: Range<usize>, text: &str) {
+        let lines = text.lines().filter(|line| !line.trim().is_empty());
+        let rows: Vec<Row> = lines.filter_map(|line| self.row(line)).collect();
+        self.rows.splice(range, rows);
+    }
+
+    /// Parses one line. Returns `None` for the replacement of a line that is on.
+    fn row(&self, text: &str) -> Option<Row> {
+        if let Some(heading) = text.strip_prefix("## ") {
+            let (role, who) = heading.split_once(": ").unwrap_or((heading, ""));
+            return Some(Row::Role(role.to_string(), who.to_string()));
+        }
+        let (code, tag) = text.rsplit_once(" # ").unwrap_or((text, ""));
+        let mut line = Line {
+            line: Lines::NONE,
+            id: "",
+            number: String::new(),
+            depth: super::depth(code),
+            parts: parts(code.trim()),
+            rule: None,
+        };
+        if tag.is_empty() {
+            return Some(Row::Line(line));
+        }
+        let name = tag.trim_start_matches(['+', '~', '^', '-']);
+        let Some(&(owner, id)) = L::ALL.iter().find(|(_, id)| *id == name) else {
+            panic!("no line has the id {name}")
+        };
+        line.line = owner.into();
+        match &tag[..tag.len() - name.len()] {
+            "" => (line.id, line.rule) = (id, self.rules.iter().find(|rule| rule.line == id)),
+            "+" => {}
+            "~" => line.line = line.line.with(NEVER_LIT),
+            "^" => line.line = line.line.with(SECOND_PLACE),
+            "-" if self.off.meets(line.line) => {
+                line.line = line.line.with(NEVER_LIT);
+                line.parts.push(Part::Text(INSTEAD.to_string()));
+            }
+            "-" => return None,
+            _ => panic!("the tag {tag} has more than one sign"),
+        }
+        Some(Row::Line(line))
+    }
+}

@@ -1,0 +1,98 @@
+//! The names of transactions, messages and log records on the page.
+
+use super::events::signed;
+use crate::lesson::text::capital;
+use crate::patterns::two_phase_commit::TwoPhaseCommit;
+use crate::patterns::two_phase_commit::history::History;
+use crate::patterns::two_phase_commit::message::Message;
+use crate::patterns::two_phase_commit::record::{Record, Task, Tx, money};
+
+/// A way to name transactions.
+#[derive(Copy, Clone)]
+pub enum Names<'r> {
+    /// "T1", as in exported labels and the model checker's paths.
+    Codes,
+    /// "the transfer", or "Transfer 1" if the run has several so far.
+    Words(&'r TwoPhaseCommit, &'r History),
+}
+
+impl Names<'_> {
+    fn task(self, tx: Tx) -> Task {
+        match self {
+            Names::Codes => Task::Transfer,
+            Names::Words(_, history) => history.deed(tx).map_or(Task::Transfer, |deed| deed.task),
+        }
+    }
+
+    /// Returns the name of `tx` inside a sentence.
+    pub fn of(self, tx: Tx) -> String {
+        let Names::Words(lesson, history) = self else { return tx.to_string() };
+        let task = self.task(tx);
+        let has_several = history.deeds().filter(|(_, deed)| deed.task == task).nth(1).is_some();
+        match task {
+            Task::Transfer if has_several || lesson.concurrent > 1 => format!("Transfer {}", tx.0),
+            Task::Transfer => ONLY_TRANSFER.to_string(),
+            Task::Audit if has_several => format!("Audit {}", tx.0),
+            Task::Audit => "the audit".to_string(),
+        }
+    }
+
+    /// Returns the name of `tx`, unless it is the only transfer.
+    fn qualifier(self, tx: Tx) -> Option<String> {
+        Some(self.of(tx)).filter(|name| name != ONLY_TRANSFER)
+    }
+
+    /// Returns "PREPARED", or "PREPARED for Transfer 2".
+    pub fn entry(self, kind: &str, tx: Tx) -> String {
+        self.qualifier(tx).map_or_else(|| kind.to_string(), |name| format!("{kind} for {name}"))
+    }
+
+    /// Returns the name of a log record, as [`Names::entry`] does.
+    pub fn record(self, record: &Record) -> String {
+        let kind = match record {
+            Record::Promised { ballot, .. } => format!("{} {ballot}", record.kind()),
+            Record::Accepted { decision, .. } => format!("{} {decision}", record.kind()),
+            _ => record.kind().to_string(),
+        };
+        self.entry(&kind, record.tx())
+    }
+
+    /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
+    pub fn message(self, message: &Message) -> String {
+        let (tx, words) = match *message {
+            Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into()),
+            Message::Prepare { tx, change, .. } => (tx, format!("PREPARE {}", signed(change))),
+            Message::Yes { tx, .. } => (tx, "YES".into()),
+            Message::No { tx } => (tx, "NO".into()),
+            Message::Commit { tx } => (tx, "COMMIT".into()),
+            Message::Abort { tx } => (tx, "ABORT".into()),
+            Message::Ack { tx, .. } => (tx, "ACK".into()),
+            Message::Ask { tx } => (tx, "Commit or abort?".into()),
+            Message::Uncertain { tx } => (tx, "In doubt, too".into()),
+            Message::Precommit { tx } => (tx, "PRECOMMIT".into()),
+            Message::Ready { tx } => (tx, "READY".into()),
+            Message::Move { tx, change: 0 } => (tx, "READ".into()),
+            Message::Move { tx, change: change @ ..0 } => (tx, format!("DEBIT {}", money(-change))),
+            Message::Move { tx, change } => (tx, format!("CREDIT {}", money(change))),
+            Message::Moved { tx, balance } if self.task(tx) == Task::Audit => (tx, money(balance)),
+            Message::Moved { tx, .. } | Message::Released { tx } => (tx, "DONE".into()),
+            Message::Refused { tx } => (tx, "REFUSED".into()),
+            Message::Compensate { tx, change } => (tx, format!("UNDO {}", signed(change))),
+            Message::Compensated { tx } => (tx, "UNDONE".into()),
+            Message::Release { tx } => (tx, "RELEASE".into()),
+            Message::Ballot { tx, ballot } => (tx, format!("BALLOT {ballot}")),
+            Message::Promise { tx, ballot, had: None } => (tx, format!("PROMISE {ballot}")),
+            Message::Promise { tx, ballot, had: Some((_, had)) } => {
+                (tx, format!("PROMISE {ballot}, had {had}"))
+            }
+            Message::Accept { tx, decision, .. } => (tx, format!("ACCEPT {decision}")),
+            Message::Accepted { tx, .. } => (tx, "ACCEPTED".into()),
+        };
+        match self.qualifier(tx) {
+            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
+            None => words,
+        }
+    }
+}
+
+const ONLY_TRANSFER: &str = "the transfer";

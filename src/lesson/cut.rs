@@ -225,7 +225,7 @@ mod tests {
         }
         check(
             "0,2,0",
-            "Not consistent: “Write: Penicillin” has arrived at Clinic B (event 2), but Clinic A \
+            "Not consistent: “Write: X” has arrived at Clinic B (event 2), but Clinic A \
              has not sent it yet (event 1 lies after the cut).",
         );
         check(
@@ -235,7 +235,7 @@ mod tests {
         );
         check(
             "0,2,4",
-            "Not consistent: “Write: Penicillin” has arrived at Clinic B (event 2), but Clinic A \
+            "Not consistent: “Write: X” has arrived at Clinic B (event 2), but Clinic A \
              has not sent it yet (event 1 lies after the cut). 1 more message arrives before it \
              is sent.",
         );

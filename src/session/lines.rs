@@ -167,6 +167,6 @@ mod tests {
     #[test]
     fn a_numbered_listing_names_the_node_that_runs() {
         let all = running("version-vector");
-        assert!(all[0][0].starts_with("Warehouse"), "{all:?}");
+        assert_eq!(all[0][0], "Node A runs this");
     }
 }

@@ -56,9 +56,9 @@ fn the_listing_follows_the_settings() {
     assert!(text("w=4").contains("wait until replies.size >= 4"));
     assert!(text("contact=quorum").contains("send Write(value, v) to 3 at random"));
     assert!(text("write_back=on").contains("v = highest number I know + 1"));
-    assert!(text("off=read-repair").contains("19 ○     send Repair(newest)"));
-    assert!(text("").contains("19 ●     send Repair(newest)"));
-    assert!(text("").contains("22 ●   replies[clinic] = message"));
+    assert!(text("off=read-repair").contains("18 ○     send Repair(newest)"));
+    assert!(text("").contains("18 ●     send Repair(newest)"));
+    assert!(text("").contains("21 ●   replies[clinic] = message"));
     assert!(text("handoff=sloppy").contains("send Hint(c) to a fallback node"));
     assert!(text("handoff=hints&timeout=1s").contains("after 250ms without an Ack"));
     assert!(text("off=keep-newest").contains("newer = true  // instead"));

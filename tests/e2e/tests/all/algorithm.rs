@@ -75,7 +75,7 @@ fn a_line_says_what_it_is_for() {
 #[test]
 fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
     let page = open("#/quorum?off=count-once&at=26");
-    page.wait_text("[data-test=without]", "does not need line 22");
+    page.wait_text("[data-test=without]", "does not need line 21");
     page.click("[data-test=needs-it]");
     page.wait_text("[data-test=without]", "breaks at");
     page.click("[data-test=shortest]");

@@ -31,7 +31,7 @@ use verdict::VerdictBanner;
 use yew::prelude::*;
 
 /// About how large the toolbar of what is selected is, and that of a line.
-const TOOLBAR: (f64, f64) = (470.0, 44.0);
+const TOOLBAR: (f64, f64) = (470.0, 68.0);
 /// The smallest text that a scene should have on a screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
 /// Cards are at most so many times as large as usual.

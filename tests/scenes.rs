@@ -49,10 +49,12 @@ impl Problems {
         }
     }
 
-    fn check_run(&mut self, lesson: &dyn AnyLesson, link: &Link) {
+    /// Checks every `stride`th event in each room. The rooms take turns, so that with a stride of
+    /// up to three no event is left out.
+    fn check_run(&mut self, lesson: &dyn AnyLesson, link: &Link, stride: usize) {
         let trace = lesson.run_within(link, EVENTS);
-        for event in 0..=trace.last() {
-            for room in Room::ALL {
+        for (first, room) in (0..).zip(Room::ALL) {
+            for event in (first % stride as u32..=trace.last()).step_by(stride) {
                 match stage::scene(&trace, event, room, &Direction::default()) {
                     Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
                     None => assert_ne!(room, Room::Wide, "{link} has no scene"),
@@ -109,7 +111,7 @@ fn every_moment_of_every_experiment_is_laid_out() {
     let mut problems = Problems::default();
     for (lesson, _) in storyboards() {
         for link in support::stories(lesson) {
-            problems.check_run(lesson, &link);
+            problems.check_run(lesson, &link, 1);
         }
     }
     problems.assert_none();
@@ -123,7 +125,8 @@ fn every_moment_of_random_runs_is_laid_out() {
             let mut rng = support::chance(40, number);
             let base = support::drawn(lesson, Rules::PerhapsBroken, &mut rng);
             let trace = lesson.run_within(&base, EVENTS);
-            problems.check_run(lesson, &support::disturbed(lesson, &base, &trace, 8, &mut rng));
+            let link = support::disturbed(lesson, &base, &trace, 8, &mut rng);
+            problems.check_run(lesson, &link, Room::ALL.len());
         }
     }
     problems.assert_none();

@@ -14,14 +14,14 @@ impl Scene {
             self.items.iter().cloned().chain(labeled.map(Capsule::item)).collect();
         let mut problems = Vec::new();
         check_siblings(&items, "scene", self.room.area(), &mut problems);
-        let texts: Vec<_> = items.iter().flat_map(Item::texts).collect();
-        for (index, text) in texts.iter().enumerate() {
+        let texts: Vec<_> =
+            items.iter().flat_map(Item::texts).map(|it| (it, it.bounds())).collect();
+        for (index, (text, bounds)) in texts.iter().enumerate() {
             let content = &text.content;
             if text.size < MIN_SIZE {
                 problems.push(format!("“{content}” is too small"));
             }
-            let others = texts[index + 1..].iter();
-            for other in others.filter(|other| other.bounds().overlaps(text.bounds())) {
+            for (other, _) in texts[index + 1..].iter().filter(|(_, it)| it.overlaps(*bounds)) {
                 problems.push(format!("“{content}” overlaps “{}”", other.content));
             }
         }

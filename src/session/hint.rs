@@ -72,9 +72,10 @@ mod tests {
             ("quorum?at=26", Some(Action::ToggleCut), "knob"),
             ("quorum?at=26&select=A-B.1", None, "head"),
             ("quorum?embed=1&select=B", None, ""),
-            ("quorum?at=2", None, "choose an answer"),
+            ("quorum?seed=1&at=2", None, "choose an answer"),
             ("quorum?embed=1&at=2", None, ""),
-            ("quorum?at=4", None, "choose an answer"),
+            ("quorum?seed=1&at=4", None, "choose an answer"),
+            ("quorum?at=12", None, "choose an answer"),
         ] {
             let session = Session::open(&catalog, Link::parse(query)).expect("a pattern");
             let session = match action {

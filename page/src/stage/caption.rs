@@ -31,7 +31,9 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     };
     // The others are a click on “Guarantees” away.
     let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
+    // A chapter tells what breaks in its own time, which may be after a question.
     let broken = trace.statements().most_important(broken);
+    let broken = broken.filter(|_| panel.session.part().is_none());
     let letters = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
     let is_long = letters + record.text.len() > LONG;
     // A scene draws only some connections, so it cannot show every cut.

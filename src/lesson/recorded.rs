@@ -50,10 +50,12 @@ impl Recorded {
     /// What `trace` says that a log could say too.
     pub fn of(trace: &Trace) -> Recorded {
         let kept = trace.recorded.as_ref();
+        let titled =
+            |it: &Message| Message { label: trace.message_title(it).to_string(), ..it.clone() };
         Recorded {
             cast: trace.cast.clone(),
             records: trace.records.clone(),
-            letters: trace.letters.clone(),
+            letters: trace.letters.iter().map(titled).collect(),
             stretches: trace.stretches.clone(),
             merges: kept.map_or_else(Vec::new, |kept| kept.merges.clone()),
             keepers: trace.counters().to_vec(),

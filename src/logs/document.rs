@@ -159,7 +159,8 @@ impl Reader<'_> {
         let (from, to) = (self.node(&letter["from"])?, self.node(&letter["to"])?);
         Some(Message {
             name: MessageName { from, to, ordinal: number(letter, "ordinal")? },
-            label: text(letter, "label"),
+            // Documents of earlier versions have no title.
+            label: text(letter, if letter["title"].is_string() { "title" } else { "label" }),
             look: match letter["look"].as_str() {
                 Some("answer") => Look::Answer,
                 Some("question") => Look::Question,

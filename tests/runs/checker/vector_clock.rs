@@ -158,9 +158,9 @@ fn adding_counts_twice_after_six_moves() {
         [
             "Server 1: user B likes the post",
             "Server 2: user C likes the post",
-            "Server 1: send the copy to the neighbours",
+            "Server 1: send the copy to the neighbors",
             "Server 1 → Server 2: STATE [1, 0] 1 like arrives",
-            "Server 2: send the copy to the neighbours",
+            "Server 2: send the copy to the neighbors",
             "Server 2 → Server 1: STATE [1, 1] 2 likes arrives",
         ]
     );
@@ -175,7 +175,7 @@ fn last_writer_wins_loses_a_like_after_four_moves() {
         [
             "Server 1: user B likes the post",
             "Server 2: user C likes the post",
-            "Server 1: send the copy to the neighbours",
+            "Server 1: send the copy to the neighbors",
             "Server 1 → Server 2: STATE [1, 0] 1 like arrives",
         ]
     );

@@ -242,3 +242,46 @@ fn the_home_page_leads_to_the_first_chapter() {
         assert!(first.is_some() || entry.start() == Link::of(entry.pattern));
     }
 }
+
+/// Words that the scene must show at a part, because the part's text says so.
+const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
+    ("two-accounts", &["$2,500", "$5,000, as before"]),
+    ("debit", &["$1,500", "$2,500", "from A to B"]),
+    ("disappears", &["crashed", "$4,000: $1,000 is gone"]),
+    ("audit", &["The audit found $4,000", "nothing on disk"]),
+    ("ask-first", &["PREPARE −$1,000", "PREPARE +$1,000"]),
+    ("check-and-lock", &["PREPARED", "−$1,000?", "+$1,000?"]),
+    ("promise", &["YES", "in doubt"]),
+    ("point-of-commit", &["COMMIT", "Votes"]),
+    ("commit", &["$1,500", "$3,500"]),
+    ("both-or-neither", &["END", "$5,000, as before"]),
+    ("crash-after-votes", &["crashed", "YES", "in doubt"]),
+    ("blocking", &["crashed", "account locked?"]),
+    ("abort", &["ABORT", "$2,500"]),
+    ("records-allergy", &["is saved.", "crashed", "write is slow"]),
+    ("dangerous-answer", &["give penicillin.", "No allergies, v1"]),
+    ("to-every-clinic", &["ACKs: 0 of W = 3", "crashed"]),
+    ("three-acks", &["ACKs: 3 of W = 3", "is saved."]),
+    ("replies-disagree", &["Replies: 2 of R = 3", "replied v2", "replied v1"]),
+    ("newest-wins", &["Replies: 3 of R = 3", "Allergic to penicillin!"]),
+    ("quorums-overlap", &["3 + 3 > 5", "must overlap"]),
+    ("not-undone", &["Failed write", "Was it saved?", "2 of 3"]),
+    ("finds-allergy", &["Allergic to penicillin!"]),
+    ("disappears-again", &["now no allergies?"]),
+];
+
+#[test]
+fn the_picture_agrees_with_the_text_of_a_part() {
+    let all = storyboards().into_iter().flat_map(|(lesson, storyboard)| {
+        storyboard.chapters.iter().flat_map(|chapter| stops(lesson.about().name, chapter))
+    });
+    let (all, mut missing) = (all.collect::<Vec<_>>(), Vec::new());
+    for (id, expected) in SHOWN_AT_PARTS {
+        let stop = all.iter().find(|stop| stop.part().is_some_and(|part| part.id == *id));
+        let layers = stop.expect(id).scene(Room::Wide).expect("a scene").layers();
+        let texts = layers.iter().flat_map(|item| item.texts()).map(|text| text.content.as_str());
+        let shown = texts.collect::<Vec<_>>().join(" ");
+        missing.extend(expected.iter().filter(|it| !shown.contains(**it)).map(|it| (id, it)));
+    }
+    assert_eq!(missing, []);
+}

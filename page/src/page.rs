@@ -100,6 +100,7 @@ pub fn Page(props: &Props) -> Html {
         is_staged.then_some("staged"),
         (is_staged && session.storyboard().is_some()).then_some("scenic"),
         (session.part().is_some() && browsing.is_none()).then_some("chaptered"),
+        hides_mechanism(session),
     );
     let control = html! {
         <button class="inline whole-algorithm" data-test="whole-algorithm"
@@ -161,6 +162,12 @@ pub fn Page(props: &Props) -> Html {
             { transport(&panel) }
         </div>
     }
+}
+
+/// Returns the class of a chapter that does not show the pattern's mechanism yet.
+pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
+    let chapter = session.part().and(session.chapter());
+    chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
 }
 
 /// The buttons that enlarge, hide and show the diagram. Its size is `auto` at first, which hides it

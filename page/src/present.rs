@@ -15,7 +15,7 @@
 use super::diagram::Diagram;
 use super::keys::{listen_first, use_keys};
 use super::later::{Part, later};
-use super::page::lanes;
+use super::page::{hides_mechanism, lanes};
 use super::stage::caption::caption;
 use super::stage::{Props as Run, Stage};
 use super::story::{onward, progress, told};
@@ -102,7 +102,8 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let class = if is_chapter { Some("wide") } else { crowded.then_some("crowded") };
     let text_px = if is_chapter { SCENE_TEXT_PX } else { run.text_px };
     html! {
-        <div class={classes!("lecture", class)} data-test="lecture" data-view={VIEWS[*view].0}
+        <div class={classes!("lecture", class, hides_mechanism(session))}
+            data-test="lecture" data-view={VIEWS[*view].0}
             style={lanes(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>

@@ -8,6 +8,7 @@ use patternscope::lesson::Trace;
 use patternscope::lesson::document::Document;
 use patternscope::lesson::mermaid::{self, mermaid};
 use patternscope::lesson::shiviz::shiviz;
+use patternscope::patterns::catalog;
 use patternscope::session::Session;
 use patternscope::view::pixels::Pixels;
 use patternscope::view::{
@@ -91,7 +92,9 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
             return save_drawing(name, &scene(session, sheet), sheet, told);
         }
         File::Json => {
-            let text = serde_json::to_string(&Document::new(link, trace));
+            // The document is the same as on the command line, which tells no chapters.
+            let plain = session.chapter().and_then(|_| catalog().run(link));
+            let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
         }
         File::Mermaid => ("text/plain", mermaid(link, trace)),

@@ -14,6 +14,8 @@ pub struct Storyboard {
     pub chapters: &'static [Chapter],
     /// The settings above the scene: the parameter's name and a short label.
     pub settings: &'static [(&'static str, &'static str)],
+    /// Display names for the values of those settings: the value in a link, and its name.
+    pub value_names: &'static [(&'static str, &'static str)],
     /// The words that texts mark as `[[word]]`.
     pub words: &'static [Word],
 }
@@ -52,6 +54,9 @@ pub struct Chapter {
     pub cues: &'static [&'static str],
     /// Settings that do not stand above the scene, because they are not introduced yet.
     pub hidden_settings: &'static [&'static str],
+    /// Whether the event line and the labels of the diagram are hidden, because they would show a
+    /// mechanism that is not introduced yet.
+    pub hides_mechanism: bool,
     /// Its parts, in order. The first one is at event 0.
     pub parts: &'static [Part],
 }

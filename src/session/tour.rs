@@ -106,14 +106,18 @@ impl Session {
         (self.cursor + 1..last).find(|at| self.halts(*at)).unwrap_or(last)
     }
 
-    /// Returns the events between which the story is playing: that of the last stop before the
-    /// cursor, and that of the first stop at or after it.
+    /// Returns the first and the last event of the part that is playing. It runs from the last stop
+    /// before the cursor to the next one, and includes the sending of the last message that arrives
+    /// in it or at its start.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
         let from = stops.clone().filter(|event| *event < self.cursor).max();
         let to = stops.filter(|event| *event >= self.cursor).min();
-        Some((from.unwrap_or(0), to.unwrap_or(self.trace.last())))
+        let (from, to) = (from.unwrap_or(0), to.unwrap_or(self.trace.last()));
+        let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
+        let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);
+        Some((from.min(sent), to))
     }
 
     /// The last event that the diagram shows: who follows the story for the first time does not see

@@ -106,7 +106,7 @@ pub fn telling(
     nodes
 }
 
-/// Returns `focus` and the nodes that act, send or receive after event `from` up to event `to`.
+/// Returns `focus` and the nodes that act, send or receive from event `from` to event `to`.
 /// Returns `None` if folding the others would save no room.
 pub fn in_play(
     trace: &Trace,
@@ -114,7 +114,7 @@ pub fn in_play(
     focus: Option<NodeId>,
 ) -> Option<Vec<NodeId>> {
     let mut named: SortedSet<NodeId> = focus.into_iter().collect();
-    for record in (from + 1..=to).map(|event| trace.record(event)) {
+    for record in (from..=to).map(|event| trace.record(event)) {
         let messages = record.sent.iter().chain(&record.message);
         let names = messages.map(|id| trace.letters[*id as usize].name);
         for node in names.flat_map(|name| [name.from, name.to]).chain(record.node) {

@@ -69,7 +69,9 @@ fn write_documents(folder: &Path) -> Result {
         return Ok(());
     }
     let toolbox = Toolbox::open()?;
-    let mut command = toolbox.shell.cargo("run --quiet --package patternscope -- --pages");
+    // It runs for a few seconds, and optimizing it would take minutes.
+    let words = "run --quiet --profile tool --package patternscope -- --pages";
+    let mut command = toolbox.shell.cargo(words);
     shell::run(command.arg(folder).args(env::var_os(SITE_URL).filter(|url| !url.is_empty())))
 }
 

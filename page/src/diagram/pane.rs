@@ -70,11 +70,11 @@ impl Pane {
         Pane { from, to: from + width, ..self }
     }
 
-    /// Zoomed so that the events from `first` to `last` fill about two thirds of the width.
+    /// Zoomed so that the events from `first` to `last` fill most of the width.
     fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Pane {
         let [from, to] = [first, last].map(|event| share_of(trace, self.axis, event));
-        let width = ((to - from) * 1.5).max(least_width(trace, self.axis)).min(1.0);
-        let from = (from - width * 0.2).clamp(0.0, 1.0 - width);
+        let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
+        let from = ((from + to - width) / 2.0).clamp(0.0, 1.0 - width);
         Pane { from, to: from + width, part: Some((first, last)), ..self }
     }
 

@@ -174,7 +174,7 @@ fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
         true => "Everything else is locked.",
         false => {
             "Play the run once, to see what happens by itself. Then go to a moment of it, and \
-             click a node or a message on the stage. Mending what you have broken is free."
+             click a node or a message on the stage. Undoing your own faults is free."
         }
     };
     let all = exercise.may.iter().zip(&attempt.spent.each);

@@ -51,7 +51,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     let id = format!("param-{}", param.name);
     let input = match param.kind {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
-        Kind::Choice(words) => choice(editor, words, value, &id),
+        Kind::Choice(words) => choice(editor, words, value, &id, &[]),
         Kind::Number { .. } | Kind::Span => amount(&editor, value, &id),
         // The switches are in the algorithm.
         Kind::Several(_) => html! { <output>{ param.text(value) }</output> },
@@ -117,12 +117,13 @@ fn switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// A list to choose from. It is described by the element `{id}-hint`.
+/// A list to choose from, described by the element `{id}-hint`. `names` renames some of its words.
 pub fn choice(
     editor: Editor,
     words: &'static [(&'static str, &'static str)],
     value: Value,
     id: &str,
+    names: &[(&str, &str)],
 ) -> Html {
     let change = editor.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -137,7 +138,9 @@ pub fn choice(
         words.iter().map(|(word, _)| *word).filter(|word| offered(word)).collect();
     let option = |word: &'static str| {
         let selected = value == Value::Choice(word);
-        html! { <option value={word} {selected}>{ word.replace('-', " ") }</option> }
+        let name = names.iter().find(|(of, _)| *of == word);
+        let name = name.map_or_else(|| word.replace('-', " "), |(_, name)| name.to_string());
+        html! { <option value={word} {selected}>{ name }</option> }
     };
     html! {
         <select id={id.to_string()} aria-describedby={format!("{id}-hint")} {onchange}>

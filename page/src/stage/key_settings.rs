@@ -22,11 +22,11 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
             { for shown.map(|(name, label)| setting(panel, name, label)) }
             if let Some((words, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
-                    { icon(match color {
-                        Color::Answer => "check",
-                        Color::Bad => "cross",
-                        _ => "",
-                    }) }
+                    { match color {
+                        Color::Answer => icon("check"),
+                        Color::Bad => icon("cross"),
+                        _ => html! {},
+                    } }
                     { words }
                 </strong>
             }
@@ -41,7 +41,10 @@ fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Html {
     let (id, value) = (format!("key-{name}"), declared.values.get(name));
     let (least, most) = param.range_for(&declared.values);
     let control = match (param.kind, value) {
-        (Kind::Choice(words), _) => choice(editor, words, value, &id),
+        (Kind::Choice(words), _) => {
+            let names = panel.session.storyboard().map_or(&[][..], |it| it.value_names);
+            choice(editor, words, value, &id, names)
+        }
         (_, Value::Number(number)) if most - least <= STEPS_MAX => {
             let step = |by: i64, verb: &str, sign: &'static str| {
                 let (editor, next) = (editor.clone(), number + by);

@@ -31,7 +31,7 @@ use verdict::VerdictBanner;
 use yew::prelude::*;
 
 /// About how large the toolbar of what is selected is, and that of a line.
-const TOOLBAR: (f64, f64) = (470.0, 68.0);
+const TOOLBAR: (f64, f64) = (470.0, 44.0);
 /// The smallest text that a scene should have on a screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
 /// Cards are at most so many times as large as usual.
@@ -131,10 +131,11 @@ pub fn Stage(props: &Props) -> Html {
     };
     let wishes = Wishes { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
-    let size = (TOOLBAR.0 / zoom, TOOLBAR.1 / zoom);
+    let menu = toolbar::size(session).unwrap_or(TOOLBAR);
+    let size = (menu.0 / zoom, menu.1 / zoom);
     // Near what is selected, where it covers least.
     let place = match (session.selected, &fitted) {
-        (Some(target), Some(fitted)) => fitted.menu(target, TOOLBAR),
+        (Some(target), Some(fitted)) => fitted.menu(target, menu),
         (Some(Target::Node(node)), None) if measured => {
             let at = beside(&session.trace, &options, node, size);
             Some((at.x * zoom, at.y * zoom))

@@ -7,7 +7,7 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::trace::Message;
 use patternscope::session::pointer::message_name;
-use patternscope::session::{Action, NodeId, Status};
+use patternscope::session::{Action, NodeId, Session, Status};
 use patternscope::view::Target;
 use patternscope::view::aside::Side;
 use yew::prelude::*;
@@ -51,6 +51,15 @@ pub fn toolbar(
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
         </div>
     }
+}
+
+/// Returns the approximate size of the selected node's menu, in CSS pixels.
+pub fn size(session: &Session) -> Option<(f64, f64)> {
+    let Some(Target::Node(node)) = session.selected else { return None };
+    let kind = session.trace.cast[node.index()].kind;
+    let mut commands = session.declared.commands.iter();
+    let has_commands = commands.any(|spec| spec.to == kind && session.offers(spec.verb));
+    Some(if has_commands { (560.0, 72.0) } else { (340.0, 44.0) })
 }
 
 /// Everything that can be done to a node.

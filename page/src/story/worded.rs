@@ -1,6 +1,7 @@
 //! A paragraph in which terms can be tapped: one sentence, and where it is seen happening.
 
 use crate::panel::{Panel, Stands};
+use patternscope::draw::Color;
 use patternscope::guide::terms::{Piece, Term, pieces};
 use patternscope::guide::write::Place;
 use patternscope::lesson::storyboard::Word;
@@ -64,7 +65,8 @@ pub fn Worded(Props { text, panel }: &Props) -> Html {
 fn colored(panel: &Panel, word: &Word) -> Html {
     let target = panel.session.trace.node(word.node).map(Target::Node);
     let Stands { enter, leave, class } = panel.stands_for(target);
-    let (ink, tint) = (word.color.variable(), word.color.tint().variable());
+    let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
+    let (ink, tint) = (word.color.variable(), tint.variable());
     html! {
         <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
             style={format!("color:var({ink});background:var({tint})")}>{ word.text }</span>

@@ -7,6 +7,7 @@ use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 pub(super) static STORYBOARD: Storyboard = Storyboard {
     chapters: &[PROBLEM, PATTERN, LIMIT],
     settings: &[("n", "N"), ("w", "W"), ("r", "R")],
+    value_names: &[],
     words: &[
         Word::new("Doctor 1", Color::Id(0)),
         Word::new("Doctor 2", Color::Id(1)),
@@ -29,6 +30,7 @@ const PROBLEM: Chapter = Chapter {
     query: "r=1&w=1&read_repair=off&seed=2",
     cues: &[NO_QUORUMS],
     hidden_settings: &["n", "w", "r"],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "five-charts",
@@ -78,6 +80,7 @@ const PATTERN: Chapter = Chapter {
     query: "",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "three-of-five",
@@ -167,6 +170,7 @@ const LIMIT: Chapter = Chapter {
             180ms.read.D",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "same-quorums",

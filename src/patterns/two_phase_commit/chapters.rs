@@ -5,7 +5,15 @@ use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
 pub(super) static STORYBOARD: Storyboard = Storyboard {
     chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[("amount", "Amount"), ("participants", "Nodes"), ("protocol", "Protocol")],
+    settings: &[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")],
+    value_names: &[
+        ("none", "None"),
+        ("basic", "Two-phase commit"),
+        ("presumed-abort", "Presumed abort"),
+        ("cooperative", "Cooperative"),
+        ("three-phase", "Three-phase"),
+        ("saga", "Saga"),
+    ],
     words: &[
         Word::new("customer", Color::Id(3)),
         Word::node("coordinator", Color::Ink, "C"),
@@ -32,6 +40,7 @@ const PROBLEM: Chapter = Chapter {
     query: "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "two-accounts",
@@ -80,6 +89,7 @@ const PATTERN: Chapter = Chapter {
     query: "",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "start",
@@ -170,6 +180,7 @@ const LIMIT: Chapter = Chapter {
     query: "latency=constant&do=30ms.crash.C~400ms.restart.C",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "once-more",

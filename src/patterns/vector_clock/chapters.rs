@@ -7,6 +7,12 @@ use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 pub(super) static STORYBOARD: Storyboard = Storyboard {
     chapters: &[PROBLEM, PATTERN, LIMIT],
     settings: &[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")],
+    value_names: &[
+        ("per-slot-max", "Max of each"),
+        ("set-of-users", "Set of users"),
+        ("last-writer-wins", "Last write wins"),
+        ("add", "Add totals"),
+    ],
     words: &[
         Word::node("Server 1", Color::Id(0), "S1"),
         Word::node("Server 2", Color::Id(1), "S2"),
@@ -34,6 +40,7 @@ const PROBLEM: Chapter = Chapter {
             do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2",
     cues: &[NO_CLOCKS],
     hidden_settings: &["merge"],
+    hides_mechanism: true,
     parts: &[
         Part::new(
             "two-servers",
@@ -83,6 +90,7 @@ const PATTERN: Chapter = Chapter {
     query: "",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "counters",
@@ -172,6 +180,7 @@ const LIMIT: Chapter = Chapter {
             do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1",
     cues: &[],
     hidden_settings: &[],
+    hides_mechanism: false,
     parts: &[
         Part::new(
             "add-totals",

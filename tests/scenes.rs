@@ -1,7 +1,6 @@
 //! Checks the scenes and chapters of every pattern that has them.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[allow(dead_code, reason = "the other test programs use the rest")]
 #[path = "support/mod.rs"]
 mod support;
 

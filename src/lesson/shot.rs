@@ -3,6 +3,7 @@
 use super::trace::{Ending, Look, Message, Trace};
 use crate::draw::{Flight, Progress};
 use crate::sim::protocol::Protocol;
+use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::{Status, World};
 
@@ -83,6 +84,12 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// lost.
     pub fn flights(&self) -> Vec<(Flight, Sent<'s, P>)> {
         let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
+        // Old losses at a node that is back would suggest that it still loses messages.
+        let visible = visible.filter(|flight| {
+            let message = &self.trace.letters[flight.id as usize];
+            !matches!(message.ending, Ending::Lost(_, Loss::Down))
+                || self.status(message.name.to) == Status::Down
+        });
         let with_content = visible.map(|mut flight| {
             let sent = self.sent(flight.id);
             let is_under_way = matches!(flight.progress, Progress::Moving(share) if share > 0.0);

@@ -1,5 +1,6 @@
 //! The three chapters: money is lost, two-phase commit keeps it, and the protocol blocks.
 
+use super::scene::{GOAL, REMEDIES};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -99,7 +100,8 @@ const PATTERN: Chapter = Chapter {
              commit, the [[coordinator]] makes sure that a transfer changes both accounts or \
              neither.",
         )
-        .about(&["coordinator"]),
+        .about(&["coordinator"])
+        .cued(&[GOAL]),
         Part::new(
             "ask-first",
             1,
@@ -234,7 +236,8 @@ const LIMIT: Chapter = Chapter {
              decide. Microservices often use a saga instead: no locks across services, and a \
              compensating step for each change.",
         )
-        .about(&["coordinator"])
+        .about(&["remedies"])
+        .cued(&[REMEDIES])
         .offering(&[
             ("Replicate the coordinator", "coordinators=3&latency=constant&do=30ms.crash.C"),
             ("Use a saga", "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C"),

@@ -93,7 +93,9 @@ fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
         let with_hints =
             hints.iter().take(1).chain(hints.last()).map(|it| format!("{version}, {it}"));
         let plain = [version.clone(), chart::short_version(&clinic.copy)];
-        let versions: Vec<String> = with_hints.chain(plain).collect();
+        let is_repaired = color == WRITE && set.requests.repaired.contains(&id);
+        let repaired = is_repaired.then(|| format!("{version}, repaired"));
+        let versions: Vec<String> = with_hints.chain(repaired).chain(plain).collect();
         (chart::capitalized(&chart::allergies(&clinic.copy)), fitting(&versions, room))
     } else {
         (fitting(&["Fallback".to_string(), "Spare".to_string()], room), fitting(hints, room))

@@ -37,7 +37,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
 fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
     let (write, read) = (set.requests.write.as_ref(), set.requests.read.as_ref());
     let title = match write {
-        _ if set.shot.has_cue(WRITE_BACK) => "Write-back",
+        _ if set.shot.has_cue(WRITE_BACK) => "The remedy",
         Some(write) if write.has_failed() => "Failed write",
         _ => "Write quorum",
     };
@@ -62,10 +62,17 @@ fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
         let (state, hull, wordings, ink) = match counted {
             _ if write_back.is_some_and(|read| read.counts(id)) => {
                 let hull = hull.tinted(row.color).dash(Dash::Dashed);
-                ("proposed", hull, vec!["write back".into(), "W".into()], row.color)
+                (
+                    "proposed",
+                    hull,
+                    vec!["write back first".into(), "write back".into(), "W".into()],
+                    row.color,
+                )
             }
-            Some((_, copy)) => ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On),
-            None => {
+            Some((_, copy)) if write_back.is_none() => {
+                ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On)
+            }
+            _ => {
                 let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
                 ("empty", hull, Vec::new(), Color::Soft)
             }
@@ -132,9 +139,9 @@ fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
             .filter(|_| is_answered && !set.shot.has_cue(NO_OVERLAP))
             .collect();
     }
-    let shortfall = failed
-        .filter(|_| !set.shot.has_cue(WRITE_BACK))
-        .map(|write| line(0, format!("{} of {}", write.counted.len(), write.needs), Color::Warn));
+    let shortfall = failed.filter(|_| !set.shot.has_cue(WRITE_BACK)).map(|write| {
+        line(0, format!("ACKs: {} of {}", write.counted.len(), write.needs), Color::Warn)
+    });
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {
         let copy = row.request?.answer()?;
         let wordings = [chart::capitalized(&chart::allergies(copy)), chart::version(copy)];

@@ -31,14 +31,18 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
         if flight.progress == Progress::Arrived && cargo.color == Some(Color::Bad) {
             scene.send(flight, track, cargo);
         } else if is_aside(set, flight, sent.message) {
-            scene.deliver(flight, track, Cargo { color: cargo.color, ..Cargo::default() });
+            let write = set.requests.write.as_ref().filter(|_| set.layout.is_wide());
+            let is_slow = matches!(sent.message, Message::Write { op, .. }
+                if write.is_some_and(|write| write.op == *op));
+            let label = if is_slow { Cargo::new("slow write", "slow") } else { Cargo::default() };
+            scene.deliver(flight, track, Cargo { color: cargo.color, ..label });
         } else {
             scene.deliver(flight, track, cargo);
         }
     }
 }
 
-/// Returns whether a message is only a dot: a reply that comes too late to count, or part of a
+/// Returns whether a message no longer matters: a reply that comes too late to count, or part of a
 /// request that another one has followed.
 fn is_aside(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
     let active = set.requests.latest(set.requests.active());

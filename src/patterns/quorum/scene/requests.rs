@@ -47,6 +47,8 @@ pub(super) struct Requests {
     pub(super) read: Option<Request>,
     /// The read before the latest one, if it began after the latest write and was answered.
     pub(super) earlier_read: Option<Request>,
+    /// The clinics that read repair has reached since the latest write began.
+    pub(super) repaired: Vec<NodeId>,
 }
 
 impl Requests {
@@ -66,7 +68,11 @@ impl Requests {
         let earlier_read = rebuild(reads.next(), Ask::Read).filter(|earlier| {
             earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
         });
-        Requests { write, read, earlier_read }
+        let since = write.as_ref().map_or(0, |write| write.began);
+        let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= since);
+        let repairs = recent.filter(|(_, sent)| matches!(sent.message, Message::Repair { .. }));
+        let repaired = repairs.map(|(_, sent)| sent.to).collect();
+        Requests { write, read, earlier_read, repaired }
     }
 
     pub(super) fn latest(&self, ask: Ask) -> Option<&Request> {
@@ -133,7 +139,9 @@ impl Request {
 
     fn count(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, ask: Ask) {
         let while_open = self.began..=self.closed;
-        for (_, sent) in shot.deliveries().filter(|(event, _)| while_open.contains(event)) {
+        let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
+        let recent: Vec<_> = recent.filter(|(event, _)| while_open.contains(event)).collect();
+        for (_, sent) in recent.into_iter().rev() {
             let reply = match (sent.message, ask) {
                 (Message::Ack { op, .. }, Ask::Write) if *op == self.op => (sent.from, None),
                 (Message::Has { op, copy, .. }, Ask::Read) if *op == self.op => {

@@ -6,6 +6,7 @@ use super::{NO_QUORUMS, Set, color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape};
+use crate::patterns::quorum::algorithm::Line;
 use crate::patterns::quorum::message::Ask;
 use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::Status;
@@ -164,8 +165,11 @@ fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
     let target = if needs == setting { format!("{symbol} = {needs}") } else { needs.to_string() };
-    let tally = match request {
-        Some(request) if request.state == State::WritingBack => {
+    let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
+    let chosen = chosen.filter(|_| needs > 1 && set.lesson.keeps(Line::NewestCopy));
+    let tally = match (chosen, request) {
+        (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
+        (_, Some(request)) if request.state == State::WritingBack => {
             "Writes the newest back".to_string()
         }
         _ => format!("{noun}: {} of {target}", counted.len()),

@@ -1,12 +1,13 @@
 //! The coordinator with its tally of votes, and the backups that keep its decisions.
 
-use super::{Set, log};
+use super::{GOAL, Set, log};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
 use crate::patterns::two_phase_commit::Variant;
 use crate::patterns::two_phase_commit::coordinator::{Deal, Phase};
 use crate::patterns::two_phase_commit::guarantees::view;
+use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::message::Note;
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Decision, account, money, node};
@@ -78,9 +79,19 @@ fn remark(set: &Set<'_>, row: Rect) -> Item {
         }
         (Status::Down, ..) => ("Its memory is lost".to_string(), Color::Bad),
         (_, _, Some(sum)) => (format!("The audit found {}", money(sum)), Color::Ink),
+        _ if has_presumed_abort(set) => ("No decision on disk: ABORT".to_string(), Color::Warn),
+        _ if set.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
         _ => ("No open transfer".to_string(), Color::Soft),
     };
     Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))
+}
+
+/// Returns whether the coordinator's latest answer was ABORT although its log has no decision.
+fn has_presumed_abort(set: &Set<'_>) -> bool {
+    let mut delivered = set.shot.deliveries().map(|(_, sent)| sent);
+    let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
+    let log = set.shot.world.node(COORDINATOR).journal();
+    matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
 /// Returns what the coordinator is collecting, and each node's answer: yes, no or none yet.
@@ -88,15 +99,15 @@ fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     let has_votes = !deal.yes.is_empty() || !deal.no.is_empty();
     let title = match deal.phase {
         Phase::Telling(_) if !deal.answered.is_empty() || !has_votes => "ACKs",
-        Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => "Done",
-        Phase::Releasing => "Done",
+        Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => "Steps",
+        Phase::Releasing => "Steps",
         Phase::Undoing(_) => "Undone",
         Phase::Readying => "Ready",
         _ => "Votes",
     };
     let answer = |id: &NodeId| {
         let has_answered = match title {
-            "Votes" | "Done" => deal.yes.contains_key(id),
+            "Votes" | "Steps" => deal.yes.contains_key(id),
             _ => deal.answered.contains(id),
         };
         (*id, if deal.no.contains(id) { Some(false) } else { has_answered.then_some(true) })

@@ -40,6 +40,14 @@ impl Layout {
         }
     }
 
+    pub(super) fn inset(&self) -> Rect {
+        match self.room {
+            Room::Wide => Rect::new(736.0, 14.0, 288.0, 108.0),
+            Room::Presenting => Rect::new(588.0, 6.0, 270.0, 108.0),
+            Room::Narrow => Rect::new(238.0, 2.0, 120.0, 52.0),
+        }
+    }
+
     /// Returns the frame of a bank or a backup.
     pub(super) fn node(&self, node: NodeId) -> Rect {
         let place = f64::from(node.0 - 1);

@@ -1,6 +1,8 @@
-//! The tail of a node's log. Records that are only in memory are dashed.
+//! The tail of a node's log. Records that are only in memory are dashed, and a label says where the
+//! newest one is.
 
 use super::Set;
+use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, CHIP_HEIGHT, Storage};
 use crate::draw::{Color, Item, Rect, Shape, Sign, text};
 use crate::patterns::two_phase_commit::record::Record;
@@ -38,6 +40,10 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     if has_disk && !newest.is_empty() {
         items.push(disk(slot));
     }
+    let place = newest.first().map(|(.., storage)| match storage {
+        Storage::Disk => "on disk",
+        Storage::Memory => "in memory",
+    });
     let mut corner = slot.at(indent, (slot.height - CHIP_HEIGHT) / 2.0);
     for (number, words, color, storage) in newest.into_iter().rev() {
         items.push(things::record(
@@ -49,6 +55,11 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
         ));
         corner.x += things::record_width(&words) + GAP;
     }
+    let has_room = |words: &&str| corner.x + text::width(words, MIN_SIZE) <= slot.right();
+    items.extend(place.filter(has_room).map(|words| {
+        let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), words, MIN_SIZE);
+        Item::of_text(words, label.fill(Color::Soft))
+    }));
     items
 }
 

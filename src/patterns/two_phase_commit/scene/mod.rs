@@ -6,6 +6,7 @@ mod coordinator;
 mod customer;
 mod layout;
 mod log;
+mod remedies;
 mod total;
 
 use super::guarantees::{opening, view};
@@ -17,6 +18,11 @@ use crate::draw::{Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
+
+/// Cue: the idle coordinator states the goal of the protocol.
+pub(super) const GOAL: &str = "goal";
+/// Cue: show the two ways to avoid blocking in place of the money.
+pub(super) const REMEDIES: &str = "remedies";
 
 /// A moment of the pattern, with its layout.
 struct Set<'s> {
@@ -42,7 +48,7 @@ pub(super) fn draw(
     set.add_tracks(&mut scene);
     scene.items.extend(customer::items(&set));
     scene.add(coordinator::coordinator(&set));
-    scene.add(total::inset(&set));
+    scene.add(if shot.has_cue(REMEDIES) { remedies::inset(&set) } else { total::inset(&set) });
     scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));
     scene.items.extend(lesson.backups().map(|id| coordinator::backup(&set, id)));
     scene.items.extend(coordinator::missing_credit(&set));

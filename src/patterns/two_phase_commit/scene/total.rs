@@ -2,7 +2,7 @@
 
 use super::Set;
 use super::bank::{amount_within, color};
-use crate::draw::text::MIN_SIZE;
+use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
@@ -30,18 +30,10 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
         0 => (Color::Edge, Color::Answer, Sign::Check),
         _ => (Color::Bad, Color::Bad, Sign::Cross),
     };
-    let (frame, title, words, size) = match set.layout.room {
-        Room::Wide => {
-            (Rect::new(736.0, 14.0, 288.0, 108.0), "All money in the bank", verdict(set), 17.0)
-        }
-        Room::Presenting => {
-            (Rect::new(588.0, 6.0, 270.0, 108.0), "All money in the bank", verdict(set), 17.0)
-        }
-        Room::Narrow => {
-            let sum = opening(set.lesson) - set.missing();
-            let words = amount_within(money(sum), sum, 76.0);
-            (Rect::new(238.0, 2.0, 120.0, 52.0), "All money", words, 16.0)
-        }
+    let (frame, sum) = (set.layout.inset(), opening(set.lesson) - set.missing());
+    let (title, words, size) = match set.layout.room {
+        Room::Wide | Room::Presenting => ("All money in the bank", verdict(set), 17.0),
+        Room::Narrow => ("All money", amount_within(money(sum), sum, 76.0), 16.0),
     };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
@@ -70,7 +62,9 @@ fn segments(set: &Set<'_>) -> Vec<Segment> {
     }
     let in_accounts: i64 = all.iter().map(|segment| segment.amount).sum();
     let moving = opening(lesson) - set.missing() - in_accounts;
-    for (label, amount, color) in [("$", moving, Color::Warn), ("?", set.missing(), Color::Bad)] {
+    for (label, amount, color) in
+        [("moving", moving, Color::Warn), ("?", set.missing(), Color::Bad)]
+    {
         all.push(Segment { label: label.to_string(), amount, color, dash: Dash::Dashed });
     }
     all.retain(|segment| segment.amount > 0);
@@ -84,7 +78,8 @@ fn bar(set: &Set<'_>, frame: Rect) -> Vec<Item> {
     let draw = |Segment { label, amount, color, dash }| {
         let part = frame.part(left, 0.0, frame.width * amount as f64 / whole as f64, frame.height);
         left += part.width;
-        let shown = if part.width >= 14.0 { label.as_str() } else { "" };
+        let wordings = [label.as_str(), if label.len() > 1 { "$" } else { "" }, ""];
+        let shown = text::first_fitting(&wordings, MIN_SIZE, part.width - 2.0);
         let shapes = [
             Shape::rect(part, 4.0).tinted(color).dash(dash),
             Shape::label(part.center(), shown, MIN_SIZE).fill(color),

@@ -5,6 +5,7 @@ use super::clicks::{Click, heart_row};
 use super::{INSET, Set, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, things};
+use crate::patterns::vector_clock::Merge;
 use crate::patterns::vector_clock::slot::{self, Slot};
 use crate::sim::NodeId;
 
@@ -23,6 +24,11 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
         if set.clicks.iter().all(|click| click.is_like) { "Likes at " } else { "Clicks at " };
     let mut item = things::inset(INSET, frame, "What each server has seen", Color::Edge)
         .children(columns.names(prefix, area.y - layout.pick(16.0, 11.0)));
+    if set.lesson.merge == Merge::Add && layout.is_spacious() {
+        const RULE: &str = "merge: add totals";
+        let center = frame.at(frame.width - 12.0 - things::chip_width(RULE, None) / 2.0, 21.0);
+        item = item.child(things::chip("rule", center, RULE, Color::Warn, None));
+    }
     let rows = f64::from(set.lesson.servers);
     let gap = if set.lesson.servers == 2 { layout.pick(12.0, 4.0) } else { layout.pick(4.0, 2.0) };
     let height = (area.height + gap) / rows - gap;

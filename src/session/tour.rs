@@ -273,7 +273,10 @@ mod tests {
         assert_eq!(back.until(), Some(9), "what was seen is known");
         assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
         let changed = back.update(&catalog, Action::AddAct("crash.C".to_string()));
-        assert_eq!(changed.until(), None, "who changes something wants to see what comes of it");
+        let (asking, _) = changed.question().expect("the changed run asks a question");
+        assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
+        let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));
+        assert_eq!(skipped.until(), None, "the outcome of the reader's own change is shown");
         for link in ["quorum?do=12ms.crash.B", "quorum?embed=1", "quorum?at=26"] {
             assert_eq!(open(link).until(), None, "{link}");
         }

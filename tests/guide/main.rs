@@ -63,8 +63,12 @@ fn minutes_are_measured() {
     let mut wrong = Vec::new();
     for entry in guide::home::entries() {
         let session = Session::open(&catalog, Link::of(entry.pattern)).expect("a pattern");
-        if session.minutes() != entry.minutes {
-            wrong.push(format!("{} takes {} minutes", entry.pattern, session.minutes()));
+        let chapters = session.storyboard().map(|storyboard| storyboard.chapters.iter());
+        let runs = chapters.into_iter().flatten().map(|chapter| chapter.link(entry.pattern));
+        let each = runs.filter_map(|link| Some(Session::open(&catalog, link)?.minutes()));
+        let minutes = each.reduce(|sum, more| sum + more).unwrap_or_else(|| session.minutes());
+        if minutes != entry.minutes {
+            wrong.push(format!("{} takes {minutes} minutes", entry.pattern));
         }
     }
     assert!(wrong.is_empty(), "src/guide/texts/home.txt:\n{}", wrong.join("\n"));

@@ -305,7 +305,7 @@ mod tests {
     /// Each message can be followed, and a film is not mostly still for it.
     #[test]
     fn a_message_takes_a_moment() {
-        let session = open("quorum");
+        let session = open("quorum?seed=1");
         // From the question of a doctor to the answer.
         let (from, to) = (12, 20);
         let gaps = gaps(&session.trace, from, to);

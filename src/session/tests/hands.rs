@@ -144,7 +144,7 @@ fn the_order_of_the_story_gives_nothing_away() {
         open(text).beats_now().iter().map(|told| told.title).collect()
     };
     // With nobody to confirm it, the write is refused; at the start nobody knows.
-    let (usual, refused) = ("quorum", "quorum?do=3ms.split.A,B.C,D,E");
+    let (usual, refused) = ("quorum?seed=1", "quorum?do=3ms.split.A,B.C,D,E");
     assert_eq!(titles(usual), titles(refused));
     let end = format!("{refused}&at=9999");
     assert_ne!(titles(&end), titles(refused));
@@ -152,7 +152,8 @@ fn the_order_of_the_story_gives_nothing_away() {
 
 #[test]
 fn a_question_is_asked_only_when_what_it_assumes_is_so() {
-    for (text, asked) in [("quorum", true), ("quorum?n=1", false), ("quorum?skip=1~2", true)] {
+    for (text, asked) in [("quorum?seed=1", true), ("quorum?n=1", false), ("quorum?skip=1~2", true)]
+    {
         let session = open(text);
         let down = session.trace.beats.iter().filter_map(|told| told.predict.as_ref());
         let about_down = down.filter(|puzzle| puzzle.question.contains("is down")).count();
@@ -223,13 +224,13 @@ fn the_change_of_a_step_is_a_sentence() {
 /// What does not come moves out of the way when the story has passed it, and no sooner.
 #[test]
 fn a_part_that_was_passed_over_is_no_longer_announced() {
-    let link = "two-phase-commit";
+    let link = "two-phase-commit?seed=1";
     let session = open(link);
     let trace = &session.trace;
     let absent: Vec<_> = trace.beats.iter().filter(|told| told.at.is_none()).collect();
     assert!(!absent.is_empty(), "a story in which nothing is left out shows nothing");
     for at in 0..=trace.last() {
-        let session = open(&format!("{link}?at={at}"));
+        let session = open(&format!("{link}&at={at}"));
         for told in &absent {
             let later = trace
                 .beats

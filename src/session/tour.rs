@@ -112,8 +112,11 @@ impl Session {
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
-        let from = stops.clone().filter(|event| *event < self.cursor).max();
-        let to = stops.filter(|event| *event >= self.cursor).min();
+        // While a question is open, the part that led to it is all that can be seen.
+        let asked_at = self.question().and_then(|(part, _)| part.at);
+        let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
+        let next = stops.filter(|event| *event >= self.cursor).min();
+        let to = asked_at.map(|_| self.cursor).or(next);
         let (from, to) = (from.unwrap_or(0), to.unwrap_or(self.trace.last()));
         let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
         let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);

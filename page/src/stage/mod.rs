@@ -117,7 +117,8 @@ pub fn Stage(props: &Props) -> Html {
         let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
         let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
-            if target.is_some() || phase == Phase::GivenUp {
+            // A scene leaves little empty ground, so there a line may start on a node.
+            if target.is_some() && fitted.is_none() || phase == Phase::GivenUp {
                 return line.set(None);
             }
             let sides = match &fitted {

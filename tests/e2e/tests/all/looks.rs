@@ -164,7 +164,7 @@ fn step(page: &Page) -> [Value; 2] {
 
 #[test]
 fn a_step_is_at_its_end_at_once_for_who_wants_less_motion() {
-    for link in ["#/quorum?at=14", "#/version-vector?at=1"] {
+    for link in ["#/quorum?at=14", "#/state-machine-replication?at=20"] {
         let page = Page::open(link);
         let [first, last] = step(&page);
         assert_ne!(first, last, "as a rule a step is seen: {link}");

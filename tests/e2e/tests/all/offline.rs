@@ -135,7 +135,7 @@ fn the_second_visit_needs_no_network() {
     site.wait_event(6);
     panels::open(&site.page, "measure");
     site.page.click("[data-test=check-run]");
-    site.page.wait_for("[data-test=check] .verdict");
+    site.page.wait_for("[data-test=check] .pinned");
     site.page.click("[data-test=brand]");
     site.page.wait_for("[data-test=catalog]");
     site.page.assert_no_console_errors();

@@ -92,12 +92,12 @@ fn ticks_and_windows_are_drawn_where_time_matters() {
     let page = Page::open(&format!("{slow}&at=4"));
     page.wait_for("[data-test=diagram] .local-ticks");
     page.wait_for("[data-test=diagram] .bar-until");
-    page.wait_for("[data-test=diagram] .local-time");
     // What is to come is not told while a question is open.
     page.exec("location.hash = location.hash.replace('at=4', 'at=999')");
     let label = "[...document.querySelectorAll('[data-test=diagram] .overlap title')]
         .some((it) => it.textContent.includes('Node A and Node B both have the lease'))";
     page.wait_until("the overlap", label);
+    page.wait_for("[data-test=diagram] .local-time");
     // A phone draws them, too.
     page.set_viewport(390, 844);
     page.click("[data-test=tab-diagram]");

@@ -21,8 +21,8 @@ fn ask(page: &Page) -> [String; 3] {
          const others = ['[data-test=sweep-run]', '[data-test=variants-run]'];
          for (const css of [check(2), check(1), ...others]) document.querySelector(css).click()",
     );
-    page.wait_for("[data-test=check]:nth-child(1) .verdict");
-    page.wait_for("[data-test=check]:nth-child(2) .verdict");
+    page.wait_for("[data-test=check]:nth-child(1) .pinned");
+    page.wait_for("[data-test=check]:nth-child(2) .pinned");
     page.wait_for("[data-test=variants-table][aria-busy=false]");
     page.wait_text("[data-test=sweep-run]", "Measure");
     ["checks", "variants-table", "sweep"].map(|name| page.text(&format!("[data-test={name}]")))

@@ -49,9 +49,15 @@ pub fn Closing(panel: &Panel) -> Html {
     let Begin { catalog } = use_context::<Begin>().expect("the page has a catalog");
     let pattern = session.declared.about.name;
     let page = session.page();
-    let judged: Vec<Option<bool>> =
-        page.earlier.iter().chain(&page.judged).map(|one| one.question.verdict()).collect();
-    let right = judged.iter().filter(|verdict| **verdict == Some(true)).count();
+    let (extent, judged) = match session.chapter().and(session.storyboard()) {
+        Some(story) => (format!("{} chapters", story.chapters.len()), session.chapter_answers()),
+        None => {
+            let all = page.earlier.iter().chain(&page.judged);
+            let judged = all.map(|one| one.question.verdict() == Some(true)).collect();
+            (format!("{} of {} parts", page.number, page.of), judged)
+        }
+    };
+    let right = judged.iter().filter(|is_right| **is_right).count();
     let card = |seen: Seen| {
         let drawn = svg(&tableau(&session.trace, seen.at, &[], PICTURE), Sheet::Stage, "");
         html! {
@@ -67,7 +73,7 @@ pub fn Closing(panel: &Panel) -> Html {
             <div class="closing-top">
                 <h2>{ "What you have seen" }</h2>
                 <span class="soft">
-                    { format!("{} of {} parts", page.number, page.of) }
+                    { extent }
                     if !judged.is_empty() {
                         { format!(", {right} of {} predictions right", judged.len()) }
                     }

@@ -1,6 +1,6 @@
 //! Chapters: which one a session tells, its current part, and the way to the next one.
 
-use super::{END, Session};
+use super::{END, Guess, Session};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
 use crate::lesson::{Direction, Link};
 
@@ -74,6 +74,20 @@ impl Session {
         let (index, _) = self.chapter().filter(|_| self.follows())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
         Some((counts.clone().take(index).sum::<usize>() + self.parts_told(), counts.sum()))
+    }
+
+    /// Returns, for each question of the chapters that the reader has answered, whether the answer
+    /// was right.
+    pub fn chapter_answers(&self) -> Vec<bool> {
+        let chapters = self.storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
+        let judge = |part: &Part| {
+            let earlier = self.answered.iter().rev().map(|(_, guesses)| guesses);
+            match std::iter::once(&self.guesses).chain(earlier).find_map(|it| it.get(part.id))? {
+                Guess::Chose(option) => Some(*option == part.quiz?.answer),
+                Guess::Skipped => None,
+            }
+        };
+        chapters.iter().flat_map(|chapter| chapter.parts).filter_map(judge).collect()
     }
 
     /// Returns the link that follows the last part of a chapter: the next chapter, or after the

@@ -31,7 +31,9 @@ const PROGRESS: f64 = 64.0;
 pub fn Column(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    let shown = (page.number, page.judged.len(), page.question.is_some());
+    // A chapter's text answers the question, so it must not be scrolled away.
+    let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
+    let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
         // On a low screen the part is below its experiment, and the verdict below the part.
         if part > 1 || asks {

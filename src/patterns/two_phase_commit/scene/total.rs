@@ -18,7 +18,10 @@ struct Segment {
 /// Returns the sum, and how it compares with the start.
 pub(super) fn verdict(set: &Set<'_>) -> String {
     let sum = money(opening(set.lesson) - set.missing());
+    let balances = set.lesson.banks().map(|id| view(set.lesson, set.shot.world, id).balance);
+    let moving = (opening(set.lesson) - balances.sum::<i64>()).abs();
     match set.missing() {
+        0 if moving > 0 => format!("{sum}, {} moving", money(moving)),
         0 => format!("{sum}, as before"),
         missing @ 1.. => format!("{sum}: {} is gone", money(missing)),
         extra => format!("{sum}: {} too much", money(-extra)),

@@ -48,6 +48,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
         page.wait_until("the next part", &format!("![undefined, {told:?}].includes({title})"));
     }
     assert_eq!(titles.len(), 17, "{titles:?}");
+    page.wait_text("[data-test=closing]", "3 chapters, 1 of 3 predictions right");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-two-phase-commit]", "Done");
     page.assert_no_console_errors();

@@ -209,9 +209,10 @@ impl Studio {
         }
         let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
         let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
+        let ground = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
         Some(format!(
             "<g transform=\"translate({left} {top})\">\
-             <rect width=\"{wide}\" height=\"{high}\" style=\"fill:var(--bg)\"/>\
+             <rect width=\"{wide}\" height=\"{high}\" fill=\"{ground}\"/>\
              <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
             stage::to_svg(&scene, &self.css)
         ))

@@ -209,6 +209,13 @@ fn what_is_seen_is_saved_for_a_slide() {
          return [view.getUint32(16), view.getUint32(20)]",
     );
     assert_eq!((size[0].as_u64(), size[1].as_u64()), (Some(1280), Some(720)));
+    let margin = page.exec(
+        "return createImageBitmap(new Blob([saved[0].bytes])).then((image) => {
+             const context = new OffscreenCanvas(1280, 720).getContext('2d');
+             context.drawImage(image, 0, 0);
+             return context.getImageData(800, 4, 1, 1).data.join() })",
+    );
+    assert_eq!(margin, "247,246,242,255", "the margin of the scene has the scene's background");
     page.assert_no_console_errors();
 }
 

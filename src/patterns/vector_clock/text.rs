@@ -647,7 +647,7 @@ pub(super) fn message_title(message: &Message) -> String {
     }
 }
 
-/// The released labels, which exports and the model checker use. The page shows [`message_title`].
+/// The released labels, which exports and the model checker use. The page shows `message_title`.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {

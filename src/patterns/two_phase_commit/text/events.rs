@@ -62,7 +62,7 @@ pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
     format!("{} {are} on {}'s disk.", listed(&says), node(who))
 }
 
-/// The released labels, which exports and the model checker use. The page shows [`Names::message`].
+/// The released labels, which exports and the model checker use. The page shows `Names::message`.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -78,21 +78,21 @@ fn seen(trace: &Trace, mut link: Link) -> Link {
     let thing = |text: &str| Some(act::thing(&trace.cast, text));
     let listed = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
     let is_thing = |text: &str| pointer::read(trace, text).is_some();
-    let mend = |said: &mut Option<String>,
-                fits: &dyn Fn(&str) -> bool,
-                mended: &dyn Fn(&str) -> Option<String>| {
+    let repair = |said: &mut Option<String>,
+                  fits: &dyn Fn(&str) -> bool,
+                  repaired: &dyn Fn(&str) -> Option<String>| {
         if let Some(text) = said.as_mut().filter(|text| !fits(text))
-            && let Some(other) = mended(text).filter(|other| fits(other))
+            && let Some(other) = repaired(text).filter(|other| fits(other))
         {
             *text = other;
         }
     };
     let is_moment =
         |text: &str| text == END || text.parse::<u32>().is_ok() || split_part(text).is_some();
-    mend(&mut link.at, &is_moment, &event);
-    mend(&mut link.select, &is_thing, &thing);
-    mend(&mut link.with, &is_thing, &thing);
-    mend(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
+    repair(&mut link.at, &is_moment, &event);
+    repair(&mut link.select, &is_thing, &thing);
+    repair(&mut link.with, &is_thing, &thing);
+    repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
     link
 }
 

@@ -11,7 +11,7 @@ use crate::patterns::quorum::message::Ask;
 use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::Status;
 
-/// What a doctor says, in wordings from long to short. The last one has no text typed by a user.
+/// A doctor's speech bubble, in wordings from long to short. The last one has no user input.
 pub(super) struct Speech {
     pub(super) wordings: Vec<String>,
     mood: Mood,

@@ -167,7 +167,7 @@ impl fmt::Display for Why {
     }
 }
 
-/// What a participant does, and why: “commits the transfer, as Node 1 says”.
+/// A participant's decision with its reason: “commits the transfer, as Node 1 says”.
 pub fn does(tx: impl fmt::Display, decision: Decision, why: Why) -> String {
     let does = match decision {
         Decision::Commit => "commits",

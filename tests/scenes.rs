@@ -4,7 +4,7 @@
 #[path = "support/mod.rs"]
 mod support;
 
-use patternscope::draw::{Room, Scene};
+use patternscope::draw::{POSTER, Room, Scene, layout_problems};
 use patternscope::lesson::storyboard::{Chapter, Storyboard};
 use patternscope::lesson::{AnyLesson, Direction, Link, SortedMap, Trace};
 use patternscope::patterns::catalog;
@@ -129,6 +129,26 @@ fn every_moment_of_random_runs_is_laid_out() {
         }
     }
     problems.assert_none();
+}
+
+#[test]
+fn every_poster_is_laid_out() {
+    for (lesson, _) in storyboards() {
+        let poster = stage::poster(lesson);
+        assert!(!poster.is_empty(), "{}", lesson.about().name);
+        assert_eq!(layout_problems(&poster, POSTER), [""; 0], "{}", lesson.about().name);
+    }
+}
+
+#[test]
+fn three_experiments_are_suggested_and_none_repeats_a_chapter() {
+    for (lesson, storyboard) in storyboards() {
+        assert_eq!(storyboard.suggested.len(), 3, "{}", lesson.about().name);
+        for id in storyboard.suggested {
+            let preset = lesson.experiment(id).unwrap_or_else(|| panic!("no experiment {id}"));
+            assert_eq!(storyboard.chapter_of(&support::link(lesson, preset.link)), None, "{id}");
+        }
+    }
 }
 
 #[test]

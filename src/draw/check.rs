@@ -12,25 +12,30 @@ impl Scene {
         let labeled = self.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
         let items: Vec<Item> =
             self.items.iter().cloned().chain(labeled.map(Capsule::item)).collect();
-        let mut problems = Vec::new();
-        check_siblings(&items, "scene", self.room.area(), &mut problems);
-        let texts: Vec<_> =
-            items.iter().flat_map(Item::texts).map(|it| (it, it.bounds())).collect();
-        for (index, (text, bounds)) in texts.iter().enumerate() {
-            let content = &text.content;
-            if text.size < MIN_SIZE {
-                problems.push(format!("“{content}” is too small"));
-            }
-            for (other, _) in texts[index + 1..].iter().filter(|(_, it)| it.overlaps(*bounds)) {
-                problems.push(format!("“{content}” overlaps “{}”", other.content));
-            }
-        }
+        let mut problems = layout_problems(&items, self.room.area());
         let shortest = if self.room == Room::Narrow { 60.0 } else { 90.0 };
         for capsule in self.capsules.iter().filter(|capsule| capsule.track.length() < shortest) {
             problems.push(format!("the track of “{}” is too short", capsule.cargo.label));
         }
         problems
     }
+}
+
+/// Returns a sentence for every layout rule that `items` break within `area`.
+pub fn layout_problems(items: &[Item], area: Rect) -> Vec<String> {
+    let mut problems = Vec::new();
+    check_siblings(items, "scene", area, &mut problems);
+    let texts: Vec<_> = items.iter().flat_map(Item::texts).map(|it| (it, it.bounds())).collect();
+    for (index, (text, bounds)) in texts.iter().enumerate() {
+        let content = &text.content;
+        if text.size < MIN_SIZE {
+            problems.push(format!("“{content}” is too small"));
+        }
+        for (other, _) in texts[index + 1..].iter().filter(|(_, it)| it.overlaps(*bounds)) {
+            problems.push(format!("“{content}” overlaps “{}”", other.content));
+        }
+    }
+    problems
 }
 
 fn check_siblings(items: &[Item], parent: &str, frame: Rect, problems: &mut Vec<String>) {

@@ -26,6 +26,12 @@ impl Point {
         (x * x + y * y).sqrt()
     }
 
+    /// Returns the point at `distance` from this one, at an angle clockwise from straight up.
+    pub fn polar(self, distance: f64, degrees: f64) -> Point {
+        let (sin, cos) = libm::sincos(degrees.to_radians());
+        self.offset(distance * sin, -distance * cos)
+    }
+
     /// Returns this point moved right by `dx` and down by `dy`.
     pub const fn offset(self, dx: f64, dy: f64) -> Point {
         Point::new(self.x + dx, self.y + dy)

@@ -30,10 +30,11 @@ pub mod things;
 mod track;
 
 pub use capsule::{Capsule, Cargo, Flight, Form, Progress};
+pub use check::layout_problems;
 pub use color::Color;
 pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};
-pub use scene::{Room, Scene};
+pub use scene::{POSTER, Room, Scene};
 pub use shape::{Dash, Geometry, Shape, Text};
 pub use sign::Sign;
 pub use track::Track;

@@ -19,6 +19,9 @@ const CAPSULES_MAX: usize = 80;
 /// A larger room is not used where it would shrink its text below this size.
 const LEGIBLE_PX: f64 = 9.0;
 
+/// The area of a [poster](crate::lesson::Lesson::poster).
+pub const POSTER: Rect = Rect::new(0.0, 0.0, 312.0, 136.0);
+
 /// The space that a scene is laid out for. The page scales it to fit.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Room {

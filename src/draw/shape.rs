@@ -5,7 +5,7 @@ use super::geometry::{Anchor, Point, Rect};
 use super::text;
 use std::borrow::Cow;
 
-/// A rectangle, a path or a line of text, with its paint.
+/// A rectangle, a path, an arc or a line of text, with its paint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     /// Its outline.
@@ -25,8 +25,10 @@ pub struct Shape {
 pub enum Geometry {
     /// A rectangle with a corner radius. A circle is a square with round corners.
     Rect(Rect, f64),
-    /// SVG path data, scaled and then moved to `at`.
-    Path { d: Cow<'static, str>, at: Point, scale: f64 },
+    /// SVG path data, scaled, rotated clockwise by `degrees`, and then moved to `at`.
+    Path { d: Cow<'static, str>, at: Point, scale: f64, degrees: f64 },
+    /// Part of a circle, clockwise between two angles. Angles are in degrees from the top.
+    Arc { center: Point, radius: f64, degrees: (f64, f64) },
     /// A line of text.
     Text(Text),
 }
@@ -89,7 +91,14 @@ impl Shape {
 
     /// Creates an unfilled ink path from SVG path data that is relative to `at`.
     pub fn path(at: Point, d: impl Into<Cow<'static, str>>) -> Shape {
-        Shape::new(Geometry::Path { d: d.into(), at, scale: 1.0 }, None, Some(Color::Ink))
+        let path = Geometry::Path { d: d.into(), at, scale: 1.0, degrees: 0.0 };
+        Shape::new(path, None, Some(Color::Ink))
+    }
+
+    /// Creates an unfilled ink arc, for a countdown or a gauge. It runs clockwise between two
+    /// angles, in degrees from the top, and grows or shrinks smoothly when they change.
+    pub fn arc(center: Point, radius: f64, degrees: (f64, f64)) -> Shape {
+        Shape::new(Geometry::Arc { center, radius, degrees }, None, Some(Color::Ink))
     }
 
     /// Creates an unfilled ink line through `points`.
@@ -159,6 +168,14 @@ impl Shape {
         self
     }
 
+    /// Rotates a path clockwise about its position. It turns smoothly when the angle changes.
+    pub fn rotated(mut self, by_degrees: f64) -> Shape {
+        if let Geometry::Path { degrees, .. } = &mut self.geometry {
+            *degrees += by_degrees;
+        }
+        self
+    }
+
     /// Makes a text bold.
     pub fn bold(self) -> Shape {
         self.with_text(|text| text.bold = true)
@@ -186,7 +203,7 @@ impl Shape {
     pub fn as_text(&self) -> Option<&Text> {
         match &self.geometry {
             Geometry::Text(text) => Some(text),
-            Geometry::Rect(..) | Geometry::Path { .. } => None,
+            Geometry::Rect(..) | Geometry::Path { .. } | Geometry::Arc { .. } => None,
         }
     }
 

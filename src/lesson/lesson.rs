@@ -19,7 +19,7 @@ use super::study::Study;
 use super::sweep::Sweep;
 use super::trace::{Look, Trace};
 use super::tree::{Detail, Tree};
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::{Envelope, Limits};
@@ -350,6 +350,12 @@ pub trait Lesson: Protocol {
     /// Without a scene, the nodes are shown as [cards](Lesson::card) on a ring.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
+    }
+    /// Draws the picture on the pattern's card on the home page, within
+    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the picture
+    /// shows the harm that this chapter ends with.
+    fn poster(&self, _shot: &Shot<'_, Self>) -> Vec<Item> {
+        Vec::new()
     }
     /// Figures of a finished run.
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric>;

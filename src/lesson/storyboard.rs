@@ -12,12 +12,15 @@ use crate::draw::Color;
 pub struct Storyboard {
     /// The chapters, in order.
     pub chapters: &'static [Chapter],
-    /// The settings above the scene: the parameter's name and a short label.
+    /// The settings above the scene: the parameter's name and a short label. A parameter is left
+    /// out while it does not [apply](super::Param::applies).
     pub settings: &'static [(&'static str, &'static str)],
     /// Display names for the values of those settings: the value in a link, and its name.
     pub value_names: &'static [(&'static str, &'static str)],
     /// The words that texts mark as `[[word]]`.
     pub words: &'static [Word],
+    /// The ids of the three experiments to try first.
+    pub suggested: &'static [&'static str],
 }
 
 /// A word of the story in the color of the thing that it names.

@@ -14,7 +14,7 @@ use super::shot::Direction;
 use super::statement::Statements;
 use super::tree::{Detail, Tree};
 use super::wait::Waits;
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::simulation::{End, Loss};
@@ -330,6 +330,10 @@ pub trait Stage {
     /// The pattern's scene after event `at` of `trace`, which must be the trace of this stage.
     fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
         None
+    }
+    /// The pattern's [poster](super::Lesson::poster) after event `at` of `trace`.
+    fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
+        Vec::new()
     }
 }
 

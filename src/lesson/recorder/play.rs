@@ -3,7 +3,7 @@
 //! A reader goes on event by event and compares each with the one before. So the two clusters that
 //! were looked at last are kept: the older one goes on to the next event, and nothing is copied.
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::lesson::Lesson;
@@ -96,6 +96,21 @@ impl<L: Lesson> Play<L> {
 
     fn time(&self, at: u32) -> Time {
         self.log[(at as usize).min(self.log.len() - 1)].1
+    }
+
+    /// Calls `draw` with the moment after event `at`.
+    fn shoot<T>(
+        &self,
+        trace: &Trace,
+        at: u32,
+        direction: &Direction,
+        draw: impl FnOnce(&Shot<'_, L>) -> T,
+    ) -> T {
+        // Copies, because a scene may look at other moments while it is drawn.
+        let before = &self.after(at.saturating_sub(1), World::clone);
+        let world = &self.after(at, World::clone);
+        let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
+        draw(&Shot { event: at, world, before, trace, direction, notes, payloads })
     }
 
     fn with_badge(&self, world: &World<L>, id: NodeId, card: Card) -> Card {
@@ -215,11 +230,11 @@ impl<L: Lesson> Stage for Play<L> {
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
         L::storyboard()?;
-        let before = &self.after(at.saturating_sub(1), World::clone);
-        let world = &self.after(at, World::clone);
-        let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
-        let shot = Shot { event: at, world, before, trace, direction, notes, payloads };
-        self.lesson.scene(&shot, room)
+        self.shoot(trace, at, direction, |shot| self.lesson.scene(shot, room))
+    }
+
+    fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
+        self.shoot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
     }
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {

@@ -32,6 +32,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("$4,000", Color::Bad),
         Word::new("$5,000", Color::Answer),
     ],
+    suggested: &[],
 };
 
 const BANKS: &[&str] = &["bank-1", "bank-2"];

@@ -1,6 +1,6 @@
 //! Shapes as SVG elements, for the page and for standalone files.
 
-use crate::draw::{Color, Dash, Geometry, Item, Scene, Shape};
+use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;
 use crate::view::svg::{Escaped, anchor_word};
 use std::fmt::Write;
@@ -33,12 +33,17 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
                 set(name, number(length));
             }
         }
-        Geometry::Path { d, at, scale } => {
+        Geometry::Path { d, at, scale, degrees } => {
             unit = 1.0 / scale;
             let (x, y) = (number(at.x), number(at.y));
+            let mut transform = format!("translate({x} {y}) scale({})", hundredths(*scale));
+            if *degrees != 0.0 {
+                transform += &format!(" rotate({})", number(*degrees));
+            }
             set("d", d.to_string());
-            set("transform", format!("translate({x} {y}) scale({})", hundredths(*scale)));
+            set("transform", transform);
         }
+        Geometry::Arc { center, radius, degrees } => set("d", arc(*center, *radius, *degrees)),
         Geometry::Text(text) => {
             (element.tag, element.text) = ("text", Some(text.content.as_str()));
             set("x", number(text.at.x));
@@ -61,6 +66,19 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
         }
     }
     element
+}
+
+/// Returns the path data of an arc, in two halves because one SVG arc cannot be a full circle.
+fn arc(center: Point, radius: f64, (start, end): (f64, f64)) -> String {
+    if end <= start {
+        return String::new();
+    }
+    let [from, middle, to] = [start, start.midpoint(end), end].map(|degrees| {
+        let point = center.polar(radius, degrees);
+        format!("{} {}", number(point.x), number(point.y))
+    });
+    let radius = number(radius);
+    format!("M{from}A{radius} {radius} 0 0 1 {middle}A{radius} {radius} 0 0 1 {to}")
 }
 
 impl Item {

@@ -11,8 +11,8 @@ pub use markup::{Element, element, to_svg};
 pub use motion::frame;
 pub use placement::{menu_position, sides_of_line};
 
-use crate::draw::{Room, Scene};
-use crate::lesson::{Direction, Trace};
+use crate::draw::{Item, Room, Scene};
+use crate::lesson::{AnyLesson, Direction, Trace};
 
 /// Returns the scene after `event`, or `None` if the pattern draws none.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
@@ -27,4 +27,14 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
         scene.highlight(&item.key.clone());
     }
     Some(scene)
+}
+
+/// Returns the pattern's [poster](crate::lesson::Lesson::poster), which is empty if it has none.
+pub fn poster(lesson: &dyn AnyLesson) -> Vec<Item> {
+    let first = lesson.storyboard().and_then(|storyboard| storyboard.chapters.first());
+    let Some((chapter, part)) = first.and_then(|it| Some((it, it.parts.last()?))) else {
+        return Vec::new();
+    };
+    let trace = lesson.run(&chapter.link(lesson.about().name));
+    trace.stage().poster(&trace, part.event)
 }

@@ -116,15 +116,25 @@ fn item(from: &Item, to: &Item, share: f64) -> Item {
     }
 }
 
-/// Interpolates position, size and numbers. Colors switch halfway; the page blends them in CSS.
+/// Interpolates position, size, angles and numbers. Colors switch halfway; the page blends them in CSS.
 fn shape(from: &Shape, to: &Shape, share: f64) -> Shape {
     let mut shape = if share < 0.5 { from } else { to }.clone();
     match (&from.geometry, &to.geometry, &mut shape.geometry) {
         (Geometry::Rect(a, _), Geometry::Rect(b, _), Geometry::Rect(rect, _)) => {
             *rect = a.toward(*b, share);
         }
-        (Geometry::Path { at: a, .. }, Geometry::Path { at: b, .. }, Geometry::Path { at, .. }) => {
-            *at = a.toward(*b, share);
+        (
+            Geometry::Path { at: a, degrees: angle_a, .. },
+            Geometry::Path { at: b, degrees: angle_b, .. },
+            Geometry::Path { at, degrees, .. },
+        ) => (*at, *degrees) = (a.toward(*b, share), lerp(*angle_a, *angle_b, share)),
+        (
+            Geometry::Arc { center: a, degrees: ends_a, .. },
+            Geometry::Arc { center: b, degrees: ends_b, .. },
+            Geometry::Arc { center, degrees, .. },
+        ) => {
+            *center = a.toward(*b, share);
+            *degrees = (lerp(ends_a.0, ends_b.0, share), lerp(ends_a.1, ends_b.1, share));
         }
         (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) if a.anchor == b.anchor => {
             text.at = a.at.toward(b.at, share);
@@ -143,7 +153,7 @@ fn lifted(item: &Item, by: f64) -> Item {
     for shape in &mut item.shapes {
         match &mut shape.geometry {
             Geometry::Rect(rect, _) => rect.y -= by,
-            Geometry::Path { at, .. } => at.y -= by,
+            Geometry::Path { at, .. } | Geometry::Arc { center: at, .. } => at.y -= by,
             Geometry::Text(text) => text.at.y -= by,
         }
     }
@@ -232,6 +242,15 @@ mod tests {
         assert_eq!(keys, ["old", "kept", "new"]);
         assert_eq!(between[1], block("kept", 50.0));
         assert!(between[0].opacity < 0.5 && between[2].opacity < 0.5);
+    }
+
+    #[test]
+    fn countdowns_and_needles_turn() {
+        let center = Point::new(50.0, 50.0);
+        let ring = |end| Shape::arc(center, 10.0, (0.0, end));
+        assert_eq!(shape(&ring(360.0), &ring(0.0), 0.25), ring(270.0));
+        let needle = |angle| Shape::path(center, "M0 0v-9").rotated(angle);
+        assert_eq!(shape(&needle(-90.0), &needle(90.0), 0.75), needle(45.0));
     }
 
     #[test]

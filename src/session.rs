@@ -12,6 +12,7 @@ mod causality;
 mod chapters;
 pub mod columns;
 mod exercising;
+mod experiments;
 mod hint;
 pub mod jobs;
 mod lines;
@@ -142,6 +143,10 @@ pub struct Session {
     storyboard: Option<&'static Storyboard>,
     /// The index of the chapter that this run belongs to.
     chapter: Option<usize>,
+    /// The index of the chapter whose run the reader has changed into this one.
+    left_chapter: Option<usize>,
+    /// The experiment that this run belongs to.
+    experiment: Option<&'static Preset>,
     /// The number of the chapter's parts at the current event that are still to be told.
     untold: usize,
 }
@@ -205,10 +210,11 @@ impl Session {
         if let Some((storyboard, index)) = storyboard.zip(chapter) {
             trace.beats = storyboard.chapters[index].narrated();
         }
-        let is_prepared = chapter.is_some()
-            || lesson.presets().iter().any(|preset| {
-                Link::parse(&format!("{}?{}", link.pattern, preset.link)).same_experiment(&link)
-            });
+        let experiment = experiments::find(lesson, &link).filter(|_| chapter.is_none());
+        if experiment.is_some() && storyboard.is_some() {
+            experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
+        }
+        let is_prepared = chapter.is_some() || experiment.is_some();
         let session = Session {
             declared: Rc::new(Declared {
                 about: lesson.about(),
@@ -243,6 +249,8 @@ impl Session {
             pace,
             storyboard,
             chapter,
+            left_chapter: None,
+            experiment,
             untold: 0,
             trace: Rc::new(trace),
             link,

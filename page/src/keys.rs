@@ -32,7 +32,8 @@ pub const MAP: [(&str, &[Line]); 3] = [
             (&["L"], "write the logical clocks, when there are any"),
             (&["X"], "put a cut at this event, take it away"),
             (&["F"], "present: large, for a projector"),
-            (&["D"], "while presenting a chapter: scene, both, diagram"),
+            (&["D"], "while presenting: scene, both, diagram"),
+            (&["page ↑", "page ↓"], "while presenting: one part back, on"),
         ],
     ),
     (

@@ -8,6 +8,7 @@
 //! ```
 
 use crate::Begin;
+use crate::algorithm::tree::TreeOfRun;
 use crate::algorithm::without::Without;
 use crate::arrival::{is_here, when_there};
 use crate::closing::Closing;
@@ -54,6 +55,8 @@ pub enum Part {
     Guarantees(Panel),
     /// The state of a node.
     State(Panel),
+    /// The tree of a run, such as the plan of a query.
+    Tree(Panel),
     /// More than one run.
     Measure(Panel),
     /// What can be done to what is selected on the stage.
@@ -97,6 +100,7 @@ fn inside(part: &Part) -> Html {
         Part::Settings(panel) => set(panel),
         Part::Guarantees(panel) => guarantees(panel),
         Part::State(panel) => state(panel),
+        Part::Tree(panel) => html! { <TreeOfRun ..panel.clone() /> },
         Part::Measure(panel) => html! { <Measured ..panel.clone() /> },
         Part::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
         Part::Findings(panel) => findings(panel),

@@ -14,6 +14,7 @@ mod algorithm;
 mod arrival;
 mod background_run;
 mod closing;
+mod deferred;
 mod diagram;
 mod exercise;
 mod film;
@@ -109,6 +110,8 @@ pub struct App {
     place: Place,
     address: Address,
     player: Player,
+    /// Made once, so that components with unchanged properties are not drawn again.
+    send: Callback<Action>,
     travel: Callback<i32>,
     /// The next run, while it is being derived.
     ahead: Option<background_run::Ahead>,
@@ -129,13 +132,15 @@ impl Component for App {
         let place = Place::open(&catalog, Link::parse(&address.read()));
         let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
         let travel = link.callback(Msg::Travel);
-        let keys = keys::listen(link.callback(Msg::Do), travel.clone());
+        let send = link.callback(Msg::Do);
+        let keys = keys::listen(send.clone(), travel.clone());
         let hand = widgets::hand::listen(link.callback(Msg::Hand));
         App {
             catalog,
             place,
             address,
             player,
+            send,
             travel,
             ahead: None,
             awaited: None,
@@ -175,7 +180,7 @@ impl Component for App {
                 <ContextProvider<Begin> context={ctx.props().clone()}>
                 <ContextProvider<Ways> context={self.ways()}>
                     { self.coming() }
-                    <page::Page session={session.clone()} send={ctx.link().callback(Msg::Do)}
+                    <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
                     if !session.embedded() {
                         <Later part={Part::Progress(session.clone())} />

@@ -10,8 +10,6 @@
 //! └──────────────────────────────────────────────────────────────────┘
 //! ```
 //!
-//! A pattern with a tree, such as a query plan, has a third column for it instead of the code.
-//!
 //! On small screens the stage and the transport stay, and one of the others is shown between them.
 
 use super::algorithm::Listing;
@@ -56,6 +54,8 @@ pub fn Page(props: &Props) -> Html {
             room.set("more");
         })
     };
+    let choose_code =
+        use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
     use_answers(session, &panel);
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
@@ -102,12 +102,6 @@ pub fn Page(props: &Props) -> Html {
         (session.part().is_some() && browsing.is_none()).then_some("chaptered"),
         hides_mechanism(session),
     );
-    let control = html! {
-        <button class="inline whole-algorithm" data-test="whole-algorithm"
-            aria-expanded={is_whole.to_string()}
-            onclick={move |_: MouseEvent| chosen_code.set(Some(!is_whole))}>
-            { if is_whole { "Running code only" } else { "Whole algorithm" } }</button>
-    };
     let asked = session.question().is_some();
     let tab = |(name, label): (&'static str, &'static str)| {
         let (here, room, open, now) = (*room == name, room.setter(), open.setter(), *open);
@@ -124,10 +118,9 @@ pub fn Page(props: &Props) -> Html {
                 {onclick}>{ label }</button>
         }
     };
-    let code = if let Base::Tree(name) = base { name } else { "Code" };
     let rooms = [
         Some(("story", if asked { "Question" } else { "Story" })),
-        (base != Base::State).then_some(("code", code)),
+        is_staged.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         charted.then_some(("chart", "Chart")),
         Some(("more", "More")),
@@ -145,7 +138,8 @@ pub fn Page(props: &Props) -> Html {
                 } }
                 if is_staged {
                     <div class="side base" hidden={browsing.is_some() && *room != "code"}>
-                        <Listing panel={panel.clone()} shown={*room == "code"} {control} />
+                        <Listing panel={panel.clone()} shown={*room == "code"} {is_whole}
+                            choose={choose_code} />
                     </div>
                 }
             </aside>
@@ -228,9 +222,17 @@ fn use_answers(session: &Session, panel: &Panel) {
 /// The part of the page that a frame in another page shows.
 fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
-    let class = classes!("embedded", format!("part-{}", part.word()));
+    let scenic = session.storyboard().map(|_| "has-scene");
+    let class = classes!("embedded", format!("part-{}", part.word()), scenic);
+    // The story's frame shows the task in place of the story.
+    let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     html! {
         <div {class} style={lanes(session)}>
+            if let Some(exercise) = exercise {
+                <section class="task" aria-label="Exercise" data-test="task">
+                    <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+                </section>
+            }
             <main class="middle">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage ..props.clone() />

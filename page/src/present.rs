@@ -1,17 +1,10 @@
-//! The run for a room full of people: large drawings, large words, and the question with its
-//! answers. Space plays to the next stop, digits mark the answer of the room, escape leaves.
+//! The view for a projector: the title on top, the scene at full width, and the text below.
 //!
-//! ```text
-//! ┌ run ────────────┬ speech ───────────┐
-//! │ stage           │ part 7 of 8       │
-//! │ caption         │ what is told      │  smaller when it is much, and scrolled when it is more
-//! │ diagram         │ the button, keys  │  always there
-//! └─────────────────┴───────────────────┘
-//! ```
-//!
-//! A chapter has its title on top, the scene at full width, and its text below. `D` switches
-//! between the scene, the diagram and both.
+//! Space and PageDown do what the button says, PageUp goes back, digits answer the question, `D`
+//! switches between the scene, the diagram and both, and Escape leaves. A pattern without a scene
+//! has its stage and diagram on the left and the text on the right.
 
+use super::address::{href, window};
 use super::diagram::Diagram;
 use super::keys::{listen_first, use_keys};
 use super::later::{Part, later};
@@ -21,6 +14,7 @@ use super::stage::{Props as Run, Stage};
 use super::story::{onward, progress, told};
 use super::widgets::scroll::show;
 use super::widgets::size::use_size;
+use patternscope::lesson::Link;
 use patternscope::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
@@ -28,9 +22,9 @@ use yew::prelude::*;
 /// How large the words are, as a share of their usual size: the first at which all are seen.
 const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
-/// The smallest text of a chapter's scene, in CSS pixels.
+/// The smallest text of the scene, in CSS pixels.
 const SCENE_TEXT_PX: f64 = 20.0;
-/// The views of a chapter in turn, each with the label of the button that leads to the next one.
+/// The views in turn, each with the label of the button that leads to the next one.
 const VIEWS: [(&str, &str); 3] =
     [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
 
@@ -67,8 +61,10 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
-    let is_told = is_over || session.ends_chapter() && !session.playing;
-    use_ending(is_told && session.follows(), &run.send);
+    // In free play the end leads nowhere.
+    let leads_on = session.follows() || !is_over;
+    use_space(leads_on, &run.send);
+    use_clicker(session.before_chapter(), &run.send);
     let speech = use_node_ref();
     use_size(&speech);
     {
@@ -98,9 +94,13 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         };
     }
     let crowded = session.trace.cast.len() > 7 || !session.trace.charts.is_empty();
-    let is_chapter = session.part().is_some();
-    let class = if is_chapter { Some("wide") } else { crowded.then_some("crowded") };
-    let text_px = if is_chapter { SCENE_TEXT_PX } else { run.text_px };
+    let is_wide = session.storyboard().is_some();
+    let class = if is_wide { Some("wide") } else { crowded.then_some("crowded") };
+    let text_px = if is_wide { SCENE_TEXT_PX } else { run.text_px };
+    // Without a story, the sentence about the current event takes its place.
+    let is_free = is_wide && session.story.is_some() && session.notes_now().is_empty();
+    let title = session.experiment().map(|experiment| experiment.title);
+    let title = title.or(is_free.then_some(session.declared.about.title));
     html! {
         <div class={classes!("lecture", class, hides_mechanism(session))}
             data-test="lecture" data-view={VIEWS[*view].0}
@@ -108,26 +108,33 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage {text_px} ..run.clone() />
-                { caption(&panel) }
+                if !is_free {
+                    { caption(&panel) }
+                }
                 <Diagram ..run.clone() />
             </main>
             <aside ref={speech} class="speech" aria-label="Story">
-                if session.story.is_none() {
+                if let Some(title) = title {
+                    <h2 class="talk-title" data-test="talk-title">{ title }</h2>
+                } else if session.story.is_none() {
                     { progress(&panel, &page) }
                 }
-                { told(&panel, &page) }
+                if is_free {
+                    <div class="telling">{ caption(&panel) }</div>
+                } else {
+                    { told(&panel, &page) }
+                }
                 <div class="foot">
-                    // In free play the end leads nowhere.
-                    if session.follows() || !is_over {
+                    if leads_on {
                         { onward(&panel, "next-stop") }
                     }
-                    if is_chapter {
+                    if is_wide {
                         <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
                             onclick={switch.reform(|_: MouseEvent| ())}>{ VIEWS[*view].1 }</button>
                     }
                     { leaving }
                     <p class="keys" aria-hidden="true">
-                        { hint("1–3", " answer") }{ hint("space", " play on") }
+                        { hint("1–3", " answer") }{ hint("space", " next") }
                         { hint("esc", " leave") }
                     </p>
                 </div>
@@ -136,32 +143,48 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     }
 }
 
-/// At the end of the story the space bar does what the button says, and looks back. The player
-/// would begin anew.
+/// Makes the space bar do what the button says, instead of pausing or starting again.
 #[hook]
-fn use_ending(is_over: bool, send: &Callback<Action>) {
-    use_effect_with((is_over, send.clone()), |(is_over, send)| {
+fn use_space(has_button: bool, send: &Callback<Action>) {
+    use_effect_with((has_button, send.clone()), |(has_button, send)| {
         let send = send.clone();
         let heard = move |action: Action| {
-            let plays = action == Action::TogglePlay;
-            if plays {
+            let is_space = action == Action::TogglePlay;
+            if is_space {
                 send.emit(Action::Onward);
             }
-            plays
+            is_space
         };
-        let listener = is_over.then(|| listen_first(Callback::from(heard)));
+        let listener = has_button.then(|| listen_first(Callback::from(heard)));
         move || drop(listener)
     });
 }
 
-/// Makes the words as large as they can be with all of them in sight.
+/// Handles the keys that presentation clickers send. `before` is the end of the previous chapter.
+#[hook]
+fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
+    let heard = use_callback((before, send.clone()), |key: String, (before, send)| {
+        match (key.as_str(), before) {
+            ("PageDown", _) => send.emit(Action::Onward),
+            ("PageUp", Some(link)) => drop(window().location().set_hash(&href(link))),
+            ("PageUp", None) => send.emit(Action::Beat(-1)),
+            _ => return false,
+        }
+        true
+    });
+    use_keys(heard);
+}
+
+/// Makes the text as large as fits. If even the smallest size does not fit, its area grows.
 fn fit(speech: &NodeRef) {
     let Some(speech) = speech.cast::<Element>() else { return };
     let Ok(Some(told)) = speech.query_selector(".telling") else { return };
+    let _ = speech.remove_attribute("data-tall");
     for size in SIZES {
         let _ = speech.set_attribute("style", &format!("--words:{size}"));
         if told.scroll_height() <= told.client_height() {
-            break;
+            return;
         }
     }
+    let _ = speech.set_attribute("data-tall", "");
 }

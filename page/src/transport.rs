@@ -9,6 +9,7 @@ use crate::words;
 use patternscope::lesson::Link;
 use patternscope::lesson::trace::RecordKind;
 use patternscope::session::{Action, SPEEDS, Session};
+use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -92,20 +93,36 @@ fn scrubber(panel: &Panel) -> Html {
         let input: HtmlInputElement = event.target_unchecked_into();
         Action::Go(input.value().parse().unwrap_or(0))
     });
-    let percent = |at: u32| f64::from(at) * 100.0 / f64::from(last.max(1));
-    let done = format!("--done:{:.2}%", percent(cursor));
-    let mark = |(at, class): (u32, &'static str)| {
-        html! { <i {class} style={format!("left:{:.2}%", percent(at))}></i> }
-    };
+    let done = format!("--done:{}%", percent(cursor, last));
     let text = format!("event {cursor} of {last}: {}", session.trace.record(cursor).text);
     html! {
         <div class="scrub" style={done}>
             <input type="range" min="0" max={last.to_string()} step="1"
                 value={cursor.to_string()} {oninput} aria-label="Event" aria-valuetext={text}
                 data-test="scrub" />
-            <div class="marks" aria-hidden="true">{ for marks(session).into_iter().map(mark) }</div>
+            <Marks all={marks(session)} {last} />
         </div>
     }
+}
+
+fn percent(event: u32, last: u32) -> String {
+    number(f64::from(event) * 100.0 / f64::from(last.max(1)))
+}
+
+#[derive(Properties, PartialEq)]
+struct MarksProps {
+    /// The event and the class of each mark.
+    all: Vec<(u32, &'static str)>,
+    last: u32,
+}
+
+/// A component of its own, because the marks rarely change while a run plays.
+#[component]
+fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
+    let mark = |&(at, class): &(u32, &'static str)| {
+        html! { <i {class} style={format!("left:{}%", percent(at, *last))}></i> }
+    };
+    html! { <div class="marks" aria-hidden="true">{ for all.iter().map(mark) }</div> }
 }
 
 /// Marks under the scrubber: breaks, faults, beats, and every event of a short run.

@@ -16,6 +16,20 @@ impl Session {
         Some((index, &self.storyboard?.chapters[index]))
     }
 
+    /// Returns the chapter whose run the reader has changed into this one, with its index.
+    pub fn left_chapter(&self) -> Option<(usize, &'static Chapter)> {
+        let index = self.left_chapter?;
+        Some((index, &self.storyboard?.chapters[index]))
+    }
+
+    /// Returns the link to the last part of the previous chapter, while the first part is told.
+    pub fn before_chapter(&self) -> Option<Link> {
+        let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_told() == 1)?;
+        let previous = self.storyboard?.chapters[index.checked_sub(1)?];
+        let at = Some(previous.parts.last()?.event.to_string());
+        Some(Link { at, embed: self.link.embed.clone(), ..previous.link(&self.link.pattern) })
+    }
+
     /// Returns the chapter's part that is being told.
     pub fn part(&self) -> Option<&'static Part> {
         let (_, chapter) = self.chapter().filter(|_| self.follows())?;

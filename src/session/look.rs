@@ -1,6 +1,7 @@
 //! Looking: the view half of a link, what is selected and compared, what is marked everywhere.
 
 use super::chapters::split_part;
+use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
 use crate::lesson::cut::Cut;
 use crate::lesson::lesson::ACTS_MAX;
@@ -87,8 +88,9 @@ fn seen(trace: &Trace, mut link: Link) -> Link {
             *text = other;
         }
     };
-    let is_moment =
-        |text: &str| text == END || text.parse::<u32>().is_ok() || split_part(text).is_some();
+    let is_moment = |text: &str| {
+        [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || split_part(text).is_some()
+    };
     repair(&mut link.at, &is_moment, &event);
     repair(&mut link.select, &is_thing, &thing);
     repair(&mut link.with, &is_thing, &thing);
@@ -112,6 +114,11 @@ impl Session {
         let (notes, complaints) = notes::read(&self.link.notes, last);
         self.notes = notes;
         self.complaints.extend(complaints);
+        if self.link.at.as_deref() == Some(SETUP) {
+            // A link that is shared from here names the event, so it keeps its moment.
+            let setup = self.setup();
+            self.link.at = (setup != self.cursor).then(|| setup.to_string());
+        }
         if let Some(text) = &self.link.at {
             let part = format!("at={text}");
             match text.parse::<u32>() {

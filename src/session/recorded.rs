@@ -33,6 +33,8 @@ impl Session {
         Session {
             storyboard: None,
             chapter: None,
+            left_chapter: None,
+            experiment: None,
             untold: 0,
             declared: Rc::new(declared),
             cursor: trace.last().min(1),

@@ -161,7 +161,9 @@ impl Session {
         if let Some(why) = self.refuses(&fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
-        let next = Session { authorship: self.authorship_of(&fresh), ..self.followed_by(fresh) };
+        let left_chapter = self.chapter.or(self.left_chapter).filter(|_| fresh.chapter.is_none());
+        let authorship = self.authorship_of(&fresh);
+        let next = Session { authorship, left_chapter, ..self.followed_by(fresh) };
         let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
         let cursor = match differs {
             Some(first) if self.cursor >= first => {

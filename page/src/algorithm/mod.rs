@@ -2,19 +2,19 @@
 //! them, and a switch for every rule. Below them stands what a line is for and, when one is off,
 //! what that changes.
 
+mod line;
 pub mod tree;
 pub mod without;
 
+use crate::deferred::{Region, use_deferred};
 use crate::later::{Part as Late, later};
 use crate::panel::Panel;
-use crate::panels::field::Editor;
-use crate::widgets::icon::icon;
 use gloo_timers::callback::Timeout;
-use patternscope::lesson::Kind;
-use patternscope::lesson::algorithm::{Line, Lit, Row, Token};
-use patternscope::session::{Action, Session};
+use line::{Listed, Progress};
+use patternscope::lesson::algorithm::{Line, Row};
+use patternscope::session::Session;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The properties of the listing.
@@ -23,24 +23,36 @@ pub struct Props {
     pub panel: Panel,
     /// Whether it can be seen: what is hidden cannot be scrolled.
     pub shown: bool,
-    /// A control beside the title.
+    /// Whether the whole algorithm is shown, or only the running handler.
+    #[prop_or(true)]
+    pub is_whole: bool,
+    /// Changes `is_whole`. Without it, the listing has no button for that.
     #[prop_or_default]
-    pub control: Html,
+    pub choose: Option<Callback<bool>>,
+}
+
+/// The algorithm, with the lines that have run and the one that runs.
+#[component]
+pub fn Listing(props: &Props) -> Html {
+    let session = use_deferred(&props.panel.session, Region::Code);
+    html! { <Code panel={Panel { session, ..props.panel.clone() }} ..props.clone() /> }
 }
 
 /// What happens to the panel.
-pub enum Msg {
+enum Msg {
     /// Tell what this line is for, or no longer.
     Explain(&'static str),
     /// Show the rules that are not switched on as well, or hide them.
     Optional,
     /// The frame is laid out, so that the line that runs can be brought into sight.
     Sight,
+    /// Scroll to the role whose heading is this row.
+    Role(usize),
 }
 
 /// The panel.
 #[derive(Default)]
-pub struct Listing {
+struct Code {
     list: NodeRef,
     /// The number of the line that was brought into sight last.
     in_sight: Option<String>,
@@ -52,18 +64,22 @@ pub struct Listing {
     optional: bool,
 }
 
-impl Component for Listing {
+impl Component for Code {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Listing {
-        Listing::default()
+    fn create(_: &Context<Self>) -> Code {
+        Code::default()
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Explain(line) => self.asked = Some(line).filter(|_| self.asked != Some(line)),
             Msg::Optional => self.optional = !self.optional,
+            Msg::Role(row) => {
+                self.scroll_to_row(row);
+                return false;
+            }
             Msg::Sight => {
                 self.sight = None;
                 self.bring_into_sight(ctx.props().panel.session.line_now());
@@ -97,11 +113,16 @@ impl Component for Listing {
         };
         let progress = Progress::of(&panel.session);
         let heading = panel.session.running_heading();
+        let explain = ctx.link().callback(Msg::Explain);
         let row = |(at, row): (usize, &Row)| match row {
             Row::Role(role, who) => html! {
                 <li class="role"><h3>{ role }</h3><span class="soft">{ who }</span></li>
             },
-            Row::Line(line) => self.listed(ctx, line, algorithm.rows.get(at + 1), &progress),
+            Row::Line(line) => html! {
+                <Listed panel={panel.clone()} row={at} look={progress.look(&panel.session, line)}
+                    is_asked={self.asked == Some(line.id)} shows_optional={self.optional}
+                    explain={explain.clone()} />
+            },
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::Optional);
@@ -117,8 +138,11 @@ impl Component for Listing {
                         }
                     </h2>
                     { count }
-                    { ctx.props().control.clone() }
+                    { whole_button(ctx.props()) }
                 </div>
+                if ctx.props().is_whole {
+                    { roles(ctx, &off) }
+                }
                 <ol class={classes!("listing", algorithm.is_pseudocode().then_some("pseudocode"))}
                     ref={self.list.clone()}>
                     { for algorithm.rows.iter().enumerate().map(row) }
@@ -141,7 +165,54 @@ impl Component for Listing {
     }
 }
 
-impl Listing {
+fn whole_button(Props { is_whole, choose, .. }: &Props) -> Html {
+    let (Some(choose), is_whole) = (choose, *is_whole) else { return html! {} };
+    html! {
+        <button class="inline whole-algorithm" data-test="whole-algorithm"
+            aria-expanded={is_whole.to_string()}
+            onclick={choose.reform(move |_: MouseEvent| !is_whole)}>
+            { if is_whole { "Running code only" } else { "Whole algorithm" } }</button>
+    }
+}
+
+/// A button for each role that scrolls to its code, and says whether one of its rules is `off`.
+fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
+    let rows = &ctx.props().panel.session.trace.algorithm.rows;
+    let button = |(at, row): (usize, &Row)| {
+        let Row::Role(role, _) = row else { return None };
+        let mut own = rows[at + 1..].iter().map_while(|row| match row {
+            Row::Line(line) => Some(line),
+            Row::Role(..) => None,
+        });
+        let has_off = own.any(|line| off.iter().any(|it| std::ptr::eq(*it, line)));
+        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Role(at));
+        Some(html! {
+            <button data-test="role" {onclick}>
+                { role }
+                if has_off {
+                    <span class="tone-bad">{ " · rule off" }</span>
+                }
+            </button>
+        })
+    };
+    let buttons: Vec<Html> = rows.iter().enumerate().filter_map(button).collect();
+    html! {
+        if buttons.len() > 1 {
+            <div class="roles" role="group" aria-label="Go to a role">{ for buttons.into_iter() }
+            </div>
+        }
+    }
+}
+
+impl Code {
+    fn scroll_to_row(&self, row: usize) {
+        let Some(list) = self.list.cast::<HtmlElement>() else { return };
+        let found = list.query_selector(&format!(":scope > :nth-child({})", row + 1));
+        if let Some(row) = found.ok().flatten().and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+            list.set_scroll_top(row.offset_top() - list.offset_top());
+        }
+    }
+
     /// Scrolls to the line that runs, unless it is seen or everything is hidden.
     fn bring_into_sight(&mut self, now: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
@@ -177,140 +248,6 @@ fn is_named(session: &Session, line: &Line) -> bool {
 /// Whether a line is an optional rule that nobody has switched on.
 fn is_hidden(session: &Session, line: &Line) -> bool {
     !session.is_on(line) && is_optional(session, line)
-}
-
-/// The position of the run in the listing, computed once for all lines.
-struct Progress<'s> {
-    now: Option<&'s Line>,
-    handler: Vec<&'s Line>,
-    ran: Lit,
-}
-
-impl<'s> Progress<'s> {
-    fn of(session: &'s Session) -> Progress<'s> {
-        let (now, handler) = (session.line_now(), session.running_handler());
-        Progress { now, handler, ran: session.lit_so_far() }
-    }
-
-    /// Returns the class and the icon of a line, and its state for screen readers.
-    fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
-        let has_run = self.ran.contains(line);
-        let with_now = |now: &Line| has_run && now.line == line.line;
-        if line.is_replacement() {
-            ["instead", "", "runs in place of a rule that is off"]
-        } else if !session.is_on(line) && is_optional(session, owner) {
-            ["idle", "", "is not switched on"]
-        } else if !session.is_on(line) {
-            ["off", "cross", "is switched off"]
-        } else if self.now.is_some_and(|now| std::ptr::eq(now, line)) {
-            ["now", "right", "runs now"]
-        } else if self.now.is_some_and(with_now) {
-            ["with-now", "", "runs now"]
-        } else if has_run {
-            ["ran", "check", "has run"]
-        } else if line.is_named() {
-            ["", "", "has not run yet"]
-        } else {
-            // The engine does not report on this line.
-            ["", "", ""]
-        }
-    }
-}
-
-impl Listing {
-    /// A line: whether it has run, its number, what it says, and its switch.
-    fn listed(
-        &self,
-        ctx: &Context<Self>,
-        line: &Line,
-        next: Option<&Row>,
-        progress: &Progress<'_>,
-    ) -> Html {
-        let panel = &ctx.props().panel;
-        let session = &panel.session;
-        let algorithm = &session.trace.algorithm;
-        let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
-        let explain = ctx.link().callback(move |_: MouseEvent| Msg::Explain(id));
-        let hidden = is_hidden(session, owner) && !self.optional;
-        let on = session.is_on(line);
-        let words = line.words(&session.declared.params, &session.declared.values);
-        let [state, sign, word] = progress.state(session, line, owner);
-        let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
-        let class = classes!(
-            "line",
-            state,
-            (self.asked == Some(id)).then_some("asked"),
-            progress.handler.iter().any(|it| std::ptr::eq(*it, line)).then_some("running"),
-            (line.depth == 0).then_some("first"),
-            (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
-        );
-        html! {
-            <li {class} data-test={line.is_named().then(|| format!("line-{id}"))} {hidden}
-                aria-current={(state == "now").then_some("step")}>
-                <span class="sign">{ icon(sign) }</span>
-                if line.rule.is_some() {
-                    <button class="number" data-test={format!("why-{id}")} onclick={explain}
-                        aria-label={format!("What is line {} for?", line.number)}>{ &line.number }
-                    </button>
-                } else {
-                    <span class="number">{ &line.number }</span>
-                }
-                <span class="code" style={format!("--depth:{}", line.depth)}
-                    title={owner.rule.map(|rule| rule.why)}>
-                    { for line.tokens().into_iter().map(|it| token(panel, it)) }
-                    if !word.is_empty() {
-                        <span class="hidden">{ format!(" (line {} {word})", line.number) }</span>
-                    }
-                </span>
-                if line.rule.is_some() {
-                    <input type="checkbox" role="switch" class="switch" checked={on}
-                        data-test={format!("switch-{}", line.id)}
-                        aria-label={format!("Line {}: {words}", line.number)}
-                        onchange={toggle(panel, line.id, !on)} />
-                }
-            </li>
-        }
-    }
-}
-
-fn token(panel: &Panel, token: Token<'_>) -> Html {
-    match token {
-        Token::Keyword(word) => html! { <span class="keyword">{ word }</span> },
-        Token::Comment(text) => html! { <span class="comment">{ text }</span> },
-        Token::Code(text) => html! { text },
-        Token::Param(name) => value(panel, name),
-    }
-}
-
-fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
-    let send = panel.send.clone();
-    Callback::from(move |_| send.emit(Action::Switch(line, on)))
-}
-
-/// A parameter in its line, to be changed there.
-fn value(panel: &Panel, name: &str) -> Html {
-    let declared = &panel.session.declared;
-    let Some(param) = declared.params.get(name) else { return html! {} };
-    let text = param.text(declared.values.get(param.name));
-    let (least, most) = param.range_for(&declared.values);
-    // A field for numbers would show nothing of "10%" or "off".
-    let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
-    let editor = Editor { panel: panel.clone(), param: param.clone() };
-    let onchange = Callback::from(move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        editor.say(input.value());
-    });
-    // What is typed takes the place of what is there.
-    let onfocus = Callback::from(|event: FocusEvent| {
-        event.target_unchecked_into::<HtmlInputElement>().select();
-    });
-    let kind = if is_number { "number" } else { "text" };
-    let bound = |bound: i64| is_number.then(|| bound.to_string());
-    html! {
-        <input type={kind} class="value" data-test={format!("value-{name}")} value={text.clone()}
-            min={bound(least)} max={bound(most)} aria-label={param.label} title={param.about}
-            style={format!("--signs:{}", text.chars().count())} {onchange} {onfocus} />
-    }
 }
 
 /// What the line is for that somebody asks about, else the one that runs.

@@ -223,7 +223,8 @@ pub fn Beside(props: &BesideProps) -> Html {
     let chart = &trace.charts[*number];
     let rise = Rise::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
     let values = trace.values_at(*number, cursor);
-    let chosen = chosen(&panel.session, chart).or(highest(chart, &values)).unwrap_or(0);
+    let chosen = chosen(&panel.session, chart).or_else(|| named(&panel.session, chart));
+    let chosen = chosen.or(highest(chart, &values)).unwrap_or(0);
     let values = values.into_iter().map(|value| rise.reading(value));
     let lines = chart.lines.iter().zip(values).enumerate();
     let gaps = trace.distribution(*number, chosen, cursor);
@@ -275,6 +276,13 @@ fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
 /// The line about the node that is pointed at, or else selected.
 fn chosen(session: &Session, of: &Chart) -> Option<usize> {
     chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
+}
+
+/// Returns the line that the story's text names first.
+fn named(session: &Session, chart: &Chart) -> Option<usize> {
+    let text = &session.beat_now().filter(|_| session.follows())?.text;
+    let place = |(line, it): (usize, &Line)| Some((text.find(it.name.as_str())?, line));
+    chart.lines.iter().enumerate().filter_map(place).min().map(|(_, line)| line)
 }
 
 /// Of the lines that have reached a level the highest: what there is to look at, when nobody has

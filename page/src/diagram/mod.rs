@@ -5,6 +5,7 @@ pub mod findings;
 mod legend;
 mod pane;
 
+use crate::deferred::{Region, use_deferred};
 use crate::keys::use_keys;
 use crate::later::{Part, later};
 use crate::motion::Layer;
@@ -49,6 +50,12 @@ struct Desk {
 /// The run as a diagram.
 #[component]
 pub fn Diagram(props: &Props) -> Html {
+    let session = use_deferred(&props.session, Region::Diagram);
+    html! { <Lanes {session} ..props.clone() /> }
+}
+
+#[component]
+fn Lanes(props: &Props) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room);
     let below = use_node_ref();

@@ -187,7 +187,7 @@ async fn sample(
     };
     let chosen = [some(&turning), some(&moving)];
     for shot in chosen.iter().flatten().flat_map(|at| &plan.shots[*at..at + 2]) {
-        studio.draw(*shot, &plan.captions[shot.caption]).await?;
+        studio.draw(*shot, &plan.caption(shot)).await?;
         if stopped.get() {
             return Ok(None);
         }
@@ -223,7 +223,7 @@ async fn gif(
     let Some((mut encoding, _)) = sample(order, plan, stopped).await? else { return Ok(None) };
     let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
     for (number, shot) in (1..).zip(&plan.shots) {
-        studio.draw(*shot, &plan.captions[shot.caption]).await?;
+        studio.draw(*shot, &plan.caption(shot)).await?;
         if stopped.get() {
             return Ok(None);
         }

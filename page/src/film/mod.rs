@@ -187,7 +187,11 @@ impl Film {
                         value={value.to_string()} data-test={test} {onchange} /></label>
                 }
             };
-        let whole_words = if follows { "Whole story" } else { "Whole run" };
+        let whole_words = match order.session.part() {
+            Some(_) => "This chapter",
+            None if follows => "Whole story",
+            None => "Whole run",
+        };
         html! {
             <div class="film" role="group" aria-label="A GIF or a video">
                 <div class="row">

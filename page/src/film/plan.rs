@@ -20,6 +20,8 @@ const ALONE_MS: u32 = 600;
 const GAP_MS: (u32, u32) = (400, 1_500);
 /// All that moves takes at most so long, as far as every event is seen.
 const MOVING_MS: u32 = 40_000;
+/// The same limit for a chapter, whose texts are read while nothing moves.
+const CHAPTER_MOVING_MS: u32 = 28_000;
 /// A caption stands at least so long before something moves, and is read within the most.
 const READING_MS: (u32, u32) = (1_200, 8_000);
 /// One word of 240 in a minute.
@@ -74,9 +76,23 @@ pub struct Plan {
     pub captions: Vec<Caption>,
     /// What is shown.
     pub shots: Vec<Shot>,
+    /// Whether it shows a chapter, whose texts each describe one moment.
+    is_chapter: bool,
 }
 
 impl Plan {
+    /// Returns the caption of a shot. On the way from one part of a chapter to the next, the old
+    /// text no longer describes the picture, so only the coming title is shown.
+    pub fn caption(&self, shot: &Shot) -> Caption {
+        let said = &self.captions[shot.caption];
+        match self.captions.get(shot.caption + 1) {
+            Some(next) if self.is_chapter && shot.percent > 0 => {
+                Caption { title: next.title.clone(), text: String::new(), ..said.clone() }
+            }
+            _ => said.clone(),
+        }
+    }
+
     /// How long it plays.
     pub fn ms(&self) -> u32 {
         self.shots.iter().map(|shot| shot.ms).sum()
@@ -103,8 +119,12 @@ pub fn part(session: &Session) -> (u32, u32) {
     both().find(moves).or(both().next()).unwrap_or((first, last))
 }
 
-/// The run from where the page opens it to its end.
+/// The run from where the page opens it to its end, or a chapter up to its last part.
 pub fn whole(session: &Session) -> (u32, u32) {
+    let chapter = session.part().and(session.chapter());
+    if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
+        return (0, last.event);
+    }
     (session.trace.opening, session.trace.last())
 }
 
@@ -114,7 +134,8 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     let to = to.min(trace.last());
     let from = from.min(to);
     let captions = captions(session, to);
-    let gaps = gaps(trace, from, to);
+    let is_chapter = session.part().is_some();
+    let gaps = gaps(trace, from, to, if is_chapter { CHAPTER_MOVING_MS } else { MOVING_MS });
     let mut shots = Vec::new();
     let mut caption = captions.iter().rposition(|one| one.at <= from).unwrap_or_default();
     for at in from..=to {
@@ -129,7 +150,7 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         // The last caption goes on standing while things move, and is read to its end then.
         let later: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
         for (place, number) in (1..).zip(&here) {
-            let later = if place == here.len() { later } else { 0 };
+            let later = if place == here.len() && !is_chapter { later } else { 0 };
             let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
             caption = *number;
             shots.push(Shot { event: at, time, percent: 0, caption, ms });
@@ -148,7 +169,7 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     }
     shots.push(Shot { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
     hurry(&mut shots);
-    Plan { captions, shots }
+    Plan { captions, shots, is_chapter }
 }
 
 /// Leaves less time to read in a long film.
@@ -172,7 +193,7 @@ fn reading_ms(caption: &Caption) -> u32 {
 }
 
 /// From each event to the next, in milliseconds of the film: slowly enough to follow a message.
-fn gaps(trace: &Trace, from: u32, to: u32) -> Vec<u32> {
+fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     let passed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
     let flights = trace.letters.iter().filter_map(|letter| match letter.ending {
         Ending::Arrived(end) | Ending::Lost(end, _) if letter.sent_by < to && end > from => {
@@ -193,8 +214,8 @@ fn gaps(trace: &Trace, from: u32, to: u32) -> Vec<u32> {
     };
     let gaps: Vec<u32> = (from..to).map(gap).collect();
     let sum: u32 = gaps.iter().sum();
-    let hurried = |gap: u32| match sum > MOVING_MS {
-        true => (u64::from(gap) * u64::from(MOVING_MS) / u64::from(sum)) as u32,
+    let hurried = |gap: u32| match sum > moving_ms {
+        true => (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32,
         false => gap,
     };
     // A GIF counts in hundredths of a second, and its viewers have their own ideas below 0.05 s.
@@ -272,7 +293,7 @@ mod tests {
             let session = open(lesson.about().name);
             let stretches = [whole(&session), part(&session), (3, 3), (5, 9), (9, 5), (2, 9_999)];
             for (from, to) in stretches {
-                let Plan { captions, shots } = plan(&session, from, to);
+                let Plan { captions, shots, .. } = plan(&session, from, to);
                 let told = format!("{}: {from} to {to}", session.link);
                 let last = session.trace.last();
                 let (first, end) = (shots[0], shots[shots.len() - 1]);
@@ -302,13 +323,34 @@ mod tests {
         }
     }
 
+    #[test]
+    fn every_chapter_makes_a_film_whose_texts_stand_only_at_their_own_moment() {
+        for lesson in catalog().iter() {
+            for chapter in lesson.storyboard().map_or(&[][..], |it| it.chapters) {
+                let session = open(&chapter.link(lesson.about().name).to_string());
+                let (from, to) = whole(&session);
+                let film = plan(&session, from, to);
+                assert!(film.ms() <= LONGEST_MS, "{}: {} ms", session.link, film.ms());
+                let mut told = Vec::new();
+                for (shot, caption) in film.shots.iter().map(|shot| (shot, film.caption(shot))) {
+                    if !caption.text.is_empty() {
+                        assert_eq!((shot.event, shot.percent), (caption.at, 0), "{}", caption.part);
+                        told.push(caption.part);
+                    }
+                }
+                told.dedup();
+                assert!(told.into_iter().eq(chapter.parts.iter().map(|part| part.id)));
+            }
+        }
+    }
+
     /// Each message can be followed, and a film is not mostly still for it.
     #[test]
     fn a_message_takes_a_moment() {
         let session = open("quorum?seed=1");
         // From the question of a doctor to the answer.
         let (from, to) = (12, 20);
-        let gaps = gaps(&session.trace, from, to);
+        let gaps = gaps(&session.trace, from, to, MOVING_MS);
         let within = session.trace.letters.iter().filter_map(|letter| match letter.ending {
             Ending::Arrived(end) if letter.sent_by >= from && end <= to => {
                 Some((letter.sent_by, end))
@@ -358,14 +400,14 @@ mod tests {
         ] {
             assert_eq!(part(&open(link)), stretch, "{link}");
         }
-        let raft = open("state-machine-replication");
+        let raft = open("state-machine-replication?seed=1");
         let is_elected = |part: &&NarratedPart| part.title == "A leader is elected";
         let elected = raft.trace.beats.iter().find(is_elected).and_then(|part| part.at);
         let elected = elected.expect("an election");
         let session = raft.update(&catalog(), Action::Go(elected));
         let (from, to) = part(&session);
         assert!(from < elected && to == elected, "{from} to {to}");
-        let Plan { captions, shots } = plan(&session, from, to);
+        let Plan { captions, shots, .. } = plan(&session, from, to);
         let last = &captions[shots[shots.len() - 1].caption];
         assert_eq!(last.title, "A leader is elected");
         let read: u32 = shots.iter().filter(|shot| shot.event == elected).map(|shot| shot.ms).sum();

@@ -67,7 +67,7 @@ pub async fn record(
             played += f64::from(shot.ms);
             continue;
         }
-        studio.draw(*shot, &plan.captions[shot.caption]).await?;
+        studio.draw(*shot, &plan.caption(shot)).await?;
         if played == 0.0 {
             recorder.start()?;
             due = Date::now();

@@ -8,7 +8,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// A slider with more stops than this cannot be set with a finger.
-const STOPS_MAX: i64 = 1_000;
+pub const STOPS_MAX: i64 = 1_000;
 
 /// A parameter and what is needed to change it.
 #[derive(Clone)]
@@ -106,7 +106,8 @@ fn label(text: &'static str) -> Html {
     }
 }
 
-fn switch(editor: Editor, value: Value, id: &str) -> Html {
+/// A switch for a parameter that is on or off.
+pub fn switch(editor: Editor, value: Value, id: &str) -> Html {
     let on = value == Value::Choice("on");
     let onchange = Callback::from(move |_: Event| {
         editor.set(Value::Choice(if on { "off" } else { "on" }));
@@ -187,7 +188,8 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
     }
 }
 
-fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
+/// A switch for an amount that can be off. It carries `id` only while the amount is off.
+pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     let off = value == Value::Off;
     let label = format!("{}: on", editor.param.label);
     let onchange = Callback::from(move |_: Event| {
@@ -207,7 +209,8 @@ fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
+/// A slider for a number. It is empty for any other value.
+pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     let Value::Number(amount) = value else {
         return html! {};
     };

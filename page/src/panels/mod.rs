@@ -18,7 +18,6 @@ mod plot;
 mod settings;
 mod survey;
 
-use crate::algorithm::tree::TreeOfRun;
 use crate::later::{Part, later};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -36,6 +35,8 @@ pub enum Which {
     Settings,
     /// What must hold, and how it stands.
     Guarantees,
+    /// A tree, such as the plan of a query, by its name.
+    Tree(&'static str),
     /// The state of a node.
     Inspect,
     /// Other settings, other seeds, every order.
@@ -49,6 +50,7 @@ impl Which {
             Which::Algorithm => ("Algorithm", "algorithm"),
             Which::Settings => ("Settings", "settings"),
             Which::Guarantees => ("Guarantees", "guarantees"),
+            Which::Tree(name) => (name, "tree"),
             Which::Inspect => ("Inspect", "inspect"),
             Which::Measure => ("Measure", "measure"),
         }
@@ -60,8 +62,6 @@ impl Which {
 pub enum Base {
     /// The lines of the algorithm.
     Listing,
-    /// A tree, such as the plan of a query, by its name.
-    Tree(&'static str),
     /// The state of a node.
     State,
 }
@@ -69,18 +69,13 @@ pub enum Base {
 impl Base {
     /// The best that this run has.
     pub fn of(session: &Session) -> Base {
-        match session.trace.tree {
-            Some(name) => Base::Tree(name),
-            None if !session.trace.algorithm.rows.is_empty() => Base::Listing,
-            None => Base::State,
-        }
+        if session.trace.algorithm.rows.is_empty() { Base::State } else { Base::Listing }
     }
 
     /// What it is called in a row of words.
     pub fn word(self) -> &'static str {
         match self {
             Base::Listing => "Algorithm",
-            Base::Tree(name) => name,
             Base::State => "State",
         }
     }
@@ -122,17 +117,14 @@ pub fn Panels(props: &Props) -> Html {
         None | Some(Which::Algorithm | Which::Measure) => html! {},
         Some(Which::Settings) => sheet(Which::Settings, later(Part::Settings, panel)),
         Some(Which::Guarantees) => sheet(Which::Guarantees, later(Part::Guarantees, panel)),
+        Some(tree @ Which::Tree(_)) => sheet(*tree, later(Part::Tree, panel)),
         Some(Which::Inspect) => sheet(Which::Inspect, later(Part::State, panel)),
     };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
             if base != Base::Listing {
                 <div class="side base" hidden={!closed}>
-                    if base == Base::State {
-                        <div class="scroll">{ later(Part::State, panel) }</div>
-                    } else {
-                        <TreeOfRun ..panel.clone() />
-                    }
+                    <div class="scroll">{ later(Part::State, panel) }</div>
                 </div>
             }
             <div class="side opened" hidden={closed}>
@@ -148,8 +140,9 @@ pub fn Panels(props: &Props) -> Html {
 
 /// The words.
 fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
-    let all =
-        [Which::Algorithm, Which::Settings, Which::Guarantees, Which::Inspect, Which::Measure];
+    let tree = panel.session.trace.tree.map(Which::Tree);
+    let all = [Which::Algorithm, Which::Settings, Which::Guarantees].into_iter().chain(tree);
+    let all = all.chain([Which::Inspect, Which::Measure]);
     let word = |which: Which| {
         let (title, word) = which.words();
         let title = if which == Which::Algorithm { base.word() } else { title };
@@ -165,7 +158,7 @@ fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
             </button>
         }
     };
-    html! { <nav class="menu" aria-label="Tools">{ for all.into_iter().map(word) }</nav> }
+    html! { <nav class="menu" aria-label="Tools">{ for all.map(word) }</nav> }
 }
 
 /// Whether all that is promised holds so far.

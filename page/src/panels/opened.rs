@@ -33,15 +33,17 @@ pub fn state(panel: &Panel) -> Html {
     }
 }
 
-/// More than one run: other settings, other seeds, every order.
+/// More than one run: other seeds, other settings, every order.
 #[component]
 pub fn Measured(panel: &Panel) -> Html {
     let session = &panel.session;
     html! {
-        <>
-            <Compare ..panel.clone() />
+        <div class="measure">
             <Many session={session.clone()} />
-            <Checks session={session.clone()} />
-        </>
+            <div>
+                <Compare ..panel.clone() />
+                <Checks session={session.clone()} />
+            </div>
+        </div>
     }
 }

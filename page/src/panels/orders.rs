@@ -39,15 +39,31 @@ pub enum Msg {
 struct Headlines {
     broken: String,
     held: String,
+    /// The settings that the check covers, as a sentence.
+    settings: String,
 }
 
 impl Headlines {
-    fn new(lesson: &dyn AnyLesson, guarantee: &'static str) -> Headlines {
-        let statements = lesson.statements();
+    fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
+        let (statements, guarantee) = (lesson.statements(), check.property);
         Headlines {
             broken: capital(&statements.violation(guarantee, lesson.title_of(guarantee))),
             held: capital(statements.absent(guarantee).unwrap_or("nothing was broken")),
+            settings: settings(lesson, check),
         }
+    }
+}
+
+/// Returns a sentence with the settings of a check, which are not those of the current run.
+fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
+    let params = lesson.params();
+    let link = Link::parse(&format!("{}?{}", lesson.about().name, check.params));
+    let (values, _) = params.resolve(&link.params);
+    let named = params.iter().filter(|param| link.param(param.name).is_some());
+    let named = named.map(|it| format!("{} = {}, ", it.label, it.text(values.get(it.name))));
+    match named.collect::<String>() {
+        named if named.is_empty() => "It covers the default settings only.".to_string(),
+        named => format!("It covers only these settings: {named}and defaults for the rest."),
     }
 }
 
@@ -67,11 +83,7 @@ impl Component for Checks {
         let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
         let all = lesson.into_iter().flat_map(|lesson| {
             lesson.checks().iter().map(|check| {
-                (
-                    check,
-                    Headlines::new(lesson, check.property),
-                    bounds(check, &lesson.asked(check)).into(),
-                )
+                (check, Headlines::new(lesson, check), bounds(check, &lesson.asked(check)).into())
             })
         });
         Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
@@ -144,7 +156,10 @@ impl Checks {
                         { result(headlines, check, checked) }
                     }
                 </div>
-                <p class="hint">{ bounds }</p>
+                <details data-test="check-bounds">
+                    <summary>{ "What is tried" }</summary>
+                    <p class="hint">{ bounds }{ ". " }{ &headlines.settings }</p>
+                </details>
             </li>
         }
     }
@@ -216,12 +231,14 @@ fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
                 <b>{ &headlines.held }{ ". " }</b>
                 { format!("The search covered all {states} states, up to {} moves deep.",
                     checked.depth) }
+                { " " }{ &headlines.settings }
             </p>
         },
         Some(Found::TooMany) => html! {
             <p class="pinned">
                 <b>{ &headlines.held }{ ". " }</b>
                 { format!("The search stopped after {states} states, and there are more.") }
+                { " " }{ &headlines.settings }
             </p>
         },
         Some(Found::Broken(shown)) => broken(&headlines.broken, check, shown),

@@ -62,6 +62,7 @@ pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
     let varied = survey.lines.iter().any(|line| line.rows.len() > 1);
     let mut told: Vec<&str> = plots.iter().flat_map(sources).collect();
     told.dedup();
+    let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
     let tables = || all.iter().map(|(plot, seen)| table(survey, plot, seen));
     html! {
         <>
@@ -71,7 +72,9 @@ pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
                 </div>
             }
             if varied {
-                { for all.iter().map(|(plot, seen)| chart(survey, plot, seen)) }
+                <div class="plots">
+                    { for all.iter().map(|(plot, seen)| chart(survey, plot, seen)) }
+                </div>
             }
             if *asked == Asked::Declared {
                 <details data-test="sweep-figures" {ontoggle}>
@@ -79,13 +82,12 @@ pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
                     if *was_opened {
                         { for tables() }
                     }
+                    { for told.iter().map(source) }
                 </details>
             } else {
                 { for tables() }
+                { for told.iter().map(source) }
             }
-            { for told.iter().map(|source| html! {
-                <p class="hint">{ format!("Theory: {source}.") }</p>
-            }) }
         </>
     }
 }

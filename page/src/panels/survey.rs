@@ -247,18 +247,22 @@ impl Many {
                     <span>{ sweep.title }</span>
                     { self.button(ctx, asked, "Measure", sweep.title) }
                 </div>
-                <p class="hint">{ sweep.watch }</p>
                 { self.progress(asked) }
                 if let Some((survey, _)) = self.drawn.get(&asked) {
                     { self.verdict(survey) }
                     <Answer survey={survey.clone()} plots={sweep.plots.to_vec()}
                         asked={Asked::Declared} />
-                    <p class="hint">
-                        { "These runs have " }
-                        <a href={href(&survey.link)}>{ "settings of their own" }</a>
-                        { ". Bands and ± are 95% intervals of the mean, and a point opens a run." }
-                    </p>
-                    { self.broken(survey) }
+                    <p class="hint">{ sweep.watch }</p>
+                    <details data-test="sweep-method">
+                        <summary>{ "How this was measured" }</summary>
+                        <p class="hint">
+                            { "These runs have " }
+                            <a href={href(&survey.link)}>{ "settings of their own" }</a>
+                            { ". Bands and ± are 95% intervals of the mean, and a point opens a \
+                               run." }
+                        </p>
+                        { self.broken(survey) }
+                    </details>
                 }
             </li>
         }

@@ -1,26 +1,15 @@
 //! Draws a scene, and animates the way from one scene to the next.
 
+use super::patch::{Group, Handle, sync};
 use crate::address::window;
 use crate::motion::reduced_motion;
-use crate::widgets::gesture::write_target;
-use patternscope::draw::{Item, Scene, Subject};
-use patternscope::view::stage::{Element, element, frame};
-use patternscope::view::{Target, number};
+use patternscope::draw::{Capsule, Item, Scene};
+use patternscope::view::stage::frame;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use web_sys::Element;
 use yew::prelude::*;
-use yew::virtual_dom::VTag;
-
-/// How a node or a message is presented beyond its shapes.
-#[derive(Clone, PartialEq)]
-pub struct Handle {
-    pub target: Target,
-    /// Its CSS classes: its kind, its status, and whether it is selected or pointed at.
-    pub class: String,
-    /// Its tooltip, which is also its name for a screen reader.
-    pub label: String,
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,6 +36,9 @@ pub struct Animation {
     on_frame: Closure<dyn FnMut(f64)>,
     /// The id of the pending animation frame.
     request: Option<i32>,
+    root: NodeRef,
+    /// The backdrops, the items and the messages, each with its `<g>`.
+    layers: [(NodeRef, Vec<Group>); 3],
 }
 
 impl Component for Animation {
@@ -57,26 +49,29 @@ impl Component for Animation {
     fn create(ctx: &Context<Self>) -> Animation {
         let link = ctx.link().clone();
         let on_frame = Closure::new(move |now_ms: f64| link.send_message(now_ms));
-        Animation { shown: ctx.props().scene.clone(), transition: None, on_frame, request: None }
+        let (shown, root, layers) =
+            (ctx.props().scene.clone(), NodeRef::default(), Default::default());
+        Animation { shown, transition: None, on_frame, request: None, root, layers }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let new = ctx.props();
-        if new.scene == old.scene {
-            return true;
+        let is_same = Rc::ptr_eq(&new.scene, &old.scene) || new.scene == old.scene;
+        if is_same {
+            self.draw(ctx);
+        } else if reduced_motion() || new.scene.room != self.shown.room {
+            self.finish(ctx);
+        } else {
+            self.transition = Some(Transition {
+                from: self.shown.clone(),
+                is_reverse: new.position < old.position,
+                duration_ms: new.duration_ms.max(1.0),
+                start_ms: None,
+            });
+            self.mark_moving();
+            self.request_frame();
         }
-        if reduced_motion() || new.scene.room != self.shown.room {
-            (self.shown, self.transition) = (new.scene.clone(), None);
-            return true;
-        }
-        self.transition = Some(Transition {
-            from: self.shown.clone(),
-            is_reverse: new.position < old.position,
-            duration_ms: new.duration_ms.max(1.0),
-            start_ms: None,
-        });
-        self.request_frame();
-        true
+        false
     }
 
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
@@ -86,34 +81,26 @@ impl Component for Animation {
         let start_ms = *transition.start_ms.get_or_insert(now_ms - 16.0);
         let (time, target) = ((now_ms - start_ms) / transition.duration_ms, &ctx.props().scene);
         if time >= 1.0 {
-            (self.shown, self.transition) = (target.clone(), None);
-            return true;
+            self.finish(ctx);
+            return false;
         }
         self.shown = Rc::new(if transition.is_reverse {
             frame(target, &transition.from, 1.0 - time)
         } else {
             frame(&transition.from, target, time)
         });
+        self.draw(ctx);
         self.request_frame();
-        true
+        false
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let handle = |target: Target| ctx.props().handles.iter().find(|it| it.target == target);
-        // Separate groups keep the nodes in place in the DOM, and with them the keyboard focus.
-        let mut groups: [Vec<Html>; 3] = Default::default();
-        for item in self.shown.layers() {
-            let (group, handle) = match item.subject {
-                Some(Subject::Node(node)) => (1, handle(Target::Node(node))),
-                Some(Subject::Message(id)) => (2, handle(Target::Letter(id))),
-                _ => (usize::from(!item.is_backdrop), None),
-            };
-            let key = item.key.clone();
-            groups[group].push(html! { <Piece {key} {item} handle={handle.cloned()} /> });
-        }
-        let is_moving = self.transition.is_some().then_some("");
-        let group = |items: Vec<Html>| html! { <g>{ for items.into_iter() }</g> };
-        html! { <g data-moving={is_moving}>{ for groups.into_iter().map(group) }</g> }
+    fn view(&self, _: &Context<Self>) -> Html {
+        let layers = self.layers.iter().map(|(layer, _)| html! { <g ref={layer.clone()} /> });
+        html! { <g ref={self.root.clone()}>{ for layers }</g> }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.draw(ctx);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
@@ -124,61 +111,39 @@ impl Component for Animation {
 }
 
 impl Animation {
+    /// Brings the elements in step with the scene that is shown.
+    fn draw(&mut self, ctx: &Context<Self>) {
+        let scene = &self.shown;
+        let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();
+        let messages: Vec<Item> = scene.visible_capsules().map(Capsule::item).collect();
+        let (mut backdrops, solid): (Vec<&Item>, Vec<&Item>) =
+            scene.items.iter().partition(|item| item.is_backdrop);
+        backdrops.extend(&trails);
+        let items = [backdrops, solid, messages.iter().collect()];
+        for ((layer, groups), items) in self.layers.iter_mut().zip(items) {
+            if let Some(layer) = layer.cast::<Element>() {
+                sync(&layer, groups, &items, &ctx.props().handles);
+            }
+        }
+    }
+
+    fn finish(&mut self, ctx: &Context<Self>) {
+        (self.shown, self.transition) = (ctx.props().scene.clone(), None);
+        self.draw(ctx);
+        self.mark_moving();
+    }
+
+    /// Sets `data-moving` while a transition runs, for tests and screenshots to wait on.
+    fn mark_moving(&self) {
+        if let Some(root) = self.root.cast::<Element>() {
+            let _ = root.toggle_attribute_with_force("data-moving", self.transition.is_some());
+        }
+    }
+
     fn request_frame(&mut self) {
         if self.request.is_none() {
             let callback = self.on_frame.as_ref().unchecked_ref();
             self.request = window().request_animation_frame(callback).ok();
         }
     }
-}
-
-#[derive(Properties, PartialEq)]
-struct PieceProps {
-    item: Item,
-    handle: Option<Handle>,
-}
-
-/// A top-level item. As a component, it is drawn again only when it has changed.
-#[component]
-fn Piece(PieceProps { item, handle }: &PieceProps) -> Html {
-    let target = item.subject.map(|subject| match subject {
-        Subject::Node(node) | Subject::PartOf(node) => write_target(Target::Node(node)),
-        Subject::Message(id) => write_target(Target::Letter(id)),
-    });
-    let is_button = matches!(item.subject, Some(Subject::Node(_)));
-    let hit = item.bounds.grown(4.0);
-    html! {
-        <g class={handle.as_ref().map(|handle| handle.class.clone())} data-key={item.key.clone()}
-            data-target={target} opacity={item.opacity_attribute()}
-            role={is_button.then_some("button")} tabindex={is_button.then_some("0")}>
-            if let Some(handle) = handle {
-                <title>{ handle.label.clone() }</title>
-                <rect class="halo" x={number(hit.x)} y={number(hit.y)} width={number(hit.width)}
-                    height={number(hit.height)} rx="14" />
-            }
-            { contents(item) }
-        </g>
-    }
-}
-
-fn contents(item: &Item) -> Html {
-    let shapes = item.shapes.iter().map(|shape| {
-        let Element { tag, attributes, text } =
-            element(shape, &|color| format!("var({})", color.variable()));
-        let mut tag = VTag::new(tag);
-        for (name, value) in attributes {
-            tag.add_attribute(name, value);
-        }
-        if let Some(text) = text {
-            tag.add_child(text.to_string().into());
-        }
-        Html::from(tag)
-    });
-    let children = item.children.iter().map(|child| {
-        html! {
-            <g key={child.key.clone()} data-key={child.key.clone()}
-                opacity={child.opacity_attribute()}>{ contents(child) }</g>
-        }
-    });
-    html! { <><>{ for shapes }</><>{ for children }</></> }
 }

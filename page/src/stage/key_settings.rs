@@ -1,14 +1,14 @@
 //! The few settings that matter most, above the scene, with their live verdict.
 
 use crate::panel::Panel;
-use crate::panels::field::{Editor, choice};
+use crate::panels::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
 use patternscope::draw::Color;
-use patternscope::lesson::{Kind, Value};
+use patternscope::lesson::{Choice, Kind, Switch, Value};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A number with more values than this is typed instead of stepped.
+/// A number with more values than this gets a slider or a text field instead of a stepper.
 const STEPS_MAX: i64 = 20;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
@@ -19,7 +19,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let shown = all.iter().filter(|(name, _)| session.exercise.is_none() && !hidden.contains(name));
     html! {
         <div class="key-settings" data-test="key-settings">
-            { for shown.map(|(name, label)| setting(panel, name, label)) }
+            <>{ for shown.filter_map(|(name, label)| setting(panel, name, label)) }</>
             if let Some((words, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
                     { match color {
@@ -27,54 +27,79 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                         Color::Bad => icon("cross"),
                         _ => html! {},
                     } }
-                    { words }
+                    { clauses(words) }
                 </strong>
             }
         </div>
     }
 }
 
-fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Html {
+/// Splits a verdict at its colon, so that a narrow window can show only the first clause.
+fn clauses(verdict: &str) -> Html {
+    let (first, rest) = verdict.split_at(verdict.find(':').unwrap_or(verdict.len()));
+    html! { <span>{ first }<span class="rest">{ rest }</span></span> }
+}
+
+fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Option<Html> {
     let declared = &panel.session.declared;
-    let Some(param) = declared.params.get(name) else { return html! {} };
+    let param = declared.params.get(name).filter(|param| param.applies(&declared.values))?;
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let (id, value) = (format!("key-{name}"), declared.values.get(name));
     let (least, most) = param.range_for(&declared.values);
     let control = match (param.kind, value) {
+        (Kind::Choice(words), _) if words == Switch::WORDS => switch(editor, value, &id),
         (Kind::Choice(words), _) => {
             let names = panel.session.storyboard().map_or(&[][..], |it| it.value_names);
             choice(editor, words, value, &id, names)
         }
-        (_, Value::Number(number)) if most - least <= STEPS_MAX => {
+        (_, Value::Number(number)) if most - least <= STEPS_MAX && !param.can_be_off => {
             let step = |by: i64, verb: &str, sign: &'static str| {
                 let (editor, next) = (editor.clone(), number + by);
+                let text = param.text(Value::Number(next));
                 html! {
                     <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
                         disabled={!(least..=most).contains(&next)}
-                        onclick={move |_: MouseEvent| editor.say(next.to_string())}>
+                        onclick={move |_: MouseEvent| editor.say(text.clone())}>
                         { sign }</button>
                 }
             };
             html! {
                 <span class="stepper">
                     { step(-1, "Decrease", "−") }
-                    <output id={id.clone()}>{ number }</output>
+                    <output id={id.clone()}>{ param.text(value) }</output>
                     { step(1, "Increase", "+") }
                 </span>
             }
         }
-        _ => {
-            let onchange = move |event: Event| {
-                editor.say(event.target_unchecked_into::<HtmlInputElement>().value());
-            };
-            html! { <input class="text" id={id.clone()} value={param.text(value)} {onchange} /> }
-        }
+        _ => amount(editor, value, &id),
     };
-    html! {
-        <span class="key-setting" title={param.about}>
+    Some(html! {
+        <span class="key-setting" key={name} title={param.about}>
             <label for={id.clone()}>{ label }</label>
             { control }
             <span class="hidden" id={format!("{id}-hint")}>{ param.about }</span>
+        </span>
+    })
+}
+
+/// A text field, with a slider if the range allows one and a switch if the amount can be off.
+fn amount(editor: Editor, value: Value, id: &str) -> Html {
+    let (param, typed) = (&editor.param, editor.clone());
+    let (least, most) = param.range_for(editor.values());
+    let onchange = move |event: Event| {
+        typed.say(event.target_unchecked_into::<HtmlInputElement>().value());
+    };
+    html! {
+        <span class="amount">
+            if param.can_be_off {
+                { off_switch(editor.clone(), value, id) }
+            }
+            if most.saturating_sub(least) <= STOPS_MAX {
+                { slider(editor.clone(), value, (least, most)) }
+            }
+            if value != Value::Off {
+                <input class="text" id={id.to_string()} value={param.text(value)} {onchange} />
+            }
         </span>
     }
 }

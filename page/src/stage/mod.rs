@@ -9,6 +9,7 @@ mod dial;
 mod disk;
 mod key_settings;
 mod partition_gesture;
+mod patch;
 mod scene;
 pub mod toolbar;
 mod verdict;

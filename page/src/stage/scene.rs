@@ -1,6 +1,7 @@
 //! A pattern's scene on the stage: scaled to fit, and ready to be clicked and cut.
 
-use super::animation::{Animation, Handle};
+use super::animation::Animation;
+use super::patch::Handle;
 use crate::widgets::gesture::{Phase, Wishes, use_hands};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};

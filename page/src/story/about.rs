@@ -2,7 +2,6 @@
 
 use crate::address::href;
 use crate::panel::Panel;
-use crate::story::experiments;
 use patternscope::lesson::{Preset, Shows, TradeOff};
 use yew::prelude::*;
 
@@ -16,7 +15,7 @@ pub fn about(panel: &Panel) -> Html {
     };
     let trade_off = |good: bool, trade: &TradeOff| {
         let see = claim(trade.claim).map(|preset| {
-            let href = href(&experiments::link(about.name, preset));
+            let href = href(&preset.opening(about.name));
             html! { <>{ " " }<a {href} aria-label={format!("See it: {}", preset.title)}>
             { "See it" }</a></> }
         });

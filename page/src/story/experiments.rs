@@ -1,4 +1,4 @@
-//! Experiments: prepared runs that each show one thing, a link each.
+//! Experiments: prepared runs that each show one thing. Three are suggested, and all are grouped.
 
 use super::about::about;
 use crate::address::href;
@@ -7,110 +7,114 @@ use patternscope::lesson::{Link, Preset, Shows};
 use patternscope::patterns::catalog;
 use yew::prelude::*;
 
-/// So many are offered at the end of a story.
-const BEST: usize = 4;
+/// Number of experiments that are suggested.
+const SUGGESTED: usize = 3;
 
-/// The link of an experiment.
-pub fn link(pattern: &str, preset: &Preset) -> Link {
-    Link::parse(&format!("{pattern}?{}", preset.link))
+fn is_current(panel: &Panel, preset: &Preset) -> bool {
+    panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
-/// The experiment that is shown, if it is one of them.
-pub(super) fn current(panel: &Panel) -> Option<&'static Preset> {
-    let declared = &panel.session.declared;
-    let here = panel.session.link.experiment();
-    let own = |preset: &&Preset| link(declared.about.name, preset).experiment() == here;
-    declared.presets.iter().find(own)
-}
-
-/// What this experiment is there to show, above the story: who came by its link sees no list.
-/// The default story is what it is, also where it shows a claim.
+/// The title of the current experiment and the text on what to watch, above its story.
 pub fn what_if(panel: &Panel) -> Html {
+    let Some(preset) = panel.session.experiment() else { return html! {} };
     let story = Link::of(panel.session.declared.about.name);
-    let told = current(panel).filter(|_| panel.session.link.experiment() != story);
-    let told = told.filter(|_| panel.session.chapter().is_none());
-    let Some(preset) = told else { return html! {} };
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
-            <p class="kind">{ "Experiment" }</p>
+            <p class="kind">{ "Experiment" }
+                <a href={href(&story)} data-test="default-story">{ "Back to the story" }</a></p>
             <h2>{ preset.title }</h2>
             <p data-test="watch">{ preset.watch }</p>
-            <p><a href={format!("#{story}")} data-test="default-story">{ "Back to the story" }</a>
-            </p>
         </section>
     }
 }
 
-fn item(panel: &Panel, preset: &'static Preset) -> Html {
-    let is_here = current(panel).is_some_and(|own| std::ptr::eq(own, preset));
-    let href = href(&link(panel.session.declared.about.name, preset));
+fn link(panel: &Panel, preset: &Preset) -> Html {
+    let href = href(&preset.opening(panel.session.declared.about.name));
     html! {
-        <li>
-            <a {href} data-test="preset" aria-current={is_here.then_some("true")}>
-                { preset.title }</a>
-        </li>
+        <a {href} data-test="preset" aria-current={is_current(panel, preset).then_some("true")}>
+            { preset.title }</a>
     }
 }
 
-/// The first few, for who has come to the end of the story.
-pub fn best(panel: &Panel) -> Html {
-    let own = current(panel);
-    let other = |preset: &&'static Preset| {
-        !preset.link.is_empty() && !own.is_some_and(|own| std::ptr::eq(own, *preset))
-    };
-    let all = panel.session.declared.presets.iter().filter(other).take(BEST);
-    html! { <ul class="links">{ for all.map(|preset| item(panel, preset)) }</ul> }
+fn list<'p>(panel: &Panel, presets: impl Iterator<Item = &'p Preset>) -> Html {
+    let item = |preset| html! { <li>{ link(panel, preset) }</li> };
+    html! { <ul class="links">{ for presets.map(item) }</ul> }
 }
 
-/// The experiments before the first topic, and the others under their headings.
-fn topics(panel: &Panel) -> (&'static [Preset], Vec<Html>) {
+/// Returns the experiments that the pattern suggests, followed by all others.
+fn ranked(panel: &Panel) -> Vec<&'static Preset> {
+    let session = &panel.session;
+    let ids = session.storyboard().map_or(&[][..], |storyboard| storyboard.suggested);
+    let lesson = catalog().get(session.declared.about.name);
+    let mut all: Vec<&Preset> = ids.iter().filter_map(|id| lesson?.experiment(id)).collect();
+    for preset in session.declared.presets.iter().filter(|preset| !preset.link.is_empty()) {
+        if !all.iter().any(|known| std::ptr::eq(*known, preset)) {
+            all.push(preset);
+        }
+    }
+    all
+}
+
+/// The experiments to try next, for the end of a story.
+pub fn best(panel: &Panel) -> Html {
+    let others = ranked(panel).into_iter().filter(|preset| !is_current(panel, preset));
+    list(panel, others.take(SUGGESTED))
+}
+
+/// A group of experiments, folded unless it holds the current one.
+fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
+    let open = presets.iter().any(|preset| is_current(panel, preset));
+    html! {
+        if !presets.is_empty() {
+            <details class="topic" {open}>
+                <summary><span data-test="topic">{ title }</span>
+                    <span class="soft">{ presets.len() }</span></summary>
+                if !hint.is_empty() {
+                    <p class="hint">{ hint }</p>
+                }
+                { list(panel, presets.iter().copied()) }
+            </details>
+        }
+    }
+}
+
+/// Every experiment under its topic. Those before the first topic are grouped by what they show.
+fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
     let (mut before, mut all) = (declared.presets, Vec::new());
-    let Some(lesson) = catalog().get(declared.about.name) else { return (before, all) };
+    let Some(lesson) = catalog().get(declared.about.name) else { return all };
     for topic in lesson.topics().iter().rev() {
         let first = lesson.experiment(topic.id).map(|preset| preset.title);
         let Some(at) = before.iter().position(|it| Some(it.title) == first) else { continue };
-        all.push(html! {
-            <>
-                <h3 data-test="topic">{ topic.title }</h3>
-                <p class="hint">{ topic.text }</p>
-                <ul class="links">{ for before[at..].iter().map(|it| item(panel, it)) }</ul>
-            </>
-        });
+        all.push(group(panel, topic.title, topic.text, &before[at..].iter().collect::<Vec<_>>()));
         before = &before[..at];
     }
+    let (broken, claims): (Vec<&Preset>, Vec<&Preset>) =
+        before.iter().partition(|preset| preset.shows == Shows::Mistake);
+    all.push(group(panel, "Broken rules", "", &broken));
+    all.push(group(panel, "What the pattern claims", "", &claims));
     all.reverse();
-    (before, all)
+    all
 }
 
-/// All of them, what the pattern claims first; and what the pattern is.
+/// The list of experiments, and a description of the pattern.
 pub fn experiments(panel: &Panel) -> Html {
-    let declared = &panel.session.declared;
-    let (plain, topics) = topics(panel);
-    let group = |title: &'static str, mistakes: bool| {
-        let of_group = |preset: &&Preset| (preset.shows == Shows::Mistake) == mistakes;
-        let all: Vec<&'static Preset> = plain.iter().filter(of_group).collect();
-        html! {
-            if !all.is_empty() {
-                <h3>{ title }</h3>
-                <ul class="links">{ for all.into_iter().map(|preset| item(panel, preset)) }</ul>
-            }
-        }
+    let story = Link::of(panel.session.declared.about.name);
+    let card = |preset: &Preset| {
+        html! { <li>{ link(panel, preset) }<p class="hint">{ preset.watch }</p></li> }
     };
-    let story = Link::of(declared.about.name);
     html! {
         <div class="column" data-test="presets">
-            <div class="telling">
-                <h2>{ "Experiments" }</h2>
-                <p>{ "Each is a run that shows one thing. Open one, and watch what is different." }
-                </p>
-            </div>
+            <div class="telling"><h2>{ "Experiments" }</h2></div>
             if panel.session.link.experiment() != story {
-                <p><a href={format!("#{story}")}>{ "Back to the story" }</a></p>
+                <p><a href={href(&story)}>{ "Back to the story" }</a></p>
             }
-            { group("What the pattern claims", false) }
-            { group("Broken rules", true) }
-            { for topics }
+            <h3>{ "Try these first" }</h3>
+            <ul class="suggested" data-test="suggested">
+                { for ranked(panel).into_iter().take(SUGGESTED).map(card) }
+            </ul>
+            <h3>{ "All experiments" }</h3>
+            { for groups(panel).into_iter() }
             { about(panel) }
         </div>
     }

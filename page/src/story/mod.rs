@@ -7,6 +7,7 @@ mod notices;
 pub mod question;
 mod worded;
 
+use crate::deferred::{Region, use_deferred};
 use crate::keys::listen_first;
 use crate::later::{Part, later};
 use crate::panel::{Panel, Stands, Steady};
@@ -29,6 +30,12 @@ const PROGRESS: f64 = 64.0;
 /// The column of the story; in free play the way back to it.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
+    let session = use_deferred(&panel.session, Region::Story);
+    html! { <Story {session} ..panel.clone() /> }
+}
+
+#[component]
+fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
     // A chapter's text answers the question, so it must not be scrolled away.
@@ -151,11 +158,19 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
     html! {
         <section class="telling" aria-label="The story so far">
             if page.parts.is_empty() && page.number == 0 {
-                <h2>{ about.scenario }</h2>
-                <p data-test="beat-text">{ about.idea }</p>
+                if let Some(experiment) = panel.session.experiment() {
+                    <p class="watch">{ experiment.watch }</p>
+                } else {
+                    <h2>{ about.scenario }</h2>
+                    <p data-test="beat-text">{ about.idea }</p>
+                }
             }
             { for page.parts.iter().map(part) }
             { for page.judged.iter().map(|one| question::judged(panel, one)) }
+            if let Some(result) = panel.session.experiment_result() {
+                <p class="experiment-result" data-test="experiment-result">
+                    <b>{ "Result: " }</b>{ result }</p>
+            }
             { notes(panel) }
             if let Some(asked) = &page.question {
                 { question::question(panel, asked) }
@@ -185,13 +200,15 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
         <div class="progress">
-            if session.storyboard().is_some() {
+            if session.storyboard().is_some() && session.experiment().is_none() {
                 { chapters::chapters(session, &bars) }
             }
             if session.chapter().is_none() {
                 { bars }
             }
-            <Parts ..panel.clone() />
+            if !stops.is_empty() {
+                <Parts ..panel.clone() />
+            }
         </div>
     }
 }

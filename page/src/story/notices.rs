@@ -1,7 +1,7 @@
 //! What has to be said about the link: what could not be used, whether the shared run came out
 //! again, and where a changed run departs from the one before. Calm, and never in the way.
 
-use super::experiments;
+use crate::address::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
 use patternscope::lesson::Link;
@@ -91,8 +91,8 @@ fn differs(panel: &Panel) -> Option<Html> {
         // Whoever has taken everything back has changed nothing.
         return None;
     }
-    if experiments::current(panel).is_some() {
-        // An experiment says itself what is different in it.
+    if panel.session.experiment().is_some() || panel.session.chapter().is_some() {
+        // An experiment or a chapter explains its own run.
         return None;
     }
     let body = match differs {
@@ -102,7 +102,15 @@ fn differs(panel: &Panel) -> Option<Html> {
         Some(_) => html! { "This run ends sooner than the one before." },
         None => html! { "The run is the same as before the change." },
     };
-    Some(notice(panel, "info", "differs", body))
+    let left = panel.session.left_chapter().filter(|_| panel.session.follows());
+    let way_back = left.map(|(index, chapter)| {
+        html! { <>
+            { " The story now follows your run. " }
+            <a href={href(&chapter.link(&link.pattern))} data-test="back-to-chapter">
+                { format!("Back to chapter {}", index + 1) }</a>
+        </> }
+    });
+    Some(notice(panel, "info", "differs", html! { <>{ body }{ for way_back }</> }))
 }
 
 /// Why the run ended, when that is not simply that nothing more can happen.

@@ -1,0 +1,183 @@
+//! The lines of a listing. Each is a component, so that an event redraws only those that change.
+
+use super::{is_hidden, is_optional};
+use crate::panel::Panel;
+use crate::panels::field::Editor;
+use crate::widgets::icon::icon;
+use patternscope::lesson::Kind;
+use patternscope::lesson::algorithm::{Line, Lit, Row, Token};
+use patternscope::session::{Action, Session};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The position of the run in the listing, computed once for all lines.
+pub struct Progress<'s> {
+    now: Option<&'s Line>,
+    handler: Vec<&'s Line>,
+    ran: Lit,
+}
+
+impl<'s> Progress<'s> {
+    pub fn of(session: &'s Session) -> Progress<'s> {
+        let (now, handler) = (session.line_now(), session.running_handler());
+        Progress { now, handler, ran: session.lit_so_far() }
+    }
+
+    /// Returns the parts of a line's look that depend on the moment.
+    pub fn look(&self, session: &Session, line: &Line) -> Look {
+        let owner = session.trace.algorithm.owner(line).unwrap_or(line);
+        Look {
+            state: self.state(session, line, owner),
+            is_running: self.handler.iter().any(|it| std::ptr::eq(*it, line)),
+            is_optional: is_hidden(session, owner),
+        }
+    }
+
+    /// Returns the class and the icon of a line, and its state for screen readers.
+    fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
+        let has_run = self.ran.contains(line);
+        let with_now = |now: &Line| has_run && now.line == line.line;
+        if line.is_replacement() {
+            ["instead", "", "runs in place of a rule that is off"]
+        } else if !session.is_on(line) && is_optional(session, owner) {
+            ["idle", "", "is not switched on"]
+        } else if !session.is_on(line) {
+            ["off", "cross", "is switched off"]
+        } else if self.now.is_some_and(|now| std::ptr::eq(now, line)) {
+            ["now", "right", "runs now"]
+        } else if self.now.is_some_and(with_now) {
+            ["with-now", "", "runs now"]
+        } else if has_run {
+            ["ran", "check", "has run"]
+        } else if line.is_named() {
+            ["", "", "has not run yet"]
+        } else {
+            // The engine does not report on this line.
+            ["", "", ""]
+        }
+    }
+}
+
+/// The parts of a line's look that depend on the moment.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub struct Look {
+    state: [&'static str; 3],
+    /// Whether it belongs to the running handler.
+    is_running: bool,
+    /// Whether it belongs to an optional rule that is not switched on.
+    is_optional: bool,
+}
+
+#[derive(Properties)]
+pub struct Props {
+    pub panel: Panel,
+    /// The index of the line's row.
+    pub row: usize,
+    pub look: Look,
+    /// Whether its purpose is being explained.
+    pub is_asked: bool,
+    /// Whether optional rules are shown.
+    pub shows_optional: bool,
+    /// Asks for the purpose of the line with this id.
+    pub explain: Callback<&'static str>,
+}
+
+/// The session matters only through its run, and through `look`.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        let plain = |it: &Props| (it.row, it.look, it.is_asked, it.shows_optional);
+        Rc::ptr_eq(&self.panel.session.trace, &other.panel.session.trace)
+            && plain(self) == plain(other)
+    }
+}
+
+/// A line: whether it has run, its number, its code, and its switch.
+#[component]
+pub fn Listed(props: &Props) -> Html {
+    let (panel, session) = (&props.panel, &props.panel.session);
+    let algorithm = &session.trace.algorithm;
+    let Row::Line(line) = &algorithm.rows[props.row] else { return html! {} };
+    let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
+    let explain = props.explain.reform(move |_: MouseEvent| id);
+    let hidden = props.look.is_optional && !props.shows_optional;
+    let on = session.is_on(line);
+    let words = line.words(&session.declared.params, &session.declared.values);
+    let [state, sign, word] = props.look.state;
+    let next = algorithm.rows.get(props.row + 1);
+    let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
+    let class = classes!(
+        "line",
+        state,
+        props.is_asked.then_some("asked"),
+        props.look.is_running.then_some("running"),
+        (line.depth == 0).then_some("first"),
+        (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
+    );
+    html! {
+        <li {class} data-test={line.is_named().then(|| format!("line-{id}"))} {hidden}
+            aria-current={(state == "now").then_some("step")}>
+            <span class="sign">{ icon(sign) }</span>
+            if line.rule.is_some() {
+                <button class="number" data-test={format!("why-{id}")} onclick={explain}
+                    aria-label={format!("What is line {} for?", line.number)}>{ &line.number }
+                </button>
+            } else {
+                <span class="number">{ &line.number }</span>
+            }
+            <span class="code" style={format!("--depth:{}", line.depth)}
+                title={owner.rule.map(|rule| rule.why)}>
+                { for line.tokens().into_iter().map(|it| token(panel, it)) }
+                if !word.is_empty() {
+                    <span class="hidden">{ format!(" (line {} {word})", line.number) }</span>
+                }
+            </span>
+            if line.rule.is_some() {
+                <input type="checkbox" role="switch" class="switch" checked={on}
+                    data-test={format!("switch-{}", line.id)}
+                    aria-label={format!("Line {}: {words}", line.number)}
+                    onchange={toggle(panel, line.id, !on)} />
+            }
+        </li>
+    }
+}
+
+fn token(panel: &Panel, token: Token<'_>) -> Html {
+    match token {
+        Token::Keyword(word) => html! { <span class="keyword">{ word }</span> },
+        Token::Comment(text) => html! { <span class="comment">{ text }</span> },
+        Token::Code(text) => html! { text },
+        Token::Param(name) => value(panel, name),
+    }
+}
+
+fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
+    let send = panel.send.clone();
+    Callback::from(move |_| send.emit(Action::Switch(line, on)))
+}
+
+/// A parameter in its line, to be changed there.
+fn value(panel: &Panel, name: &str) -> Html {
+    let declared = &panel.session.declared;
+    let Some(param) = declared.params.get(name) else { return html! {} };
+    let text = param.text(declared.values.get(param.name));
+    let (least, most) = param.range_for(&declared.values);
+    // A field for numbers would show nothing of "10%" or "off".
+    let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
+    let editor = Editor { panel: panel.clone(), param: param.clone() };
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        editor.say(input.value());
+    });
+    // What is typed takes the place of what is there.
+    let onfocus = Callback::from(|event: FocusEvent| {
+        event.target_unchecked_into::<HtmlInputElement>().select();
+    });
+    let kind = if is_number { "number" } else { "text" };
+    let bound = |bound: i64| is_number.then(|| bound.to_string());
+    html! {
+        <input type={kind} class="value" data-test={format!("value-{name}")} value={text.clone()}
+            min={bound(least)} max={bound(most)} aria-label={param.label} title={param.about}
+            style={format!("--signs:{}", text.chars().count())} {onchange} {onfocus} />
+    }
+}

@@ -1,0 +1,181 @@
+//! Keeps the SVG elements of a scene in step with its items.
+//!
+//! A transition changes a few attributes of a few shapes in every frame. Writing just those is
+//! several times cheaper than building and comparing a virtual DOM.
+
+use crate::address::window;
+use crate::widgets::gesture::write_target;
+use patternscope::draw::{Item, Rect, Shape, Subject};
+use patternscope::view::stage::element;
+use patternscope::view::{Target, number};
+use web_sys::Element;
+
+type Attributes = Vec<(&'static str, String)>;
+
+/// The presentation of a node or a message beyond its shapes.
+#[derive(Clone, PartialEq)]
+pub struct Handle {
+    pub target: Target,
+    /// Its CSS classes: its kind, its status, and whether it is selected or pointed at.
+    pub class: String,
+    /// Its tooltip, which is also its name for a screen reader.
+    pub label: String,
+}
+
+/// An element, with the attributes and the text that it was last given.
+struct Tag {
+    element: Element,
+    name: &'static str,
+    attributes: Attributes,
+    text: Option<String>,
+}
+
+impl Tag {
+    fn new(name: &'static str) -> Tag {
+        let document = window().document().expect("a page has a document");
+        let element = document.create_element_ns(Some("http://www.w3.org/2000/svg"), name);
+        Tag { element: element.expect("a valid name"), name, attributes: Vec::new(), text: None }
+    }
+
+    fn set(&mut self, attributes: Attributes, text: Option<&str>) {
+        for (name, _) in &self.attributes {
+            if attributes.iter().all(|(kept, _)| kept != name) {
+                let _ = self.element.remove_attribute(name);
+            }
+        }
+        for (name, value) in attributes.iter().filter(|new| !self.attributes.contains(new)) {
+            let _ = self.element.set_attribute(name, value);
+        }
+        self.attributes = attributes;
+        if self.text.as_deref() != text {
+            self.element.set_text_content(text);
+            self.text = text.map(str::to_string);
+        }
+    }
+}
+
+/// The `<g>` of an item: its tooltip and halo if it has a handle, its shapes, then its children.
+pub struct Group {
+    tag: Tag,
+    key: String,
+    /// The inputs of the group's own attributes, or `None` before they are first written.
+    look: Option<(Option<Subject>, f64, Option<Handle>)>,
+    /// The tooltip, the halo, and the bounds that the halo surrounds.
+    handle: Option<(Tag, Tag, Option<Rect>)>,
+    shapes: Vec<(Shape, Tag)>,
+    children: Vec<Group>,
+}
+
+/// Makes `groups`, which are the last children of `parent`, show `items`.
+pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles: &[Handle]) {
+    // Removing first leaves the other elements in place, and with them the keyboard focus.
+    groups.retain(|group| {
+        let stays = items.iter().any(|item| item.key == group.key);
+        if !stays {
+            group.tag.element.remove();
+        }
+        stays
+    });
+    for (index, item) in items.iter().enumerate() {
+        let found = groups[index..].iter().position(|group| group.key == item.key);
+        if found != Some(0) {
+            let group = found.map_or_else(|| Group::new(&item.key), |at| groups.remove(index + at));
+            let next = groups.get(index).map(|next| &*next.tag.element);
+            let _ = parent.insert_before(&group.tag.element, next);
+            groups.insert(index, group);
+        }
+        groups[index].show(item, handles);
+    }
+    groups.drain(items.len()..).for_each(|group| group.tag.element.remove());
+}
+
+impl Group {
+    fn new(key: &str) -> Group {
+        let (tag, shapes, children) = (Tag::new("g"), Vec::new(), Vec::new());
+        Group { tag, key: key.to_string(), look: None, handle: None, shapes, children }
+    }
+
+    fn show(&mut self, item: &Item, handles: &[Handle]) {
+        let target = match item.subject {
+            Some(Subject::Node(node)) => Some(Target::Node(node)),
+            Some(Subject::Message(id)) => Some(Target::Letter(id)),
+            Some(Subject::PartOf(_)) | None => None,
+        };
+        let handle = target.and_then(|target| handles.iter().find(|it| it.target == target));
+        let old =
+            self.look.as_ref().map(|(subject, opacity, it)| (*subject, *opacity, it.as_ref()));
+        if old != Some((item.subject, item.opacity, handle)) {
+            self.tag.set(group_attributes(item, handle), None);
+            self.look = Some((item.subject, item.opacity, handle.cloned()));
+        }
+        self.show_handle(item.bounds, handle);
+        self.show_shapes(&item.shapes);
+        if !(item.children.is_empty() && self.children.is_empty()) {
+            let children: Vec<&Item> = item.children.iter().collect();
+            sync(&self.tag.element, &mut self.children, &children, &[]);
+        }
+    }
+
+    fn show_handle(&mut self, bounds: Rect, handle: Option<&Handle>) {
+        let Some(handle) = handle else {
+            if let Some((title, halo, _)) = self.handle.take() {
+                title.element.remove();
+                halo.element.remove();
+            }
+            return;
+        };
+        let (title, halo, around) = self.handle.get_or_insert_with(|| {
+            let (title, halo) = (Tag::new("title"), Tag::new("rect"));
+            let _ = self.tag.element.prepend_with_node_2(&title.element, &halo.element);
+            (title, halo, None)
+        });
+        title.set(Vec::new(), Some(&handle.label));
+        if around.replace(bounds) != Some(bounds) {
+            let Rect { x, y, width, height } = bounds.grown(4.0);
+            let lengths = [("x", x), ("y", y), ("width", width), ("height", height), ("rx", 14.0)];
+            let lengths = lengths.map(|(name, length)| (name, number(length)));
+            halo.set([("class", "halo".to_string())].into_iter().chain(lengths).collect(), None);
+        }
+    }
+
+    fn show_shapes(&mut self, shapes: &[Shape]) {
+        let kept = shapes.len().min(self.shapes.len());
+        self.shapes.drain(kept..).for_each(|(_, tag)| tag.element.remove());
+        for (index, shape) in shapes.iter().enumerate() {
+            if self.shapes.get(index).is_some_and(|(old, _)| old == shape) {
+                continue;
+            }
+            let new = element(shape, &|color| ["var(", color.variable(), ")"].concat());
+            if index == self.shapes.len() {
+                let tag = Tag::new(new.tag);
+                let next = self.children.first().map(|child| &*child.tag.element);
+                let _ = self.tag.element.insert_before(&tag.element, next);
+                self.shapes.push((shape.clone(), tag));
+            }
+            let (old, tag) = &mut self.shapes[index];
+            if tag.name != new.tag {
+                let replaced = std::mem::replace(tag, Tag::new(new.tag));
+                let _ = replaced.element.replace_with_with_node_1(&tag.element);
+            }
+            tag.set(new.attributes, new.text);
+            old.clone_from(shape);
+        }
+    }
+}
+
+fn group_attributes(item: &Item, handle: Option<&Handle>) -> Attributes {
+    let target = item.subject.map(|subject| match subject {
+        Subject::Node(node) | Subject::PartOf(node) => write_target(Target::Node(node)),
+        Subject::Message(id) => write_target(Target::Letter(id)),
+    });
+    let is_button = matches!(item.subject, Some(Subject::Node(_)));
+    let all = [
+        ("class", handle.map(|handle| handle.class.clone())),
+        ("data-key", Some(item.key.clone())),
+        ("data-target", target.map(|target| target.to_string())),
+        ("opacity", item.opacity_attribute()),
+        ("role", is_button.then(|| "button".to_string())),
+        ("tabindex", is_button.then(|| "0".to_string())),
+    ];
+    all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+}

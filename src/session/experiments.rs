@@ -1,0 +1,130 @@
+//! Experiments: prepared runs that open at their own setup and do not repeat the story.
+
+use super::Session;
+use crate::lesson::trace::{NarratedPart, RecordKind, Source, Standing};
+use crate::lesson::{AnyLesson, Link, Preset, Trace};
+
+/// The value of `at` that stands for the moment at which an experiment's own part begins.
+pub(super) const SETUP: &str = "setup";
+
+impl Preset {
+    /// Returns the link that opens this experiment at its setup.
+    pub fn opening(&self, pattern: &str) -> Link {
+        let at = (!self.link.is_empty()).then(|| SETUP.to_string());
+        let link = Link::parse(&format!("{pattern}?{}", self.link));
+        Link { at: link.at.clone().or(at), ..link }
+    }
+}
+
+/// Returns the experiment whose run `link` asks for.
+pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
+    let is_asked = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
+    lesson.presets().iter().filter(|preset| !preset.link.is_empty()).find(is_asked)
+}
+
+/// Removes the parts of `trace` that `story` tells in the same words and with the same answer.
+pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
+    let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
+    let is_repeat = |part: &NarratedPart| {
+        story.beats.iter().filter(|told| told.at.is_some()).any(|told| {
+            let right = |part| answer(part).map(|(option, _)| option);
+            (told.name, &told.text, right(told)) == (part.name, &part.text, right(part))
+        })
+    };
+    // A part at the event that answers a question gives the reason for that answer.
+    let own = trace.beats.iter().filter(|part| !is_repeat(part));
+    let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
+    trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
+}
+
+impl Session {
+    /// Returns the experiment that this run belongs to. A chapter is not an experiment.
+    pub fn experiment(&self) -> Option<&'static Preset> {
+        self.experiment
+    }
+
+    /// Returns the result of an experiment in a sentence, once it has been played to its end.
+    pub fn experiment_result(&self) -> Option<String> {
+        self.experiment.filter(|_| self.cursor == self.trace.last())?;
+        let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
+        let broken = verdicts.filter(|it| matches!(it.standing, Standing::Broken(..)));
+        Some(match statements.most_important(broken) {
+            Some(verdict) => format!("{}.", statements.headline(verdict)),
+            None => "No guarantee was broken in this run.".to_string(),
+        })
+    }
+
+    /// Returns the last event before the first request or fault of the link. A link without any
+    /// begins before its first part. Either way, no broken guarantee is skipped.
+    pub(super) fn setup(&self) -> u32 {
+        let trace = &self.trace;
+        let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
+        let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
+        let first_act = own.filter_map(|act| act.event).filter(is_seen).min();
+        let first_part = || trace.beats.iter().filter_map(|part| part.at).min();
+        let first_break = (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty());
+        let first = first_act.or_else(first_part).into_iter().chain(first_break).min();
+        first.unwrap_or(0).saturating_sub(1).max(self.opening())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::patterns::catalog;
+    use crate::session::Action;
+
+    fn open(link: Link) -> Session {
+        Session::open(&catalog(), link).expect("a known pattern")
+    }
+
+    #[test]
+    fn suggested_experiments_open_before_anything_breaks_and_end_with_their_result() {
+        let mut skipped = 0;
+        for lesson in catalog().iter() {
+            let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
+            for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
+                let preset = lesson.experiment(id).expect("an experiment");
+                let session = open(preset.opening(name));
+                assert_eq!(session.experiment().map(|it| it.link), Some(preset.link));
+                assert_eq!(session.complaints().count(), 0, "{id}");
+                let past = &session.trace.records[..=session.cursor as usize];
+                assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
+                assert_eq!(session.experiment_result(), None, "{id}");
+                assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
+                assert_ne!(session.share().at.as_deref(), Some(SETUP), "{id}");
+                skipped += session.cursor;
+
+                let stored = open(Link { at: None, ..preset.opening(name) });
+                assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
+                let mut again = lesson.run(&stored.link);
+                drop_repeats(&mut again, &story);
+                assert_eq!(stored.trace.beats.len(), again.beats.len(), "{id}");
+            }
+        }
+        assert!(skipped > 100, "{skipped} events");
+    }
+
+    #[test]
+    fn only_the_parts_that_differ_from_the_story_are_kept() {
+        let lesson = catalog().get("quorum").expect("a pattern");
+        let (story, link) =
+            (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
+        let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
+        drop_repeats(&mut same, &story);
+        assert!(same.beats.iter().all(|part| part.at.is_none()));
+        let all = other.beats.len();
+        drop_repeats(&mut other, &story);
+        assert!((1..all).contains(&other.beats.len()), "{} of {all}", other.beats.len());
+    }
+
+    #[test]
+    fn a_changed_chapter_is_remembered_until_another_run_is_opened() {
+        let catalog = catalog();
+        let crash = |session: &Session| session.update(&catalog, Action::AddAct("crash.B".into()));
+        let changed = crash(&open(Link::parse("quorum?at=10")));
+        assert_eq!(changed.left_chapter().map(|(index, _)| index), Some(1));
+        assert_eq!(crash(&changed).left_chapter().map(|(index, _)| index), Some(1));
+        assert!(changed.update(&catalog, Action::Reset).left_chapter().is_none());
+    }
+}

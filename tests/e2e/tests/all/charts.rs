@@ -11,6 +11,7 @@ const LEVEL: &str = "[data-test=level-phi]";
 /// The page on a desk.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
+    page.click("[data-test=diagram-large]");
     page.wait_for("[data-test=diagram] .event");
     page
 }

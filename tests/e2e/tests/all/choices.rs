@@ -207,8 +207,12 @@ fn fields_and_frames_keep_their_own_history() {
 #[test]
 fn the_plan_says_what_the_answer_is_and_shows_its_rows() {
     let page = open("#/federated-query");
+    page.wait_for("[data-test=algorithm] .line");
+    panels::open(&page, "tree");
+    page.wait_for("[data-test=tree]");
     assert_eq!(page.count("[data-test=tree-result]"), 0, "nothing is asked yet");
     page.visit("#/federated-query?at=34");
+    panels::open(&page, "tree");
     page.click("[data-test=tree-result]");
     page.wait_text("[data-test=detail] thead", "symbol");
     page.wait_count("[data-test=detail] tbody tr", 7);

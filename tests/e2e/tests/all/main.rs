@@ -9,6 +9,7 @@ mod chunks;
 mod clocks;
 mod commit;
 mod devices;
+mod everywhere;
 mod exercises;
 mod film;
 mod guide;

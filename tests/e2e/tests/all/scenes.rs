@@ -3,8 +3,17 @@
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
-/// The patterns that draw a scene.
-const SCENIC: [&str; 3] = ["vector-clock", "two-phase-commit", "quorum"];
+/// Each pattern with an event of its second chapter at which a question is asked.
+const QUESTIONS: [(&str, u32); 8] = [
+    ("vector-clock", 3),
+    ("version-vector", 0),
+    ("failure-detector", 0),
+    ("lease", 27),
+    ("quorum", 12),
+    ("state-machine-replication", 0),
+    ("two-phase-commit", 7),
+    ("federated-query", 0),
+];
 
 /// Returns the height of the scene's smallest text, in CSS pixels.
 fn smallest_text(page: &Page) -> f64 {
@@ -81,12 +90,12 @@ fn the_settings_above_the_scene_change_the_run_and_its_verdict() {
 #[test]
 fn scene_text_is_readable_and_answers_are_in_sight_in_every_window() {
     let page = Page::open("#/");
-    let questions = ["vector-clock?at=3", "two-phase-commit?at=7", "quorum?at=12"];
-    for (width, height) in [(1440, 790), (1366, 650), (1280, 720), (390, 750)] {
-        page.set_viewport(width, height);
-        for link in questions {
-            page.visit(&format!("#/{link}"));
-            let place = format!("{link} at {width}×{height}");
+    for (pattern, event) in QUESTIONS {
+        page.visit(&format!("#/{pattern}?at={event}"));
+        page.wait_for(".option");
+        for (width, height) in [(1440, 790), (1366, 650), (1280, 720), (390, 750)] {
+            page.set_viewport(width, height);
+            let place = format!("{pattern} at {width}×{height}");
             assert!(smallest_text(&page) >= 12.99, "{place}: {}", smallest_text(&page));
             assert_eq!(out_of_sight(&page, ".option"), json!([]), "{place}");
         }
@@ -133,13 +142,13 @@ fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
 #[test]
 fn every_scene_has_a_sentence_for_screen_readers_and_passes_axe() {
     let page = Page::open("#/");
-    for scheme in [ColorScheme::Light, ColorScheme::Dark] {
-        page.set_color_scheme(scheme);
-        for pattern in SCENIC {
-            page.visit(&format!("#/{pattern}?at=10"));
-            page.wait_for("[data-test=stage] .node");
-            let label = page.attr(".scene", "aria-label").unwrap_or_default();
-            assert!(label.len() > 40 && label.ends_with(['.', '!', '?']), "{label}");
+    for (pattern, event) in QUESTIONS {
+        page.visit(&format!("#/{pattern}?at={event}"));
+        page.wait_for("[data-test=stage] .node");
+        let label = page.attr(".scene", "aria-label").unwrap_or_default();
+        assert!(label.len() > 40 && label.ends_with(['.', '!', '?']), "{label}");
+        for scheme in [ColorScheme::Light, ColorScheme::Dark] {
+            page.set_color_scheme(scheme);
             assert_eq!(page.axe(), Vec::<String>::new(), "{pattern}, {scheme:?}");
         }
     }

@@ -38,7 +38,7 @@ mod tests;
 mod text;
 mod verdicts;
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::Choice;
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
@@ -372,6 +372,10 @@ impl Lesson for Quorum {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -50,7 +50,7 @@ mod text;
 mod transit;
 mod verdicts;
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
@@ -369,6 +369,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

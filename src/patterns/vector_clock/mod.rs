@@ -36,7 +36,7 @@ mod text;
 mod thread;
 mod verdicts;
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::statement::Statements;
@@ -328,6 +328,10 @@ impl Lesson for VectorClocks {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

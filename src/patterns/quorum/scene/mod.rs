@@ -8,6 +8,7 @@ mod clinic;
 mod ground;
 mod layout;
 mod messages;
+mod poster;
 mod requests;
 mod seat;
 
@@ -18,6 +19,7 @@ use crate::draw::{Color, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
+pub(super) use poster::poster;
 use requests::Requests;
 
 /// Cue: show no quorums, because they have not been introduced.

@@ -6,6 +6,7 @@ mod coordinator;
 mod customer;
 mod layout;
 mod log;
+mod poster;
 mod remedies;
 mod total;
 
@@ -18,6 +19,7 @@ use crate::draw::{Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
+pub(super) use poster::poster;
 
 /// Cue: the idle coordinator states the goal of the protocol.
 pub(super) const GOAL: &str = "goal";

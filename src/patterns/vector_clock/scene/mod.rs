@@ -9,6 +9,7 @@ mod compare;
 mod layout;
 mod merge;
 mod phone;
+mod poster;
 mod seen;
 mod server;
 #[cfg(test)]
@@ -27,6 +28,7 @@ use crate::lesson::Shot;
 use crate::sim::{NodeId, Status, World};
 use clicks::Click;
 use layout::Layout;
+pub(super) use poster::poster;
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {

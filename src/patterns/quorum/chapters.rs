@@ -21,7 +21,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::node("Clinic D", Color::Ink, "D"),
         Word::node("Clinic E", Color::Ink, "E"),
     ],
-    suggested: &[],
+    suggested: &["last-writer-wins", "sloppy", "hint"],
 };
 
 const CLINICS: &[&str] = &["clinic-A", "clinic-B", "clinic-C", "clinic-D", "clinic-E"];

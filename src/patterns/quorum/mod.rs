@@ -46,8 +46,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
-    Look, Metric, Milestone, Moment, Outline, Param, Params, Phrases, Preset, Run, Study, Sweep,
-    Switch, Theory, Tone, Value, Values, choice,
+    Look, Metric, Milestone, Moment, Outline, Param, Params, Phrase, Phrases, Preset, Run, Study,
+    Sweep, Switch, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -325,6 +325,10 @@ impl Lesson for Quorum {
 
     fn presets() -> &'static [Preset] {
         PRESETS
+    }
+
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
     }
 
     fn study() -> Study {

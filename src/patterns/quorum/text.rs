@@ -241,6 +241,29 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
+/// Headings among the experiments, each with the id of its first one.
+pub(super) const TOPICS: &[Phrase] = &[
+    phrase(
+        "two-down",
+        "Choosing R and W",
+        "The quorum sizes decide which outages and stale reads are possible.",
+    ),
+    phrase("read-repair", "Repairing old copies", "A clinic that missed a write has to catch up."),
+    phrase(
+        "wait-for-all",
+        "The price of waiting",
+        "Fewer replies come sooner, but they guarantee less.",
+    ),
+    phrase("last-writer-wins", "Conflicting writes", "Two doctors change the same chart."),
+    phrase(
+        "new-then-old",
+        "Reads that go back in time",
+        "Overlapping quorums alone do not act like one copy.",
+    ),
+    phrase("hint", "Hinted handoff", "One clinic keeps a write for another until it is back."),
+    phrase("count-once", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
+];
+
 // The story: a title, and what it takes when the part did not come. Without that the part is listed
 // only in runs in which it comes.
 

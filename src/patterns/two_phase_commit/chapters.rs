@@ -32,7 +32,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("$4,000", Color::Bad),
         Word::new("$5,000", Color::Answer),
     ],
-    suggested: &[],
+    suggested: &["one-told", "three-phase-split", "saga-turns-back"],
 };
 
 const BANKS: &[&str] = &["bank-1", "bank-2"];

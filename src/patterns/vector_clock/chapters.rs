@@ -29,7 +29,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("3 likes", Color::Answer),
         Word::new("counts it twice", Color::Bad),
     ],
-    suggested: &[],
+    suggested: &["wrong-clock", "split", "reply-waits"],
 };
 
 const SERVERS: &[&str] = &["server-1", "server-2"];

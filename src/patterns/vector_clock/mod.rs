@@ -43,8 +43,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
-    Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run, Study, Sweep,
-    Tone, Value, Values, choice,
+    Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Study,
+    Sweep, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -283,6 +283,10 @@ impl Lesson for VectorClocks {
 
     fn presets() -> &'static [Preset] {
         PRESETS
+    }
+
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
     }
 
     fn study() -> Study {

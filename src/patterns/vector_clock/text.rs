@@ -223,6 +223,23 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
+/// Headings among the experiments, each with the id of its first one.
+pub(super) const TOPICS: &[Phrase] = &[
+    phrase(
+        "concurrent",
+        "Concurrent likes",
+        "Servers count on their own and then exchange their copies.",
+    ),
+    phrase(
+        "last-writer-wins",
+        "Ways to merge",
+        "The clocks find a conflict, and the merge decides the count.",
+    ),
+    phrase("split", "An unreliable network", "Messages are lost, late, repeated or out of order."),
+    phrase("new-entry", "Lost disks and long clocks", "Every server needs an entry of its own."),
+    phrase("by-entry", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
+];
+
 // The story: a title, and what it takes when the part did not come. Without that the part is listed
 // only in runs in which it comes.
 

@@ -340,11 +340,38 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
 ];
 
 /// Headings among the experiments, each with the id of its first one.
-pub const TOPICS: &[Phrase] = &[
+pub(super) const TOPICS: &[Phrase] = &[
+    phrase("both-yes", "All or nothing", "A transfer changes every account or none."),
+    phrase("node-crashes", "Crashes", "The logs decide what happens after a crash at any step."),
+    phrase(
+        "lost-vote",
+        "Lost messages and locks",
+        "Timeouts, retries and locks keep a transfer safe.",
+    ),
+    phrase(
+        "peer-knows",
+        "Deciding without the coordinator",
+        "Nodes in doubt ask each other, or use three-phase commit.",
+    ),
+    phrase(
+        "six-nodes",
+        "What a commit costs",
+        "Every transfer takes messages, disk writes and time under lock.",
+    ),
+    phrase(
+        "log-then-vote",
+        "Broken rules",
+        "Each run leaves out one rule, to show why it is needed.",
+    ),
     phrase(
         "saga-turns-back",
         "Sagas",
         "Each step is committed at once, and compensations undo it.",
+    ),
+    phrase(
+        "saga-audit",
+        "The risks of a saga",
+        "Without locks, others see a transfer that is half done.",
     ),
     phrase(
         "three-coordinators",

@@ -1,6 +1,7 @@
 //! The page names messages in the field's words, and exports keep the released labels.
 
 use patternscope::lesson::document::Document;
+use patternscope::lesson::trace::Standing;
 use patternscope::lesson::{Link, Trace};
 use patternscope::patterns::catalog;
 
@@ -40,15 +41,24 @@ fn is_code(word: &str) -> bool {
 }
 
 #[test]
-fn no_event_line_or_title_has_a_code() {
+fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
     let catalog = catalog();
     for name in ["two-phase-commit", "quorum", "vector-clock"] {
         let lesson = catalog.get(name).expect("a pattern of the catalog");
         for preset in lesson.presets() {
             let trace = lesson.run_within(&Link::parse(&format!("{name}?{}", preset.link)), 150);
             let notes = trace.records.iter().flat_map(|record| &record.notes);
+            let reasons = trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
+                Standing::Broken(_, why) | Standing::Unjudged(why) => Some(why.as_str()),
+                _ => None,
+            });
+            let chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
             let texts = (trace.records.iter().map(|record| record.text.as_str()))
                 .chain(notes.map(|note| note.text.as_str()))
+                .chain(trace.beats.iter().map(|part| part.text.as_str()))
+                .chain(reasons)
+                .chain(trace.bars.iter().map(|bar| bar.what.words.as_str()))
+                .chain(chips.map(|(words, _)| words.as_str()))
                 .chain(trace.letters.iter().map(|message| trace.message_title(message)));
             for text in texts {
                 assert!(!text.split(|c: char| !c.is_alphanumeric()).any(is_code), "{text}");

@@ -4,7 +4,7 @@ use super::coordinator::{Op, Phase};
 use super::guarantees::owed;
 use super::record::{Copy, Version, letter};
 use super::replica::Clinic;
-use super::text::card as words;
+use super::text::{self, card as words};
 use super::{Line, Quorum};
 use crate::lesson::{Card, Durability, Look, Outline, Row, Tone};
 use crate::sim::{NodeId, Status, World};
@@ -25,7 +25,11 @@ pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (St
         };
     }
     let tone = if is_stale(quorum, world, node) { Tone::Warn } else { Tone::Good };
-    (clinic.copy.to_string(), tone)
+    let is_ambiguous = |version: Version| {
+        let mut written = world.history().entries().filter_map(|(_, entry)| entry.version);
+        written.any(|other| other.counter == version.counter && other.clinic != version.clinic)
+    };
+    (text::badge(&clinic.copy, is_ambiguous), tone)
 }
 
 fn waits(quorum: &Quorum, op: &Op) -> Option<String> {

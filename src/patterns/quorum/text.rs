@@ -365,10 +365,9 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
         _ => format!("waits for W = {}", many(acks, "acknowledgement")),
     };
     format!(
-        "A doctor at {0} records “{value}”. The new version is {version}: number {1}, from {0}. \
-         The clinic sends it to {2} and {wait}.",
+        "A doctor at {0} records “{value}” as version {1}. The clinic sends it to {2} and {wait}.",
         clinic(who),
-        version.counter,
+        number(version),
         many(to, "clinic")
     )
 }
@@ -381,6 +380,7 @@ pub(super) fn confirmed(
     lack: usize,
     late: Option<NodeId>,
 ) -> String {
+    let version = number(version);
     let late = late
         .map_or(String::new(), |to| format!(", and a write to {} is still on its way", clinic(to)));
     let told = match acks {
@@ -423,7 +423,7 @@ pub(super) fn write_fails(had: u16, needs: u16, sent: bool) -> String {
 
 /// `copy` is what the clinic has after its restart, `saved` whether that was on its disk.
 pub(super) fn restart(who: NodeId, copy: &Copy, saved: bool) -> String {
-    let who = clinic(who);
+    let (who, copy) = (clinic(who), contents(copy));
     match saved {
         true => format!(
             "{who} is back with the version on its disk, {copy}. It cannot know yet whether it has \
@@ -435,7 +435,7 @@ pub(super) fn restart(who: NodeId, copy: &Copy, saved: bool) -> String {
 
 /// `own` is the copy of the clinic itself; a stand-in has none.
 pub(super) fn read(quorum: &Quorum, who: NodeId, own: Option<&Copy>) -> String {
-    let own = match (own, quorum.n) {
+    let own = match (own.map(contents), quorum.n) {
         (Some(own), 1) => format!(", which has the only copy, {own}. The clinic"),
         (Some(own), _) => {
             format!(", whose own copy is {own}. It cannot know whether that is up to date, so it")
@@ -477,7 +477,7 @@ pub(super) fn answer(
     miss: Option<Miss>,
     a_clock_was_wrong: bool,
 ) -> String {
-    let sees = format!("The doctor sees {copy}: “{}”.", copy.value());
+    let sees = format!("The doctor sees {}.", seen(copy));
     match miss {
         None => format!("{sees} {}", up_to_date(quorum, a_clock_was_wrong)),
         Some(miss) => format!(
@@ -573,14 +573,14 @@ pub(super) fn at_once(
         None => "Set Conflict to siblings to keep concurrent versions.".to_string(),
     };
     format!(
-        "“{}” ({}) was confirmed, but {have} of {} {} “{}” ({}) in its place. Neither write was \
-         confirmed before the other began, and a clinic keeps only the newer version. {then}",
+        "“{}” ({}) was confirmed, but {have} of {} {} “{}” ({}) in its place. The writes \
+         overlapped in time, and a clinic keeps only the newer version. {then}",
         lost.0,
-        lost.1,
+        origin(lost.1),
         many(n, "clinic"),
         if have == 1 { "has" } else { "have" },
         kept.0,
-        kept.1
+        origin(kept.1)
     )
 }
 
@@ -589,12 +589,16 @@ pub(super) fn clocks(last: Wrote<'_>, earlier: Wrote<'_>) -> String {
         "“{}” ({}) was written later than “{}” ({}), but the earlier one wins. A clinic keeps the \
          version with the latest time, and a clock was wrong. A write that first asks for the \
          highest version needs no clock.",
-        last.0, last.1, earlier.0, earlier.1
+        last.0,
+        origin(last.1),
+        earlier.0,
+        origin(earlier.1)
     )
 }
 
 /// `reader` is who found the stale copy of `owner`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
+    let (had, newest) = (contents(had), contents(newest));
     let place = if reader == owner { ", where the doctor reads," } else { "" };
     format!(
         "The read has found an old copy: {}{place} answered with {had}. So {newest} is sent to \
@@ -604,9 +608,10 @@ pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -
 }
 
 pub(super) fn converged(n: u16, copy: &Copy) -> String {
+    let copy = contents(copy);
     match n {
-        1 => format!("The only copy is now at {copy}."),
-        _ => format!("All {n} copies are now at {copy}."),
+        1 => format!("The only copy now holds {copy}."),
+        _ => format!("All {n} copies now hold {copy}."),
     }
 }
 
@@ -687,6 +692,32 @@ fn contents(copy: &Copy) -> String {
     }
     let one = |item: &Item| format!("“{}” ({})", item.value, number(item.version));
     listed(&copy.items().iter().map(one).collect::<Vec<_>>())
+}
+
+/// Returns the chart as a doctor reads it.
+fn seen(copy: &Copy) -> String {
+    if *copy == Copy::default() { "no allergies (v1)".to_string() } else { contents(copy) }
+}
+
+/// Returns "v2 from Clinic A", for texts that compare versions with the same number.
+fn origin(version: Version) -> String {
+    match version.clinic {
+        0 => number(version),
+        writer => format!("{} from {}", number(version), clinic(NodeId(writer - 1))),
+    }
+}
+
+/// Returns the [`origin`] of each sibling.
+fn origins(copy: &Copy) -> String {
+    listed(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
+}
+
+/// Returns a clinic's chip on the diagram. It names the writer if `is_ambiguous` says so.
+pub(super) fn badge(copy: &Copy, is_ambiguous: impl Fn(Version) -> bool) -> String {
+    match copy.items() {
+        [one] if is_ambiguous(one.version) => origin(one.version),
+        _ => numbers(copy),
+    }
 }
 
 /// Returns the name of a message on the page.
@@ -829,9 +860,7 @@ impl fmt::Display for Note {
                 number(*version)
             ),
             Note::Answered { copy, last, needs, .. } => {
-                let is_blank = *copy == Copy::default();
-                let sees = if is_blank { "no allergies (v1)".to_string() } else { contents(copy) };
-                let last = clinic(*last);
+                let (sees, last) = (seen(copy), clinic(*last));
                 write!(f, "The reply of {last} is number {needs}, so the doctor sees {sees}.")
             }
             Note::Refused { ask, had, needs, sent, .. } => {
@@ -944,7 +973,7 @@ pub(super) mod unless {
 
 /// Why a guarantee is broken.
 pub(super) mod broken {
-    use super::{Copy, NodeId, Time, Version, clinic};
+    use super::{Copy, NodeId, Time, Version, clinic, origin, origins};
 
     /// A read: where and when it began.
     pub type Read = (NodeId, Time);
@@ -954,15 +983,18 @@ pub(super) mod broken {
     }
 
     pub fn fresh(by: Read, copy: &Copy, missed: Version, by_clocks: bool) -> String {
+        let (copy, missed) = (origins(copy), origin(missed));
         let later = if by_clocks { " and written later" } else { "" };
         format!("{} returned {copy}, although {missed} was confirmed before{later}", read(by))
     }
 
     pub fn newest(by: Read, copy: &Copy, newest: &Copy) -> String {
+        let (copy, newest) = (origins(copy), origins(newest));
         format!("{} returned {copy}, although one answer had {newest}", read(by))
     }
 
     pub fn durable(version: Version, holders: usize, w: u16) -> String {
+        let version = origin(version);
         match holders {
             0 => format!("no clinic has the confirmed write {version}, although W = {w}"),
             1 => format!("only 1 clinic has the confirmed write {version}, although W = {w}"),
@@ -973,7 +1005,8 @@ pub(super) mod broken {
     }
 
     pub fn converged(a: NodeId, mine: &Copy, b: NodeId, theirs: &Copy) -> String {
-        format!("{} has {mine} and {} has {theirs}", clinic(a), clinic(b))
+        let (mine, theirs) = (origins(mine), origins(theirs));
+        format!("{} has {mine}, but {} has {theirs}", clinic(a), clinic(b))
     }
 
     pub fn answered((at, asked): Read) -> String {
@@ -990,8 +1023,8 @@ pub(super) mod broken {
         to: Option<Time>,
     ) -> String {
         let what = match (saw, wrote) {
-            (Some(copy), _) => format!("a read that saw {copy}"),
-            (_, Some(version)) => format!("the write of {version}"),
+            (Some(copy), _) => format!("a read that saw {}", origins(copy)),
+            (_, Some(version)) => format!("the write of {}", origin(version)),
             (None, None) => "an operation".to_string(),
         };
         match to {

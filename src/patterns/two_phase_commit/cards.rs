@@ -8,6 +8,7 @@ use super::nodes::Node;
 use super::participant::{Bank, Hold, Since, Stage};
 use super::record::{Decision, Log, Record, Tx, Writing, money};
 use super::replicas::Backup;
+use super::text::Names;
 use super::text::card as words;
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
 use crate::sim::sorted::SortedMap;
@@ -22,15 +23,16 @@ pub(super) fn badge(
     world: &World<TwoPhaseCommit>,
     id: NodeId,
 ) -> (String, Tone) {
+    let names = Names::Words(lesson, world.history());
     match world.node(id) {
         // What it was doing is gone with its memory.
         Node::Desk(_) if world.slot(id).status == Status::Down => (String::new(), Tone::Plain),
-        Node::Desk(desk) => desk_badge(desk),
+        Node::Desk(desk) => desk_badge(desk, names),
         Node::Backup(backup) => {
             let last = backup.log.records().filter(|record| record.decision().is_some()).last();
             match last {
-                Some(Record::Commit { tx }) => (words::commit(*tx), Tone::Good),
-                Some(record) => (words::abort(record.tx()), Tone::Bad),
+                Some(Record::Commit { tx }) => (names.state(*tx, words::COMMIT), Tone::Good),
+                Some(record) => (names.state(record.tx(), words::ABORT), Tone::Bad),
                 None => (String::new(), Tone::Plain),
             }
         }
@@ -46,15 +48,17 @@ pub(super) fn badge(
     }
 }
 
-fn desk_badge(desk: &Desk) -> (String, Tone) {
+fn desk_badge(desk: &Desk, names: Names<'_>) -> (String, Tone) {
     let Some((tx, deal)) = desk.deals.iter().next_back() else {
         return (String::new(), Tone::Plain);
     };
     match deal.phase {
-        Phase::Telling(Decision::Commit) | Phase::Releasing => (words::commit(*tx), Tone::Good),
-        Phase::Undoing(_) => (words::undo(*tx), Tone::Warn),
-        Phase::Telling(Decision::Abort) => (words::abort(*tx), Tone::Bad),
-        _ => (words::open(*tx), Tone::Active),
+        Phase::Telling(Decision::Commit) | Phase::Releasing => {
+            (names.state(*tx, words::COMMIT), Tone::Good)
+        }
+        Phase::Undoing(_) => (names.state(*tx, words::UNDO), Tone::Warn),
+        Phase::Telling(Decision::Abort) => (names.state(*tx, words::ABORT), Tone::Bad),
+        _ => (names.state(*tx, words::OPEN), Tone::Active),
     }
 }
 
@@ -66,14 +70,17 @@ pub(super) fn lasting(
 ) -> Vec<Lasting> {
     let Node::Bank(_) = world.node(id) else { return Vec::new() };
     let bank = view(lesson, world, id);
+    let names = Names::Words(lesson, world.history());
     let bound = bank.held.iter().filter(|(_, hold)| hold.stage != Stage::Preparing);
     let bound = bound.map(|(tx, hold)| match hold.in_doubt() {
-        true => Lasting::new(words::in_doubt(*tx), Tone::Warn),
-        false => Lasting::new(words::ready(*tx), Tone::Active),
+        true => Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn),
+        false => Lasting::new(names.state(*tx, words::READY), Tone::Active),
     });
-    let waits = bank.queue.keys().map(|tx| Lasting::new(words::waits(*tx), Tone::Active));
+    let waits =
+        bank.queue.keys().map(|tx| Lasting::new(words::waits(&names.numbered(*tx)), Tone::Active));
     let pending = lesson.pending(&bank);
-    let pending = pending.keys().map(|tx| Lasting::new(words::is_pending(*tx), Tone::Active));
+    let pending =
+        pending.keys().map(|tx| Lasting::new(names.state(*tx, words::IS_PENDING), Tone::Active));
     bound.chain(waits).chain(pending).collect()
 }
 

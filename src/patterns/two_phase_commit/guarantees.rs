@@ -10,7 +10,7 @@ use super::nodes::COORDINATOR;
 use super::participant::{Bank, Since};
 use super::record::{Changes, Decision, Record, Task, Tx};
 use super::replicas::is_chosen;
-use super::text::{broken, check, open, unless};
+use super::text::{broken, check, named, open, unless};
 use super::{TwoPhaseCommit, Variant};
 use crate::lesson::{Bounds, Check, Mail, Timers};
 use crate::patterns::kit::guarantees::guarantee;
@@ -109,36 +109,38 @@ fn never_blocked(lesson: &TwoPhaseCommit) -> Held {
     }
 }
 
-fn agree(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     for (tx, deed) in world.history().deeds() {
         let first = |wanted| deed.decisions.iter().find(|(_, decision)| **decision == wanted);
         if let (Some((one, _)), Some((other, _))) =
             (first(Decision::Commit), first(Decision::Abort))
         {
-            return Err(broken::agreement(tx, *one, *other));
+            return Err(broken::agreement(&named(lesson, world, tx), *one, *other));
         }
     }
     Ok(())
 }
 
-fn unanimous(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     for (tx, deed) in world.history().deeds() {
         let commits = deed.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
         let Some((who, _)) = commits else { continue };
         let lacks = |id: &&NodeId| deed.votes.get(*id) != Some(&Vote::Yes);
         if let Some(missing) = deed.changes.keys().find(lacks) {
-            return Err(broken::unanimity(tx, *who, *missing));
+            return Err(broken::unanimity(&named(lesson, world, tx), *who, *missing));
         }
     }
     Ok(())
 }
 
-fn grounded(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
-    world.history().groundless_abort().map_or(Ok(()), |abort| Err(broken::grounded(abort)))
+fn grounded(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+    let Some(abort) = world.history().groundless_abort() else { return Ok(()) };
+    Err(broken::grounded(abort, &named(lesson, world, abort.tx)))
 }
 
-fn stable(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
-    world.history().changed().map_or(Ok(()), |changed| Err(broken::stability(changed)))
+fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+    let Some(changed) = world.history().changed() else { return Ok(()) };
+    Err(broken::stability(changed, &named(lesson, world, changed.tx)))
 }
 
 /// A participant as its disk and, unless it is down, its memory know it.
@@ -260,7 +262,7 @@ fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &Deed)>
 fn whole(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     for (tx, deed) in transfers(world).filter(|(_, deed)| deed.ended.is_some()) {
         if let Some((one, other)) = halves(lesson, world, (tx, deed)) {
-            return Err(broken::atomic(tx, one, other));
+            return Err(broken::atomic(&named(lesson, world, tx), one, other));
         }
     }
     Ok(())
@@ -269,7 +271,7 @@ fn whole(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
 /// Whether a run ends before it is known if all steps of a transfer will be done, or none.
 fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     match transfers(world).find(|transfer| halves(lesson, world, *transfer).is_some()) {
-        Some((tx, _)) => Err(open::half_done(tx)),
+        Some((tx, _)) => Err(open::half_done(&named(lesson, world, tx))),
         None => Ok(()),
     }
 }
@@ -277,7 +279,7 @@ fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> 
 /// Money on its way is not lost, but no account has it either.
 fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     match on_its_way(lesson, world).first() {
-        Some((tx, amount)) => Err(open::on_its_way(*tx, *amount)),
+        Some((tx, amount)) => Err(open::on_its_way(&named(lesson, world, *tx), *amount)),
         // Only a message in flight keeps a wrong sum from being reported as a violation.
         None => conserved(lesson, world).map_err(|_| open::IN_A_MESSAGE.to_string()),
     }
@@ -287,12 +289,12 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
 fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     for transfer in transfers(world) {
         if let Some((one, other)) = halves(lesson, world, transfer) {
-            return Err(broken::half_done(transfer.0, one, other));
+            return Err(broken::half_done(&named(lesson, world, transfer.0), one, other));
         }
     }
     for (id, bank) in views(lesson, world) {
         if let Some((tx, amount)) = lesson.pending(&bank).iter().next() {
-            return Err(broken::pending(*tx, id, *amount));
+            return Err(broken::pending(&named(lesson, world, *tx), id, *amount));
         }
     }
     Ok(())
@@ -303,7 +305,8 @@ fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     if let Some(sum) = world.history().audits().iter().find(|sum| **sum != opening) {
         return Err(broken::audit(*sum, opening));
     }
-    world.history().seen().map_or(Ok(()), |seen| Err(broken::isolated(seen)))
+    let Some(seen) = world.history().seen() else { return Ok(()) };
+    Err(broken::isolated(seen.at, &named(lesson, world, seen.tx), &named(lesson, world, seen.by)))
 }
 
 fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
@@ -316,14 +319,14 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> He
     Ok(())
 }
 
-fn logged_first(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     for (tx, deed) in world.history().deeds() {
         for (who, _) in deed.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
             let mut durable = world.node(*who).journal().durable();
             let prepared =
                 |record: &Record| matches!(record, Record::Prepared { .. }) && record.tx() == tx;
             if !durable.any(prepared) {
-                return Err(broken::logged(tx, *who));
+                return Err(broken::logged(&named(lesson, world, tx), *who));
             }
         }
     }
@@ -335,8 +338,10 @@ fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
         let bank = world.node(id).bank().expect("a participant");
         let undecided = bank.undecided();
         match (bank.lock, undecided.first()) {
-            (Some(tx), _) if !undecided.contains(&tx) => return Err(broken::locked_for(id, tx)),
-            (None, Some(tx)) => return Err(broken::not_locked(id, *tx)),
+            (Some(tx), _) if !undecided.contains(&tx) => {
+                return Err(broken::locked_for(id, &named(lesson, world, tx)));
+            }
+            (None, Some(tx)) => return Err(broken::not_locked(id, &named(lesson, world, *tx))),
             _ if undecided.len() > 1 => return Err(broken::prepared_many(id, undecided.len())),
             _ => {}
         }
@@ -349,7 +354,7 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
         let bank = world.node(id).bank().expect("a participant");
         let mut held = bank.held.iter().filter(|(_, hold)| hold.since == Since::Vote);
         if let Some((tx, _)) = held.next() {
-            return Err(broken::termination(id, *tx));
+            return Err(broken::termination(id, &named(lesson, world, *tx)));
         }
     }
     Ok(())

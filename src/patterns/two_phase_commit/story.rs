@@ -134,6 +134,11 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     Some((*node, now.world.node(*node).journal().brought(*token)?))
 }
 
+/// Returns the name of `tx` inside a sentence.
+pub(super) fn name(now: &Now, tx: Tx) -> String {
+    text::named(now.protocol, now.world, tx)
+}
+
 fn deed<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m Deed> {
     now.world.history().deed(tx)
 }
@@ -192,7 +197,7 @@ fn debit(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
             let is_known = desk.is_some_and(|desk| desk.deals.contains_key(tx));
-            Some(text::debit(who, *tx, -change, is_known))
+            Some(text::debit(who, &name(now, *tx), -change, is_known))
         }
         _ => None,
     })
@@ -208,7 +213,13 @@ fn prepare(now: &Now) -> Option<String> {
             change if bank.balance + change < 0 => Can::Overdraw,
             _ => Can::Pay,
         };
-        Some(text::prepare(who, *tx, can, *locks, now.protocol.keeps(Line::LogThenVote)))
+        Some(text::prepare(
+            who,
+            &name(now, *tx),
+            can,
+            *locks,
+            now.protocol.keeps(Line::LogThenVote),
+        ))
     })
 }
 
@@ -220,7 +231,7 @@ fn yes(now: &Now) -> Option<String> {
         _ => Waits::ForDecision,
     };
     noted(now, |who, note| match note {
-        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, *tx, waits)),
+        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), waits)),
         _ => None,
     })
 }
@@ -273,7 +284,7 @@ fn votes_are_in(now: &Now) -> Option<String> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
     let is_last = now.world.node(to).desk()?.deals.get(tx)?.all_yes();
-    is_last.then(|| text::votes(*tx))
+    is_last.then(|| text::votes(&name(now, *tx)))
 }
 
 fn waits_for_disk(now: &Now) -> bool {
@@ -303,7 +314,7 @@ fn commit_point(now: &Now) -> Option<String> {
                 _ if binds(now.protocol) => Point::Final,
                 _ => Point::RuleOff,
             };
-            Some(text::commit_point(*tx, point))
+            Some(text::commit_point(&name(now, *tx), point))
         }
         // Three-phase: a participant commits, and the coordinator has not.
         Note::Applied { tx, decision: Decision::Commit, .. } => {
@@ -312,11 +323,11 @@ fn commit_point(now: &Now) -> Option<String> {
             };
             let deed = deed(now, *tx).filter(|deed| has_not(deed.verdict))?;
             let votes = |id| deed.votes.get(id) == Some(&Vote::Yes);
-            Some(text::commits_alone(who, *tx, deed.changes.keys().all(votes)))
+            Some(text::commits_alone(who, &name(now, *tx), deed.changes.keys().all(votes)))
         }
         _ => None,
     });
-    told.or_else(|| finished_in_crash(now).map(text::commits_in_crash))
+    told.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
 }
 
 /// The coordinator crashes, and its disk finishes the record that decides this.
@@ -344,13 +355,13 @@ pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
 fn abort(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(*tx, *why, commits(now, *tx)))
+            Some(text::aborted(&name(now, *tx), *why, commits(now, *tx)))
         }
         // A coordinator that lost its memory does not announce what it presumes.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
-            Some(text::aborts(who, *tx, *why, presumed, commits(now, *tx)))
+            Some(text::aborts(who, &name(now, *tx), *why, presumed, commits(now, *tx)))
         }
         _ => None,
     })
@@ -360,9 +371,9 @@ fn no(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
             let has_promised = deed(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
-            Some(text::no(who, *tx, refusal::reason(now, who, *tx), has_promised))
+            Some(text::no(who, &name(now, *tx), refusal::reason(now, who, *tx), has_promised))
         }
-        Note::Denied { tx } => Some(text::debit_rejected(*tx)),
+        Note::Denied { tx } => Some(text::debit_rejected(&name(now, *tx))),
         Note::Verdict { tx, why: Why::Rejected(by), .. } => Some(saga::rejected(now, *tx, *by)),
         _ => None,
     })
@@ -378,7 +389,7 @@ fn carried_out(now: &Now) -> Option<String> {
                 Decision::Commit => hides(now, *tx),
                 Decision::Abort => Vec::new(),
             };
-            Some(text::carried_out(who, *tx, *decision, unlocks, *balance, &hides))
+            Some(text::carried_out(who, &name(now, *tx), *decision, unlocks, *balance, &hides))
         }
         _ => None,
     })
@@ -414,7 +425,7 @@ fn end(now: &Now) -> Option<String> {
         _ => Ends::RuleOff,
     };
     let sum = transit::total(lesson, now.world, now.flights);
-    Some(text::end(ended, ends, (sum, opening(lesson))))
+    Some(text::end(&name(now, ended), ends, (sum, opening(lesson))))
 }
 
 fn audit(now: &Now) -> Option<String> {
@@ -476,7 +487,7 @@ fn doubt(now: &Now) -> Option<String> {
             // A crash can come between the record and the vote.
             let has_voted = deed(now, *tx)?.votes.contains_key(&who);
             let is_locked = now.world.node(who).bank()?.lock.is_some();
-            Some(text::doubt(who, *tx, has_voted, *peers, is_locked))
+            Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
         }
         _ => None,
     })
@@ -484,7 +495,7 @@ fn doubt(now: &Now) -> Option<String> {
 
 fn all_in_doubt(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Blocked { tx } => Some(text::all_in_doubt(who, *tx)),
+        Note::Blocked { tx } => Some(text::all_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
@@ -492,7 +503,7 @@ fn all_in_doubt(now: &Now) -> Option<String> {
 /// Three-phase: the others may still take over.
 fn back_in_doubt(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Blocked { tx } => Some(text::back_in_doubt(who, *tx)),
+        Note::Blocked { tx } => Some(text::back_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
@@ -500,7 +511,7 @@ fn back_in_doubt(now: &Now) -> Option<String> {
 fn peer_knows(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Applied { tx, decision, why: Why::Told(peer), .. } if *peer != COORDINATOR => {
-            Some(text::peer_knows(*peer, who, *tx, *decision))
+            Some(text::peer_knows(*peer, who, &name(now, *tx), *decision))
         }
         _ => None,
     })
@@ -508,14 +519,14 @@ fn peer_knows(now: &Now) -> Option<String> {
 
 fn takes_over(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::TakesOver { tx } => Some(text::takes_over(who, *tx)),
+        Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
         _ => None,
     })
 }
 
 fn waits(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Queued { tx, behind } => Some(text::waits(who, *tx, *behind)),
+        Note::Queued { tx, behind } => Some(text::waits(who, &name(now, *tx), &name(now, *behind))),
         _ => None,
     })
 }
@@ -524,7 +535,7 @@ fn lock_free(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Preparing { tx, .. } => {
             let waited = deed(now, *tx)?.queued.get(&who)?.until(now.step.time);
-            Some(text::lock_free(who, *tx, waited))
+            Some(text::lock_free(who, &name(now, *tx), waited))
         }
         _ => None,
     })
@@ -537,7 +548,8 @@ fn restart(now: &Now) -> Option<String> {
         }
         Note::Recovered { .. } => {
             let log = now.world.node(who).journal();
-            let says: Vec<String> = log.durable().map(ToString::to_string).collect();
+            let names = text::Names::Words(now.protocol, now.world.history());
+            let says: Vec<String> = log.durable().map(|record| names.record(record)).collect();
             Some(text::restart(who, &says))
         }
         _ => None,

@@ -644,9 +644,10 @@ pub fn dotted(dot: Dot<Slot>) -> String {
     format!("{}.{}", dot.who, dot.count)
 }
 
-/// "S1.1 and S3.2": comments that are missing.
+/// "comment 1 from Server 1": comments that are missing.
 fn lacking(dots: &[Dot<Slot>]) -> String {
-    let all: Vec<String> = dots.iter().copied().map(dotted).collect();
+    let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
+    let all: Vec<String> = dots.iter().map(one).collect();
     listed(&all)
 }
 
@@ -790,9 +791,8 @@ impl fmt::Display for Note {
                 named(comment)
             ),
             Note::HeldBack { comment, lacks } => {
-                let earlier = if lacks.len() == 1 { "comment" } else { "comments" };
                 let (comment, lacks) = (named(comment), lacking(lacks));
-                write!(f, "It holds back {comment} and waits for the earlier {earlier} {lacks}.")
+                write!(f, "It holds back {comment} and waits for {lacks}.")
             }
             Note::Booted { slot, clock, disk: Disk::Kept } => {
                 write!(f, "Its disk still has clock {clock}, so it goes on in entry {slot}.")

@@ -33,15 +33,24 @@ fn asked(trace: &Trace, at: u32) -> u32 {
 /// The first event after which every clinic shows the same version, other than the first.
 fn all_new(trace: &Trace) -> Option<u32> {
     let mut badges = vec!["v1"; of_kind(trace, "clinic").len()];
-    let found = trace.records.iter().position(|record| {
+    let found = (0..).zip(&trace.records).position(|(at, record)| {
         if let (Some(node), Some((badge, _))) = (record.node, &record.chip)
             && let Some(mine) = badges.get_mut(node.index())
         {
             *mine = badge;
         }
-        badges[0] != "v1" && badges.iter().all(|badge| *badge == badges[0])
+        // Different versions can have the same chip, so the cards decide.
+        badges.iter().all(|badge| *badge != "v1") && have_one_version(trace, at, badges.len())
     });
     found.map(|at| at as u32)
+}
+
+fn have_one_version(trace: &Trace, at: u32, clinics: usize) -> bool {
+    let cards = trace.stage().cards(at);
+    let version = |index: usize| {
+        cards[index].rows.iter().find(|row| row.name == "version").map(|row| &row.value)
+    };
+    (0..clinics).all(|index| version(index).is_some() && version(index) == version(0))
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn no_line_denies_what_happened_to_a_transfer() {
     never_denied(&Table { pattern: "two-phase-commit", facts: FACTS, events: 300, more, ..USUAL });
 }
 
-/// "T1" of "YES T1", "DECISION T1?" and "It aborts T1: …" in labels, logs and the story.
+/// "T1" of "YES T1" and "DECISION T1?" in labels and logs.
 fn transaction(text: &str) -> &str {
     let word = text.split(' ').find(|word| {
         word.strip_prefix('T').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
@@ -69,7 +69,7 @@ fn transaction(text: &str) -> &str {
     word.unwrap_or_default().trim_end_matches(['?', ':', '.', ','])
 }
 
-/// Returns "T1" for an event line about "Transfer 1" or "the transfer", and likewise for audits.
+/// Returns "T1" for a text about "Transfer 1" or "the transfer", and likewise for audits.
 fn subject<'t>(trace: &'t Trace, text: &str) -> &'t str {
     let first = |fact: &str| {
         let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);

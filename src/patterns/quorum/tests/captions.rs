@@ -25,7 +25,7 @@ fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
     let query = format!(
         "{THREE}&conflict=siblings&do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
     );
-    assert_eq!(badges(&run(&query)), ["v3C"; 3], "although no doctor has read anything");
+    assert_eq!(badges(&run(&query)), ["v3"; 3], "although no doctor has read anything");
     let experiment = Entry::<Quorum>::new().experiment("siblings").expect("an experiment");
     let listing = rules::listing::<Quorum>(&query);
     for text in [text::CONFLICT[1].1, experiment.watch, &listing] {

@@ -52,7 +52,7 @@ fn answers(query: &str) -> Vec<String> {
 fn claim_1_confirmed_with_two_clinics_down() {
     let trace = shown("two-down");
     assert_eq!(metric(&trace, "writes"), Some(1.0));
-    assert_eq!(badges(&trace), ["v2A", "v2A", "v2A", "v1", "v1"]);
+    assert_eq!(badges(&trace), ["v2", "v2", "v2", "v1", "v1"]);
     let confirmed = |note: &Note| matches!(note, Note::Saved { needs: 3, .. });
     assert!(notes::<Quorum>(experiment::<Quorum>("two-down")).iter().any(|it| confirmed(&it.2)));
     holds(&trace, DURABLE);
@@ -148,7 +148,7 @@ fn claim_5_read_repair_brings_copies_up() {
         _ => false,
     };
     assert!(notes::<Quorum>(query).iter().any(|(_, _, note)| e_had_the_old(note)));
-    assert_eq!(badges(&run(query)), ["v2A"; 5]);
+    assert_eq!(badges(&run(query)), ["v2"; 5]);
     let without = run(&format!("{query}&read_repair=off"));
     assert_eq!(badges(&without)[4], "v1");
 }
@@ -157,7 +157,7 @@ fn claim_5_read_repair_brings_copies_up() {
 fn claim_6_all_copies_converge() {
     let trace = shown("split");
     holds(&trace, CONVERGED);
-    assert_eq!(badges(&trace), ["v2A"; 5]);
+    assert_eq!(badges(&trace), ["v2"; 5]);
     let before = trace.stage().cards(trace.event_at(Time(90_000)) - 1);
     assert_eq!(before[3].badge, "v1", "they did differ");
 }
@@ -181,7 +181,7 @@ fn claim_8_a_sloppy_quorum_reads_stale() {
     assert_eq!(answers(experiment::<Quorum>("sloppy")), ["none"]);
     let trace = shown("sloppy");
     breaks(&trace, FRESH);
-    assert_eq!(badges(&trace)[..3], ["v2A"; 3], "the hints are replayed in the end");
+    assert_eq!(badges(&trace)[..3], ["v2"; 3], "the hints are replayed in the end");
 }
 
 #[test]
@@ -218,10 +218,10 @@ fn claim_10_one_read_sees_it_and_the_next_does_not() {
 
 #[test]
 fn claim_11_hints() {
-    assert_eq!(badges(&shown("hint")), ["v2A"; 3]);
+    assert_eq!(badges(&shown("hint")), ["v2"; 3]);
     let delivered = |note: &Note| matches!(note, Note::HandedOver { owner: NodeId(2), .. });
     assert!(notes::<Quorum>(experiment::<Quorum>("hint")).iter().any(|it| delivered(&it.2)));
-    assert_eq!(badges(&shown("hint-lost")), ["v2A", "v2A", "v1"]);
+    assert_eq!(badges(&shown("hint-lost")), ["v2", "v2", "v1"]);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::coordinator::Phase;
 use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
-use crate::patterns::two_phase_commit::story::{Now, binds, commits, noted};
+use crate::patterns::two_phase_commit::story::{Now, binds, commits, name, noted};
 use crate::patterns::two_phase_commit::text::replicas as text;
 use crate::sim::Event;
 
@@ -19,7 +19,8 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
     });
     let tx = proposed.next()?;
     let waits = desk.deals.get(&tx).is_some_and(|deal| deal.phase == Phase::Proposing);
-    waits.then(|| text::proposal(tx, now.protocol.coordinators, now.protocol.majority()))
+    waits
+        .then(|| text::proposal(&name(now, tx), now.protocol.coordinators, now.protocol.majority()))
 }
 
 /// The first event after which a majority has COMMIT on disk. A node learns of it only later.
@@ -29,12 +30,12 @@ pub(crate) fn commit_point(now: &Now) -> Option<String> {
         return None;
     }
     let (tx, _) = now.world.history().deeds().find(|(tx, _)| is_chosen(now.world, *tx))?;
-    Some(text::commit_point(tx, binds(now.protocol)))
+    Some(text::commit_point(&name(now, tx), binds(now.protocol)))
 }
 
 pub(crate) fn takes_over(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::TakesOver { tx } => Some(text::takes_over(who, *tx)),
+        Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
         _ => None,
     })
 }
@@ -42,7 +43,7 @@ pub(crate) fn takes_over(now: &Now) -> Option<String> {
 pub(crate) fn found_out(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Verdict { tx, decision, why: Why::Majority } => {
-            Some(text::found_out(who, *tx, *decision, commits(now, *tx)))
+            Some(text::found_out(who, &name(now, *tx), *decision, commits(now, *tx)))
         }
         _ => None,
     })

@@ -5,7 +5,7 @@ use crate::patterns::two_phase_commit::guarantees::{on_its_way, opening, view};
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
-use crate::patterns::two_phase_commit::story::{Now, noted};
+use crate::patterns::two_phase_commit::story::{Now, name, noted};
 use crate::patterns::two_phase_commit::text::saga::{self as text, Closes};
 use crate::patterns::two_phase_commit::{refusal, transit};
 use crate::sim::{NodeId, Status};
@@ -15,7 +15,7 @@ pub(crate) fn step(now: &Now) -> Option<String> {
     let is_alone = now.world.slot(COORDINATOR).status == Status::Down;
     noted(now, |who, note| match note {
         Note::Moved { tx, change: change @ ..0, .. } => {
-            Some(text::step(who, *tx, -change, is_alone))
+            Some(text::step(who, &name(now, *tx), -change, is_alone))
         }
         _ => None,
     })
@@ -25,7 +25,9 @@ pub(crate) fn step(now: &Now) -> Option<String> {
 pub(crate) fn left_by_crash(now: &Now) -> String {
     let all = on_its_way(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);
-    left.map_or(String::new(), |(tx, amount)| text::on_its_way(*tx, *amount, carried(now, *tx)))
+    left.map_or(String::new(), |(tx, amount)| {
+        text::on_its_way(&name(now, *tx), *amount, carried(now, *tx))
+    })
 }
 
 /// Returns the money of `tx` that messages in flight are to add to accounts.
@@ -46,13 +48,13 @@ pub(crate) fn end(now: &Now, tx: Tx) -> String {
         Closes::Finished
     };
     let sum = transit::total(now.protocol, now.world, now.flights);
-    text::end(tx, closes, (sum, opening(now.protocol)), carried(now, tx))
+    text::end(&name(now, tx), closes, (sum, opening(now.protocol)), carried(now, tx))
 }
 
 pub(crate) fn pending(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Pending { tx, amount } => {
-            Some(text::pending(who, *tx, *amount, now.protocol.keeps(Line::TurnBack)))
+            Some(text::pending(who, &name(now, *tx), *amount, now.protocol.keeps(Line::TurnBack)))
         }
         _ => None,
     })
@@ -61,7 +63,7 @@ pub(crate) fn pending(now: &Now) -> Option<String> {
 pub(crate) fn complete(now: &Now) -> Option<String> {
     noted(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
-            Some(text::complete(*tx, now.protocol.keeps(Line::Pending)))
+            Some(text::complete(&name(now, *tx), now.protocol.keeps(Line::Pending)))
         }
         _ => None,
     })
@@ -75,7 +77,7 @@ fn steps_done(now: &Now, tx: Tx) -> usize {
 
 /// A node has rejected its step.
 pub(crate) fn rejected(now: &Now, tx: Tx, by: NodeId) -> String {
-    text::rejected(tx, by, refusal::reason(now, by, tx), steps_done(now, tx))
+    text::rejected(&name(now, tx), by, refusal::reason(now, by, tx), steps_done(now, tx))
 }
 
 /// A step fails; when the first one is rejected, there is nothing to turn back from.
@@ -83,7 +85,7 @@ pub(crate) fn turn_back(now: &Now) -> Option<String> {
     noted(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             let may_undo = steps_done(now, *tx) > 0 || !matches!(why, Why::Rejected(_));
-            may_undo.then(|| text::turn_back(*tx, *why))
+            may_undo.then(|| text::turn_back(&name(now, *tx), *why))
         }
         _ => None,
     })
@@ -92,7 +94,8 @@ pub(crate) fn turn_back(now: &Now) -> Option<String> {
 pub(crate) fn undone(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Compensated { tx, change, balance, seen } if *change != 0 => {
-            Some(text::undone(who, *tx, *change, *balance, *seen))
+            let seen = seen.map(|by| name(now, by));
+            Some(text::undone(who, &name(now, *tx), *change, *balance, seen.as_deref()))
         }
         _ => None,
     })

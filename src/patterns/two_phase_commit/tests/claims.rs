@@ -1,6 +1,8 @@
 //! The claims 1 to 10 and 12: what is seen when things go well, and when they do not.
 
-use super::{N1, N2, T1, T2, announced, applied, commit_point, link, run, time_of, verdicts};
+use super::{
+    N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
+};
 use crate::lesson::Trace;
 use crate::lesson::trace::Message;
 use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric, promised};
@@ -97,7 +99,7 @@ fn claim_4_a_crash_during_prepare_aborts() {
 #[test]
 fn claim_5_in_doubt_and_blocked() {
     let trace = run(link("blocked"));
-    assert_eq!(breaks(&trace, TERMINATION), broken::termination(N1, T1));
+    assert_eq!(breaks(&trace, TERMINATION), broken::termination(N1, TRANSFER));
     assert!(promised(&trace, TERMINATION).is_err());
     figures(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
@@ -194,7 +196,7 @@ fn claim_10_three_phase() {
     assert_eq!(promised(&crash, TERMINATION), Ok(()));
     figures(&crash, &[("undecided", 0.0), ("aborted", 1.0)]);
     let split = run(link("three-phase-split"));
-    assert_eq!(breaks(&split, AGREEMENT), broken::agreement(T1, COORDINATOR, N2));
+    assert_eq!(breaks(&split, AGREEMENT), broken::agreement(TRANSFER, COORDINATOR, N2));
     assert_eq!(promised(&split, AGREEMENT), Err(unless::SILENCE_IS_TRUSTED.to_string()));
     assert_eq!(balances(&split), ["$1,500", "$2,500"]);
     breaks(&split, MONEY);

@@ -113,7 +113,11 @@ fn a_lost_end_is_told_again() {
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));
     let has = |words: &str| trace.bars.iter().any(|bar| bar.what.words == words);
-    assert!(has("in doubt: T1") && has("T2 waits for the lock"), "{:?}", trace.bars);
+    assert!(
+        has("Transfer 1: in doubt") && has("Transfer 2 waits for the lock"),
+        "{:?}",
+        trace.bars
+    );
 }
 
 #[test]

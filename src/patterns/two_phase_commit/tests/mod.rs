@@ -30,6 +30,9 @@ use crate::sim::{NodeId, Time};
 
 const T1: Tx = Tx(1);
 const T2: Tx = Tx(2);
+/// The names of the only transfer of a run, and of the second of several.
+const TRANSFER: &str = "the transfer";
+const SECOND: &str = "Transfer 2";
 const N1: NodeId = NodeId(1);
 const N2: NodeId = NodeId(2);
 

@@ -1,7 +1,7 @@
 //! Claims 13 and 14: a saga locks nothing, ends with all steps or none, and gives up isolation.
 
 use super::money::stormy;
-use super::{N1, N2, T1, T2, announced, link, run, time_of, told};
+use super::{N1, N2, T1, T2, TRANSFER, announced, link, run, time_of, told};
 use crate::lesson::trace::Standing;
 use crate::lesson::{Picture, Trace};
 use crate::patterns::testing::{
@@ -87,12 +87,16 @@ fn a_saga_that_stays_half_done_says_so() {
     for query in [link("saga-same-crash"), "protocol=saga&do=28.271ms.crash.C"] {
         let trace = run(query);
         let unjudged = Standing::Unjudged;
-        assert_eq!(*standing(&trace, ATOMIC), unjudged(open::half_done(T1)), "{query}");
-        assert_eq!(*standing(&trace, MONEY), unjudged(open::on_its_way(T1, 1_000)), "{query}");
-        assert_eq!(breaks(&trace, RESOLVED), broken::half_done(T1, N1, N2), "{query}");
+        assert_eq!(*standing(&trace, ATOMIC), unjudged(open::half_done(TRANSFER)), "{query}");
+        assert_eq!(
+            *standing(&trace, MONEY),
+            unjudged(open::on_its_way(TRANSFER, 1_000)),
+            "{query}"
+        );
+        assert_eq!(breaks(&trace, RESOLVED), broken::half_done(TRANSFER, N1, N2), "{query}");
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
-        let way = text::saga::on_its_way(T1, 1_000, 0);
+        let way = text::saga::on_its_way(TRANSFER, 1_000, 0);
         let crash = told(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&way), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
@@ -103,10 +107,10 @@ fn a_saga_that_stays_half_done_says_so() {
     }
     // The request is still on its way when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
-    assert_eq!(told(&later, "step"), Some(text::saga::step(N1, T1, 1_000, true)));
+    assert_eq!(told(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
     // Every step is done, but Node 2 has not heard that its money can be spent.
     let pending = run("protocol=saga&latency=constant&do=80ms.crash.C");
-    assert_eq!(breaks(&pending, RESOLVED), broken::pending(T1, N2, 1_000));
+    assert_eq!(breaks(&pending, RESOLVED), broken::pending(TRANSFER, N2, 1_000));
     holds(&pending, ATOMIC);
     holds(&pending, MONEY);
     // With the coordinator back, all of it holds.
@@ -124,7 +128,7 @@ fn a_compensation_does_not_wait_for_another() {
     assert_eq!(balances(&trace), ["$2,500", "$3,500"]);
     assert_eq!(
         *standing(&trace, MONEY),
-        Standing::Unjudged(open::on_its_way(T1, -1_000)),
+        Standing::Unjudged(open::on_its_way(TRANSFER, -1_000)),
         "Node 2 has to undo its step, too"
     );
 }
@@ -133,7 +137,10 @@ fn a_compensation_does_not_wait_for_another() {
 #[test]
 fn the_end_is_told_when_a_transfer_ends() {
     let trace = run(link("saga-audit"));
-    assert_eq!(told(&trace, "end"), Some(text::saga::end(T1, Closes::Finished, (5_000, 5_000), 0)));
+    assert_eq!(
+        told(&trace, "end"),
+        Some(text::saga::end(TRANSFER, Closes::Finished, (5_000, 5_000), 0))
+    );
     let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
         .find(|at| trace.record(*at).notes.iter().any(|note| note.fact == "adds-up"));
@@ -174,7 +181,7 @@ fn claim_14_others_see_what_is_half_done() {
     assert_eq!(breaks(&audit, ISOLATED), broken::audit(4_000, 5_000));
     let seen = run(link("saga-seen"));
     assert_eq!(balances(&seen), ["$2,500", "$2,500"], "$2,000 could have been paid");
-    assert!(breaks(&seen, ISOLATED).contains("T2 has used account A"));
+    assert!(breaks(&seen, ISOLATED).contains("Transfer 2 has used account A"));
     // Under locks the same audit waits, and the same payment is made.
     let locked = run("latency=constant&do=30ms.audit.C");
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));

@@ -1,6 +1,6 @@
 //! What the story says, and that it is true when a rule is missing or both sides decide.
 
-use super::{N1, N2, T1, T2, link, run, told};
+use super::{N1, N2, SECOND, TRANSFER, link, run, told};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::testing::moments;
 use crate::patterns::testing::support::{
@@ -44,7 +44,7 @@ fn what_can_still_change_is_not_called_final() {
     let says = |query: &str, point| {
         assert_eq!(
             told(&run(query), "commit-point"),
-            Some(text::commit_point(T1, point)),
+            Some(text::commit_point(TRANSFER, point)),
             "{query}"
         );
     };
@@ -65,7 +65,7 @@ fn an_abort_says_who_has_committed_all_the_same() {
         ("one-no", Commits::None),
     ] {
         let words = told(&run(link(id)), "abort").expect("it aborts");
-        assert!(words.ends_with(&text::but(T1, commits)), "{id}: {words}");
+        assert!(words.ends_with(&text::but(TRANSFER, commits)), "{id}: {words}");
     }
 }
 
@@ -96,7 +96,7 @@ fn parts_that_cannot_come_are_not_listed() {
 #[test]
 fn the_release_of_a_lock_is_told() {
     let words = told(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
-    assert_eq!(words, text::lock_free(N1, T2, Span::ms(2_030)));
+    assert_eq!(words, text::lock_free(N1, SECOND, Span::ms(2_030)));
     assert_eq!(told(&run("latency=constant"), "lock-free"), None, "no transfer waited");
 }
 
@@ -104,7 +104,7 @@ fn the_release_of_a_lock_is_told() {
 #[test]
 fn what_a_lock_hides_is_told() {
     let words = |query: &str| told(&run(query), "carried-out").expect("it is committed");
-    let says = |hides| text::carried_out(N2, T1, Decision::Commit, true, 3_500, hides);
+    let says = |hides| text::carried_out(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
     assert_eq!(words(""), says(&[N1]));
     // Three-phase commit does not promise that the other one commits, too.
     assert!(!words(link("three-phase-split")).contains("stays locked"));
@@ -252,14 +252,16 @@ fn what_the_story_foretells_comes_true() {
         for part in &trace.beats {
             let Some(at) = part.at else { continue };
             for (_, tx) in seen.closed.iter().filter(|(event, _)| *event == at) {
-                if part.text == text::commit_point(*tx, Point::Final) {
+                let names = [TRANSFER.to_string(), format!("Transfer {}", tx.0)];
+                if names.iter().any(|name| part.text == text::commit_point(name, Point::Final)) {
                     let early = |(event, of, how): &(u32, Tx, Decision)| {
                         of == tx && (*how == Decision::Abort || *event < at)
                     };
                     assert!(!seen.applied.iter().any(early), "{link}\n{}", part.text);
                     finals += 1;
                 }
-                let is_end = part.name == "end" && part.text.contains(&format!("forget {tx}."));
+                let is_end = part.name == "end"
+                    && names.iter().any(|name| part.text.contains(&format!("forget {name}.")));
                 if is_end && part.text.contains("will not ask") {
                     let later = |(event, of): &(u32, Tx)| of == tx && *event > at;
                     assert!(!seen.asked.iter().any(later), "{link}\n{}", part.text);

@@ -1,6 +1,6 @@
 //! Money that a message carries is not missing until that message is lost.
 
-use super::{T1, run, told};
+use super::{TRANSFER, run, told};
 use crate::lesson::Trace;
 use crate::lesson::trace::{RecordKind, Standing};
 use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
@@ -61,10 +61,10 @@ fn money_in_a_message_that_is_held_is_not_judged() {
 #[test]
 fn the_story_counts_money_in_flight() {
     let closed = run(&format!("{SAGA}&off=repeat-undo&do=5ms.crash.N2"));
-    let text = saga::end(T1, Closes::Unacknowledged, (5_000, 5_000), 1_000);
+    let text = saga::end(TRANSFER, Closes::Unacknowledged, (5_000, 5_000), 1_000);
     assert_eq!(told(&closed, "end"), Some(text));
     let crashed = run(&format!("{SAGA}&do=50ms.crash.C"));
     let text = told(&crashed, "crash").expect("the coordinator crashes");
-    assert!(text.ends_with(&saga::on_its_way(T1, 1_000, 1_000)), "{text}");
+    assert!(text.ends_with(&saga::on_its_way(TRANSFER, 1_000, 1_000)), "{text}");
     assert_eq!(badges(&crashed)[1..], ["$1,500", "$3,500"]);
 }

@@ -44,21 +44,13 @@ pub const NO_ANSWER: &str = "no answer yet";
 pub const UNDONE: &str = "undone";
 pub const REJECTED: &str = "rejected its step";
 
-pub fn commit(tx: Tx) -> String {
-    format!("{tx} commit")
-}
-
-pub fn abort(tx: Tx) -> String {
-    format!("{tx} abort")
-}
-
-pub fn open(tx: Tx) -> String {
-    format!("{tx} open")
-}
-
-pub fn undo(tx: Tx) -> String {
-    format!("{tx} undo")
-}
+// States on the diagram's chips and bars.
+pub const COMMIT: &str = "commit";
+pub const ABORT: &str = "abort";
+pub const OPEN: &str = "open";
+pub const UNDO: &str = "undo";
+pub const IN_DOUBT: &str = "in doubt";
+pub const IS_PENDING: &str = "money pending";
 
 /// How many steps of a saga are done.
 pub fn steps(done: usize, of: usize) -> String {
@@ -71,20 +63,8 @@ pub fn pending(all: &SortedMap<Tx, i64>) -> String {
     all.iter().map(one).collect::<Vec<String>>().join(", ")
 }
 
-pub fn is_pending(tx: Tx) -> String {
-    format!("{tx} pending")
-}
-
-pub fn in_doubt(tx: Tx) -> String {
-    format!("in doubt: {tx}")
-}
-
-pub fn ready(tx: Tx) -> String {
-    format!("ready to commit {tx}")
-}
-
-pub fn waits(tx: Tx) -> String {
-    format!("{tx} waits for the lock")
+pub fn waits(tx: &str) -> String {
+    format!("{tx} {WAITING}")
 }
 
 /// What promised transfers will do to a balance.

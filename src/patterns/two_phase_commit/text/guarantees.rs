@@ -117,16 +117,16 @@ pub mod unless {
 
 /// Why the end of a run does not tell whether a guarantee holds.
 pub mod open {
-    use crate::patterns::two_phase_commit::record::{Tx, money};
+    use crate::patterns::two_phase_commit::record::money;
 
     pub const IN_A_MESSAGE: &str = "a message that changes a balance has not arrived yet";
 
-    pub fn half_done(tx: Tx) -> String {
+    pub fn half_done(tx: &str) -> String {
         format!("{tx} is half done when the run ends")
     }
 
     /// `amount` is below 0 when there is more money than at the start.
-    pub fn on_its_way(tx: Tx, amount: i64) -> String {
+    pub fn on_its_way(tx: &str, amount: i64) -> String {
         match amount < 0 {
             true => {
                 format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
@@ -143,19 +143,19 @@ pub mod open {
 pub mod broken {
     use super::{account, node};
     use crate::patterns::two_phase_commit::grounds::{Groundless, Lack};
-    use crate::patterns::two_phase_commit::history::{Changed, Seen};
-    use crate::patterns::two_phase_commit::record::{Tx, money};
+    use crate::patterns::two_phase_commit::history::Changed;
+    use crate::patterns::two_phase_commit::record::money;
     use crate::sim::NodeId;
 
-    pub fn agreement(tx: Tx, one: NodeId, other: NodeId) -> String {
+    pub fn agreement(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} commits {tx}, but {} aborts it", node(one), node(other))
     }
 
-    pub fn unanimity(tx: Tx, who: NodeId, missing: NodeId) -> String {
+    pub fn unanimity(tx: &str, who: NodeId, missing: NodeId) -> String {
         format!("{} commits {tx}, but {} has not voted yes", node(who), node(missing))
     }
 
-    pub fn grounded(Groundless { who, tx, lack }: &Groundless) -> String {
+    pub fn grounded(Groundless { who, lack, .. }: &Groundless, tx: &str) -> String {
         let why = match lack {
             Lack::NoRefusal(voter) => {
                 format!("because {} voted no, which it did not do", node(*voter))
@@ -178,7 +178,7 @@ pub mod broken {
         format!("{} aborts {tx} {why}", node(*who))
     }
 
-    pub fn stability(Changed { who, tx, decisions }: &Changed) -> String {
+    pub fn stability(Changed { who, decisions, .. }: &Changed, tx: &str) -> String {
         let who = node(*who);
         match decisions {
             None => format!("{who} voted on {tx} first one way and then the other"),
@@ -197,15 +197,15 @@ pub mod broken {
         format!("account {} at {} holds {}", account(who), node(who), money(balance))
     }
 
-    pub fn logged(tx: Tx, who: NodeId) -> String {
-        format!("{} has voted yes on {tx}, but PREPARED {tx} is not on its disk", node(who))
+    pub fn logged(tx: &str, who: NodeId) -> String {
+        format!("{} has voted yes on {tx}, but PREPARED is not on its disk", node(who))
     }
 
-    pub fn locked_for(who: NodeId, tx: Tx) -> String {
+    pub fn locked_for(who: NodeId, tx: &str) -> String {
         format!("{tx} has locked the account of {}, but is not prepared there", node(who))
     }
 
-    pub fn not_locked(who: NodeId, tx: Tx) -> String {
+    pub fn not_locked(who: NodeId, tx: &str) -> String {
         format!("{tx} is prepared and undecided at {}, but the account is not locked", node(who))
     }
 
@@ -213,19 +213,19 @@ pub mod broken {
         format!("{} has prepared {count} transfers at once", node(who))
     }
 
-    pub fn termination(who: NodeId, tx: Tx) -> String {
+    pub fn termination(who: NodeId, tx: &str) -> String {
         format!("{} is still in doubt about {tx}", node(who))
     }
 
-    pub fn atomic(tx: Tx, one: NodeId, other: NodeId) -> String {
+    pub fn atomic(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{tx} is over, and {} has done its step, but {} has not", node(one), node(other))
     }
 
-    pub fn half_done(tx: Tx, one: NodeId, other: NodeId) -> String {
+    pub fn half_done(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} has done its step of {tx}, but {} has not", node(one), node(other))
     }
 
-    pub fn pending(tx: Tx, who: NodeId, amount: i64) -> String {
+    pub fn pending(tx: &str, who: NodeId, amount: i64) -> String {
         format!("{} from {tx} is still pending at {}", money(amount), node(who))
     }
 
@@ -233,8 +233,8 @@ pub mod broken {
         format!("an audit has found {}, but the bank began with {}", money(sum), money(opening))
     }
 
-    pub fn isolated(Seen { at, tx, by }: &Seen) -> String {
-        let account = account(*at);
+    pub fn isolated(at: NodeId, tx: &str, by: &str) -> String {
+        let account = account(at);
         format!("{by} has used account {account} between a step of {tx} and its compensation")
     }
 

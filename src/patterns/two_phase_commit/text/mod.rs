@@ -20,7 +20,7 @@ use crate::patterns::kit::tables::{bad, good};
 pub(super) use events::{COORDINATOR, flag, note, on_disk, timer_fires};
 pub use events::{account, node, signed};
 pub(super) use guarantees::{broken, open, unless};
-pub(super) use names::Names;
+pub(super) use names::{Names, named};
 pub(super) use story::*;
 
 // The pattern.

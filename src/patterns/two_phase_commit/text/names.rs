@@ -6,6 +6,7 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::history::History;
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::record::{Record, Task, Tx, money};
+use crate::sim::World;
 
 /// A way to name transactions.
 #[derive(Copy, Clone)]
@@ -42,9 +43,26 @@ impl Names<'_> {
         Some(self.of(tx)).filter(|name| name != ONLY_TRANSFER)
     }
 
+    /// Returns "Transfer 2" or "Audit 2", however many there are.
+    pub fn numbered(self, tx: Tx) -> String {
+        let task = if self.task(tx) == Task::Audit { "Audit" } else { "Transfer" };
+        format!("{task} {}", tx.0)
+    }
+
+    /// Returns "in doubt", or "Transfer 2: in doubt", for a bar or a chip of the diagram. The words
+    /// do not change when a later transfer begins, because that would split the bar.
+    pub fn state(self, tx: Tx, state: &str) -> String {
+        let is_alone = matches!(self, Names::Words(lesson, _) if lesson.concurrent == 1);
+        if is_alone && tx == Tx(1) && self.task(tx) == Task::Transfer {
+            state.to_string()
+        } else {
+            format!("{}: {state}", self.numbered(tx))
+        }
+    }
+
     /// Returns "PREPARED", or "PREPARED for Transfer 2".
     pub fn entry(self, kind: &str, tx: Tx) -> String {
-        self.qualifier(tx).map_or_else(|| kind.to_string(), |name| format!("{kind} for {name}"))
+        entry(kind, &self.of(tx))
     }
 
     /// Returns the name of a log record, as [`Names::entry`] does.
@@ -93,6 +111,16 @@ impl Names<'_> {
             None => words,
         }
     }
+}
+
+/// Returns the name of `tx` inside a sentence.
+pub fn named(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
+    Names::Words(lesson, world.history()).of(tx)
+}
+
+/// Returns the name of a log record of the transaction that is called `name`.
+pub(super) fn entry(kind: &str, name: &str) -> String {
+    if name == ONLY_TRANSFER { kind.to_string() } else { format!("{kind} for {name}") }
 }
 
 const ONLY_TRANSFER: &str = "the transfer";

@@ -2,18 +2,18 @@
 
 use super::events::node;
 use super::story::{Commits, but};
-use crate::patterns::two_phase_commit::record::{Decision, Tx};
+use crate::patterns::two_phase_commit::record::Decision;
 use crate::sim::NodeId;
 
-pub fn proposal(tx: Tx, coordinators: u16, majority: usize) -> String {
+pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
     format!(
         "{coordinators} nodes keep the decision on {tx}, so the coordinator sends COMMIT to \
-         every other one. {tx} is committed once {majority} of the {coordinators} have it on disk."
+         every other one. It counts once {majority} of the {coordinators} have it on disk."
     )
 }
 
 /// `binds` tells whether every rule is on that binds the nodes to a decision.
-pub fn commit_point(tx: Tx, binds: bool) -> String {
+pub fn commit_point(tx: &str, binds: bool) -> String {
     let then = match binds {
         true => "Any coordinator that takes over finds it, so no single crash can change that.",
         false => "But a rule is broken here, so a node may still decide otherwise.",
@@ -21,7 +21,7 @@ pub fn commit_point(tx: Tx, binds: bool) -> String {
     format!("A majority of the coordinators has COMMIT on disk, so {tx} is committed. {then}")
 }
 
-pub fn takes_over(who: NodeId, tx: Tx) -> String {
+pub fn takes_over(who: NodeId, tx: &str) -> String {
     format!(
         "A node in doubt has asked {}, which takes over {tx}. It must not guess, so it asks every \
          other coordinator what it has accepted.",
@@ -29,7 +29,7 @@ pub fn takes_over(who: NodeId, tx: Tx) -> String {
     )
 }
 
-pub fn found_out(who: NodeId, tx: Tx, decision: Decision, commits: Commits) -> String {
+pub fn found_out(who: NodeId, tx: &str, decision: Decision, commits: Commits) -> String {
     let node = node(who);
     match decision {
         Decision::Commit => format!(

@@ -2,13 +2,14 @@
 
 use super::events::{account, node, signed};
 use super::story::{because, in_all};
+use crate::lesson::text::capital;
 use crate::patterns::two_phase_commit::message::Why;
-use crate::patterns::two_phase_commit::record::{Tx, money};
+use crate::patterns::two_phase_commit::record::money;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::NodeId;
 
 /// `is_alone` tells that the coordinator is down.
-pub fn step(who: NodeId, tx: Tx, amount: i64, is_alone: bool) -> String {
+pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
     let then = match is_alone {
         true => " The coordinator is down, so it sends no further step for now.",
         false => "",
@@ -24,7 +25,7 @@ pub fn step(who: NodeId, tx: Tx, amount: i64, is_alone: bool) -> String {
 
 /// The `amount` that a crash of the coordinator leaves in no account. Messages in flight carry
 /// `carried` of it.
-pub fn on_its_way(tx: Tx, amount: i64, carried: i64) -> String {
+pub fn on_its_way(tx: &str, amount: i64, carried: i64) -> String {
     let then = match carried {
         0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
         _ => in_flight(carried),
@@ -37,7 +38,7 @@ fn in_flight(carried: i64) -> String {
 }
 
 /// `compensates` tells whether the coordinator undoes the steps of a saga that fails.
-pub fn pending(who: NodeId, tx: Tx, amount: i64, compensates: bool) -> String {
+pub fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String {
     format!(
         "{} adds {} to {} and marks it as pending. It cannot be spent until {tx} is complete{}.",
         node(who),
@@ -48,7 +49,7 @@ pub fn pending(who: NodeId, tx: Tx, amount: i64, compensates: bool) -> String {
 }
 
 /// `releases` tells whether credits are pending until the coordinator releases them.
-pub fn complete(tx: Tx, releases: bool) -> String {
+pub fn complete(tx: &str, releases: bool) -> String {
     format!(
         "Every step of {tx} is done, and COMMIT is on the coordinator's disk. From now on no step \
          will be undone{}.",
@@ -56,15 +57,16 @@ pub fn complete(tx: Tx, releases: bool) -> String {
     )
 }
 
-pub fn turn_back(tx: Tx, why: Why) -> String {
+pub fn turn_back(tx: &str, why: Why) -> String {
     format!(
-        "{tx} cannot be completed, because {why}. A step that is committed cannot be aborted any \
-         more, so it has to be undone by a compensation."
+        "{} cannot be completed, because {why}. A step that is committed cannot be aborted any \
+         more, so it has to be undone by a compensation.",
+        capital(tx)
     )
 }
 
 /// `done` is the number of other steps that are done.
-pub fn rejected(tx: Tx, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
+pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
     let then = match done {
         0 => "It was the first step, so there is nothing to undo.".to_string(),
         1 => "1 other step is done already.".to_string(),
@@ -73,7 +75,7 @@ pub fn rejected(tx: Tx, who: NodeId, refusal: Option<Refusal>, done: usize) -> S
     format!("{} has rejected its step of {tx}{}. {then}", node(who), because(who, refusal))
 }
 
-pub fn undone(who: NodeId, tx: Tx, change: i64, balance: i64, seen: Option<Tx>) -> String {
+pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, seen: Option<&str>) -> String {
     let (node, account) = (node(who), account(who));
     let (change, balance) = (signed(change), money(balance));
     let then = match seen {
@@ -97,7 +99,7 @@ pub enum Closes {
 }
 
 /// Messages in flight carry `carried` of the `sum`.
-pub fn end(tx: Tx, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
+pub fn end(tx: &str, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
     let closes = match closes {
         Closes::Finished => format!(
             "No node has anything left to do for {tx}, so the coordinator closes it and can forget \

@@ -1,12 +1,13 @@
 //! The story: its parts, what each says, and its questions.
 
 use super::events::{account, does, node, nodes};
+use super::names::entry;
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::words::{capital, listed};
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Command, Why};
-use crate::patterns::two_phase_commit::record::{Decision, Tx, money};
+use crate::patterns::two_phase_commit::record::{Decision, money};
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::{NodeId, Span};
 
@@ -130,7 +131,7 @@ pub fn order(command: &Command, begins: Begins) -> String {
 }
 
 /// `is_known` tells whether the coordinator remembers the transfer.
-pub fn debit(who: NodeId, tx: Tx, amount: i64, is_known: bool) -> String {
+pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
     let where_to = match is_known {
         true => "only the memory of the coordinator says where it belongs",
         false => "the coordinator has forgotten where it belongs",
@@ -158,7 +159,7 @@ pub enum Can {
 }
 
 /// `saves_first` tells whether the node waits for its disk before it votes.
-pub fn prepare(who: NodeId, tx: Tx, can: Can, locks: bool, saves_first: bool) -> String {
+pub fn prepare(who: NodeId, tx: &str, can: Can, locks: bool, saves_first: bool) -> String {
     let (node, account) = (node(who), account(who));
     let can = match can {
         Can::Pay => format!("{node} has enough money in {account}"),
@@ -166,11 +167,10 @@ pub fn prepare(who: NodeId, tx: Tx, can: Can, locks: bool, saves_first: bool) ->
         Can::Receive => format!("{node} can add the money to {account}"),
         Can::Read => format!("{node} can read the balance of {account}"),
     };
+    let record = entry("PREPARED", tx);
     let writes = match locks {
-        true => format!("It locks the account and writes its promise, PREPARED {tx}, to its log"),
-        false => {
-            format!("It writes its promise, PREPARED {tx}, to its log without locking the account")
-        }
+        true => format!("It locks the account and writes its promise, {record}, to its log"),
+        false => format!("It writes its promise, {record}, to its log without locking the account"),
     };
     let then = match saves_first {
         true => {
@@ -195,7 +195,7 @@ pub enum Waits {
     NotForLong,
 }
 
-pub fn yes(who: NodeId, tx: Tx, waits: Waits) -> String {
+pub fn yes(who: NodeId, tx: &str, waits: Waits) -> String {
     let then = match waits {
         Waits::ForDecision => {
             "It may not go back on that promise. Until it learns the decision, it is in doubt and \
@@ -229,28 +229,28 @@ pub(super) fn because(who: NodeId, refusal: Option<Refusal>) -> String {
 }
 
 /// `has_promised` tells that the node voted yes before a crash, which a broken rule made it forget.
-pub fn no(who: NodeId, tx: Tx, refusal: Option<Refusal>, has_promised: bool) -> String {
+pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -> String {
     let then = match has_promised {
         true => "It has forgotten that it voted yes before its crash.",
         false => "It is free to do so, because it has not voted yes.",
     };
     format!(
-        "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts {tx} by \
-         itself and votes no. {then}",
+        "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts on its own \
+         and votes no. {then}",
         node(who),
         because(who, refusal)
     )
 }
 
-pub fn debit_rejected(tx: Tx) -> String {
+pub fn debit_rejected(tx: &str) -> String {
     format!(
         "The account that should pay for {tx} did not hold enough money. Its node has rejected the \
-         debit, so {tx} has not changed any balance."
+         debit, so no balance has changed for it."
     )
 }
 
-pub fn votes(tx: Tx) -> String {
-    format!("Every node has voted yes on {tx}, but {tx} has not changed any balance yet.")
+pub fn votes(tx: &str) -> String {
+    format!("Every node has voted yes on {tx}, but it has not changed any balance yet.")
 }
 
 /// What a commit of the coordinator is worth.
@@ -266,7 +266,7 @@ pub enum Point {
     RuleOff,
 }
 
-pub fn commit_point(tx: Tx, point: Point) -> String {
+pub fn commit_point(tx: &str, point: Point) -> String {
     let then = match point {
         Point::TooEarly => {
             return format!(
@@ -286,7 +286,7 @@ pub fn commit_point(tx: Tx, point: Point) -> String {
     format!("The COMMIT record is on the coordinator's disk, so {tx} is committed. {then}")
 }
 
-pub fn commits_alone(who: NodeId, tx: Tx, all_yes: bool) -> String {
+pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool) -> String {
     match all_yes {
         true => format!(
             "{} commits {tx} without the coordinator. It may do so, because every node has voted \
@@ -300,9 +300,9 @@ pub fn commits_alone(who: NodeId, tx: Tx, all_yes: bool) -> String {
     }
 }
 
-pub fn commits_in_crash(tx: Tx) -> String {
+pub fn commits_in_crash(tx: &str) -> String {
     format!(
-        "The coordinator crashes, but its disk has finished writing COMMIT {tx}. So {tx} is \
+        "The coordinator crashes, but its disk has finished writing COMMIT. So {tx} is \
          committed, although the coordinator has not told any node."
     )
 }
@@ -320,21 +320,23 @@ pub enum Commits {
     Majority,
 }
 
-pub fn but(tx: Tx, commits: Commits) -> String {
+pub fn but(tx: &str, commits: Commits) -> String {
     match commits {
         Commits::None => format!("No node has committed {tx}, so it has not changed any balance."),
         Commits::Node(who) => format!("But {} has committed it.", node(who)),
-        Commits::Disk => format!("But COMMIT {tx} is on the coordinator's disk."),
-        Commits::Majority => format!("But a majority of the coordinators has COMMIT {tx} on disk."),
+        Commits::Disk => format!("But {} is on the coordinator's disk.", entry("COMMIT", tx)),
+        Commits::Majority => {
+            format!("But a majority of the coordinators has {} on disk.", entry("COMMIT", tx))
+        }
     }
 }
 
-pub fn aborted(tx: Tx, why: Why, commits: Commits) -> String {
-    format!("{tx} is aborted, because {why}. {}", but(tx, commits))
+pub fn aborted(tx: &str, why: Why, commits: Commits) -> String {
+    format!("{} is aborted, because {why}. {}", capital(tx), but(tx, commits))
 }
 
 /// `is_presumed` tells that the coordinator has no decision in its log.
-pub fn aborts(who: NodeId, tx: Tx, why: Why, is_presumed: bool, commits: Commits) -> String {
+pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commits) -> String {
     let does = match is_presumed {
         true => {
             format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
@@ -457,7 +459,7 @@ pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
     )
 }
 
-pub fn doubt(who: NodeId, tx: Tx, has_voted: bool, asks_all: bool, is_locked: bool) -> String {
+pub fn doubt(who: NodeId, tx: &str, has_voted: bool, asks_all: bool, is_locked: bool) -> String {
     format!(
         "{} has {} {tx} and does not know the decision. It may not guess, so it asks {}{}.",
         node(who),
@@ -467,7 +469,7 @@ pub fn doubt(who: NodeId, tx: Tx, has_voted: bool, asks_all: bool, is_locked: bo
     )
 }
 
-pub fn all_in_doubt(who: NodeId, tx: Tx) -> String {
+pub fn all_in_doubt(who: NodeId, tx: &str) -> String {
     format!(
         "{0} has asked every other participant about {tx}, and each has replied that it is in \
          doubt, too. Such a reply settles nothing, so {0} has to keep waiting.",
@@ -475,7 +477,7 @@ pub fn all_in_doubt(who: NodeId, tx: Tx) -> String {
     )
 }
 
-pub fn back_in_doubt(who: NodeId, tx: Tx) -> String {
+pub fn back_in_doubt(who: NodeId, tx: &str) -> String {
     format!(
         "{0} has asked every other participant about {tx}, and each has replied that it is in \
          doubt, too. {0} has crashed since it prepared, so it may not take over.",
@@ -483,7 +485,7 @@ pub fn back_in_doubt(who: NodeId, tx: Tx) -> String {
     )
 }
 
-pub fn peer_knows(peer: NodeId, who: NodeId, tx: Tx, decision: Decision) -> String {
+pub fn peer_knows(peer: NodeId, who: NodeId, tx: &str, decision: Decision) -> String {
     let decided = match decision {
         Decision::Commit => "committed",
         Decision::Abort => "aborted",
@@ -495,7 +497,7 @@ pub fn peer_knows(peer: NodeId, who: NodeId, tx: Tx, decision: Decision) -> Stri
     )
 }
 
-pub fn takes_over(who: NodeId, tx: Tx) -> String {
+pub fn takes_over(who: NodeId, tx: &str) -> String {
     format!(
         "{} has not heard from the coordinator for a long time and suspects that it has crashed. \
          It takes over {tx} and asks every other participant how far it has come.",
@@ -503,18 +505,20 @@ pub fn takes_over(who: NodeId, tx: Tx) -> String {
     )
 }
 
-pub fn waits(who: NodeId, tx: Tx, behind: Tx) -> String {
+pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
     format!(
-        "{behind} has locked account {} at {}, so {tx} has to wait until {behind} is decided.",
+        "{} has locked account {} at {}, so {tx} has to wait until {behind} is decided.",
+        capital(behind),
         account(who),
         node(who)
     )
 }
 
-pub fn lock_free(who: NodeId, tx: Tx, waited: Span) -> String {
+pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
     format!(
-        "{tx} has waited {waited} for account {} at {}. Now the account is free, and the node \
+        "{} has waited {waited} for account {} at {}. Now the account is free, and the node \
          prepares {tx}.",
+        capital(tx),
         account(who),
         node(who)
     )
@@ -543,7 +547,7 @@ pub const RESTARTS_UNREAD: &str =
 /// `hides` are nodes whose accounts do not show the transfer yet, and stay locked until they do.
 pub fn carried_out(
     who: NodeId,
-    tx: Tx,
+    tx: &str,
     decision: Decision,
     unlocks: bool,
     balance: i64,
@@ -585,7 +589,7 @@ pub enum Ends {
     Kept,
 }
 
-pub fn end(tx: Tx, ends: Ends, (sum, opening): (i64, i64)) -> String {
+pub fn end(tx: &str, ends: Ends, (sum, opening): (i64, i64)) -> String {
     let known = match ends {
         Ends::Answered => {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")

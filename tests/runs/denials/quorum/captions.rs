@@ -82,11 +82,11 @@ fn captions_state_what_happened() {
 /// A read is mentioned exactly if the clinic of one write had returned the other write before.
 fn had_read(trace: &Trace) -> Option<bool> {
     let text = &trace.beats.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
-    // The story writes “latex” (v2A), and event lines “latex” (v2) without the clinic.
+    // The story writes “latex” (v2 from Clinic A), and event lines “latex” (v2) without the clinic.
     let write = |rest: &str| {
         let (words, version) = rest.split_once("” (")?;
         let version = version.split_once(')')?.0;
-        let (number, clinic) = version.split_at(version.len() - 1);
+        let (number, clinic) = version.split_once(" from Clinic ")?;
         Some((format!("“{words}” ({number})"), trace.node(clinic)))
     };
     let writes: Vec<_> = text.split('“').filter_map(write).collect();

@@ -150,7 +150,7 @@ fn missing_money(trace: &Trace) -> Option<bool> {
 fn money_at_crash(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "crash").filter(|(_, text)| text.contains("has left one"))?;
     let mut letters =
-        in_flight(trace, at).filter(|letter| transaction(&letter.label) == transaction(text));
+        in_flight(trace, at).filter(|letter| transaction(&letter.label) == subject(trace, text));
     Some(match text.contains("in flight") {
         true => letters.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w))),
         false => letters.all(|letter| effect(trace, letter) <= 0),
@@ -167,12 +167,12 @@ fn closed_saga(trace: &Trace) -> Option<bool> {
         .into_iter()
         .flat_map(|fact| announced(trace, fact).filter(move |event| *event > at));
     let mut notes = later.flat_map(|event| &trace.record(event).notes);
-    Some(notes.all(|note| subject(trace, &note.text) != transaction(text)))
+    Some(notes.all(|note| subject(trace, &note.text) != subject(trace, text)))
 }
 
 fn refusal(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "no").filter(|(_, text)| text.starts_with("Node"))?;
-    let (node, tx) = (NodeId(text.split(' ').nth(1)?.parse().ok()?), transaction(text));
+    let (node, tx) = (NodeId(text.split(' ').nth(1)?.parse().ok()?), subject(trace, text));
     let has_refused = |at| log(trace, at, node).any(|(what, _)| what == format!("REFUSED {tx}"));
     let written = (1..=at).rev().find(|at| has_refused(*at) && !has_refused(at - 1))?;
     let trigger = trace.record(written).message.map(|id| &trace.letters[id as usize].label);

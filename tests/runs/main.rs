@@ -14,6 +14,7 @@ mod exports;
 mod nemesis;
 mod pasted;
 mod patterns;
+mod questions;
 mod released;
 #[cfg(unix)]
 mod serve;

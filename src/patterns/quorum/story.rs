@@ -144,7 +144,7 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
         part("write", writes).asking(text::WILL_IT_SUCCEED, some_are_down, write_ended),
         part("confirmed", confirmed),
         part("write-fails", write_fails),
-        part("restart", restart).asking(text::HOW_WILL_IT_CATCH_UP, copies_differ, caught_up),
+        part("restart", restart).asking(text::WILL_THEY_CATCH_UP, copies_differ, caught_up),
         part("read", reads).asking(text::WHAT_WILL_IT_SHOW, copies_differ, read_ended),
         part("answer", answer),
     ];
@@ -355,8 +355,8 @@ fn converged(now: &Now) -> Option<String> {
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
     when("write", 2, "w=5&at=2"),
-    when("restart", 1, "anti_entropy=10ms&at=23"),
-    when("restart", 2, "read_repair=off&skip=2~4&do=11ms.crash.E~21ms.restart.E&at=12"),
+    when("restart", 1, "anti_entropy=10ms&skip=5&at=23"),
+    when("restart", 2, "read_repair=off&skip=2~4~5&do=11ms.crash.E~21ms.restart.E&at=12"),
     when("read", 1, "r=2&seed=2&at=12"),
     when("read", 2, "r=5&do=24ms.crash.B&at=13"),
 ];
@@ -387,13 +387,16 @@ fn write_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// How the last clinic without the write gets it.
+/// Returns how the last clinic gets the write, unless a read begins first.
 fn caught_up(now: &Now) -> Option<usize> {
-    const BY_A_READ: usize = 0;
+    const NOT_BEFORE_A_READ: usize = 0;
     const UNPROMPTED: usize = 1;
     const LATE: usize = 2;
-    match now.arrived().filter(|_| !copies_differ(now))? {
-        (_, _, Message::Repair { .. }) => Some(BY_A_READ),
+    if copies_differ(now) {
+        let reads = now.notes().any(|(_, note)| matches!(note, Note::Reading { .. }));
+        return reads.then_some(NOT_BEFORE_A_READ);
+    }
+    match now.arrived()? {
         (_, _, Message::Replay { .. } | Message::Sync { .. }) => Some(UNPROMPTED),
         (_, to, Message::Write { copy, .. }) => (now.world.node(to).copy == *copy).then_some(LATE),
         _ => None,

@@ -622,12 +622,12 @@ pub(super) const WILL_IT_SUCCEED: Asked = (
     &["The other clinics are enough", "It waits for every clinic", "It fails"],
 );
 
-pub(super) const HOW_WILL_IT_CATCH_UP: Asked = (
-    "Some clinics do not have the write. How will the last clinic get it?",
+pub(super) const WILL_THEY_CATCH_UP: Asked = (
+    "Some clinics do not have the write. Will they all get it before the next read?",
     &[
-        "A read finds the old copy and updates it",
-        "Another clinic sends it unprompted",
-        "The original message arrives late",
+        "No, a copy is still old when a doctor reads",
+        "Yes, another clinic sends it unprompted",
+        "Yes, the original message arrives late",
     ],
 );
 

@@ -18,7 +18,6 @@ use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::simulation::Journey;
 use crate::sim::{Event, Fault, Intervention, NodeId, Outcome, Status, Time};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
@@ -56,7 +55,7 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (is_saga && lesson.keeps(Line::Pending), part("pending", saga::pending)),
         (is_saga, part("complete", saga::complete)),
         (votes, part("prepare", prepare)),
-        (votes, part("yes", yes).asking(text::WHO_WILL_TELL, yes_has_left, told_by)),
+        (votes, part("yes", yes).asking(text::HOW_WILL_THE_VOTE_END, vote_is_open, vote_ended)),
         (true, part("no", no)),
         (is_saga && lesson.keeps(Line::TurnBack), part("turn-back", saga::turn_back)),
         (is_saga && undoes, part("undone", saga::undone)),
@@ -67,7 +66,7 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (votes, part("abort", abort)),
         (has_rules && !switched_off(lesson).is_empty(), part("broken-rule", broken_rule)),
         (true, part("crash", crash).asking(text::WHAT_IN_DOUBT, leaves_doubt, done_in_doubt)),
-        (votes, part("doubt", doubt)),
+        (votes, part("doubt", doubt).asking(text::WHO_WILL_RESPOND, can_be_answered, responded)),
         (asks_majority, part("new-coordinator", replicas::takes_over)),
         (asks_majority, part("found-out", replicas::found_out)),
         (lesson.variant == Variant::Cooperative, part("all-in-doubt", all_in_doubt)),
@@ -88,9 +87,12 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
-    when("yes", 1, "protocol=cooperative&latency=constant&do=0.drop.C-N1.2~50ms.crash.C&at=5"),
-    when("yes", 2, "latency=constant&off=never-guess&do=0.drop.C-N1.2&at=5"),
-    when("yes", 3, "coordinators=3&latency=constant&do=30ms.crash.C&at=4"),
+    when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
+    when("yes", 2, "latency=constant&do=0.drop.N2-C.1&at=5"),
+    when("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=13"),
+    when("doubt", 1, "protocol=cooperative&latency=constant&do=20ms.crash.C.1&at=13"),
+    when("doubt", 2, "coordinators=3&latency=constant&do=30ms.crash.C&at=9"),
+    when("doubt", 3, "protocol=cooperative&latency=constant&do=30ms.crash.C&at=9"),
     when("crash", 0, "latency=constant&do=30ms.crash.C&at=6"),
     when("crash", 1, "protocol=three-phase&latency=constant&do=30ms.crash.C&at=6"),
     when("crash", 2, "protocol=three-phase&latency=constant&do=50ms.crash.C&at=9"),
@@ -244,47 +246,36 @@ fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
     })
 }
 
-fn yes_has_left(now: &Now) -> bool {
-    first_yes(now).is_some()
+fn vote_is_open(now: &Now) -> bool {
+    first_yes(now).and_then(|(_, tx)| deed(now, tx)).is_some_and(|deed| {
+        deed.verdict.is_none() && deed.votes.values().all(|vote| *vote == Vote::Yes)
+    })
 }
 
-fn told_by(now: &Now) -> Option<usize> {
-    const THE_COORDINATOR: usize = 0;
-    const ANOTHER_PARTICIPANT: usize = 1;
-    const NO_NODE: usize = 2;
-    const ANOTHER_COORDINATOR: usize = 3;
-    let voted = first_yes(now)?;
-    noted(now, |who, note| match note {
-        Note::Applied { tx, why, .. } if (who, *tx) == voted => match why {
-            Why::Told(COORDINATOR) => Some(THE_COORDINATOR),
-            Why::Told(by) if now.protocol.backups().any(|id| id == *by) => {
-                Some(ANOTHER_COORDINATOR)
-            }
-            Why::Told(_) => Some(ANOTHER_PARTICIPANT),
-            Why::Terminated if has_reply(now, who, *tx) => Some(ANOTHER_PARTICIPANT),
-            _ => Some(NO_NODE),
-        },
+fn vote_ended(now: &Now) -> Option<usize> {
+    const ALL_YES: usize = 0;
+    const A_NO: usize = 1;
+    const TIMED_OUT: usize = 2;
+    let (_, asked) = first_yes(now)?;
+    if last_yes(now) == Some(asked) {
+        return Some(ALL_YES);
+    }
+    noted(now, |_, note| match note {
+        Note::Voted { tx, vote: Vote::No } if *tx == asked => Some(A_NO),
+        Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == asked => Some(TIMED_OUT),
         _ => None,
     })
 }
 
-/// Three-phase: whether another participant has told `who` how far it is.
-fn has_reply(now: &Now, who: NodeId, asked: Tx) -> bool {
-    now.flights.iter().any(|flight| {
-        let arrived = matches!(flight.journey, Journey::Arrived(_));
-        let of_it = matches!(
-            flight.message,
-            Message::Uncertain { tx } | Message::Ready { tx } if tx == asked
-        );
-        arrived && of_it && flight.name.to == who
-    })
+/// Returns the transaction whose last yes has just reached the coordinator.
+fn last_yes(now: &Now) -> Option<Tx> {
+    let (_, to, message) = now.arrived()?;
+    let Message::Yes { tx, .. } = message else { return None };
+    now.world.node(to).desk()?.deals.get(tx)?.all_yes().then_some(*tx)
 }
 
 fn votes_are_in(now: &Now) -> Option<String> {
-    let (_, to, message) = now.arrived()?;
-    let Message::Yes { tx, .. } = message else { return None };
-    let is_last = now.world.node(to).desk()?.deals.get(tx)?.all_yes();
-    is_last.then(|| text::votes(&name(now, *tx)))
+    last_yes(now).map(|tx| text::votes(&name(now, tx)))
 }
 
 fn waits_for_disk(now: &Now) -> bool {
@@ -489,6 +480,37 @@ fn doubt(now: &Now) -> Option<String> {
             let is_locked = now.world.node(who).bank()?.lock.is_some();
             Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
         }
+        _ => None,
+    })
+}
+
+/// Returns the first node that asked for a decision, and the transaction.
+fn first_ask(now: &Now) -> Option<(NodeId, Tx)> {
+    now.flights.iter().find_map(|flight| match flight.message {
+        Message::Ask { tx } => Some((flight.name.from, tx)),
+        _ => None,
+    })
+}
+
+/// Returns whether the node asks any node other than a crashed coordinator.
+fn can_be_answered(now: &Now) -> bool {
+    let asks_others = now.protocol.is_replicated()
+        || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);
+    first_ask(now).is_some() && (asks_others || now.world.is_up(COORDINATOR))
+}
+
+fn responded(now: &Now) -> Option<usize> {
+    const THE_COORDINATOR: usize = 0;
+    const ANOTHER_NODE: usize = 1;
+    const TAKES_OVER: usize = 2;
+    const ALL_IN_DOUBT: usize = 3;
+    let asked = first_ask(now)?;
+    noted(now, |who, note| match note {
+        Note::Applied { tx, why: Why::Told(by), .. } if (who, *tx) == asked => {
+            Some(if *by == COORDINATOR { THE_COORDINATOR } else { ANOTHER_NODE })
+        }
+        Note::TakesOver { tx } if *tx == asked.1 => Some(TAKES_OVER),
+        Note::Blocked { tx } if *tx == asked.1 => Some(ALL_IN_DOUBT),
         _ => None,
     })
 }

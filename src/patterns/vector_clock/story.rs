@@ -48,15 +48,15 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     let mut all = vec![
         part("post", post),
         part("like", like),
-        part("apart", apart).asking(text::WHICH_IS_NEWER, |_| true, which_is_newer),
-        part("sends", sends).asking(text::HOW_MANY_LIKES, somebody_merges, likes_after),
+        part("apart", apart),
+        part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
     // Without these rules a vector clock does not say what the part says of it.
     if lesson.keeps(Line::MergeClock) && lesson.keeps(Line::CountEvents) {
         all.push(part("clock", clock));
     }
     all.extend([
-        part("merge", merge),
+        part("merge", merge).asking(text::HOW_MANY_LIKES, |_| true, likes_after),
         part("newer", newer),
         part("everywhere", everywhere),
         part("again", again).asking(text::WHAT_CHANGES, |_| true, what_changed),
@@ -75,10 +75,11 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
 
 /// Runs in which the questions have other answers than in the story, at the moment that asks.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
-    when("apart", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=2"),
-    when("apart", 1, "mistake=compare-by-sum&users=4&at=2"),
-    when("apart", 3, "mistake=compare-by-sum&at=2"),
-    when("sends", 0, "merge=last-writer-wins&at=3"),
+    when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
+    when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
+    when("sends", 3, "mistake=compare-by-sum&at=3"),
+    when("merge", 0, "merge=last-writer-wins&at=4"),
+    when("merge", 2, "merge=add&at=4"),
 ];
 
 // What has just happened.
@@ -123,22 +124,10 @@ fn apart(now: &Now) -> Option<String> {
     Some(text::apart(like, has(a), has(b)))
 }
 
-/// Whether a comparison is between the first two servers that counted apart, and the receiver
-/// learns by it what the sender had counted then.
-fn of_the_two(now: &Now, (who, comparison): (NodeId, &Comparison)) -> bool {
-    let Some([one, other]) = now.world.history().apart() else { return false };
-    let between = |from: &(NodeId, PostClock), to: &(NodeId, PostClock)| {
-        let then = from.1.counts();
-        comparison.from == from.0
-            && who == to.0
-            && comparison.theirs.counts().covers(then)
-            && !comparison.mine.counts().covers(then)
-    };
-    between(one, other) || between(other, one)
-}
-
 fn which_is_newer(now: &Now) -> Option<usize> {
-    let (_, comparison) = compared(now).filter(|met| of_the_two(now, *met))?;
+    let (sender, sent) = first_sent(now)?;
+    let (_, comparison) =
+        compared(now).filter(|(_, it)| it.from == sender && it.theirs == *sent)?;
     Some(match comparison.found {
         Found::Older => 0,
         Found::Newer => 1,
@@ -168,14 +157,10 @@ fn due_at(version: &PostClock, now: &Now) -> Option<i128> {
     (i128::from(history.likes()) == due).then(|| i128::from(version.sum()))
 }
 
-/// Whether what is sent meets a server that has counted other likes.
-fn somebody_merges(now: &Now) -> bool {
-    now.notes().any(|(who, note)| {
-        let Note::Pushed { to, clock: sent, .. } = note else { return false };
-        let merges =
-            |id: &NodeId| now.world.reaches(who, *id) && version(now, *id).relation(sent).is_none();
-        due_at(sent, now).is_some() && to.iter().any(merges)
-    })
+/// Returns whether the copy that is sent has a like, and two servers have counted separately.
+fn both_have_counted(now: &Now) -> bool {
+    let has_likes = first_sent(now).is_some_and(|(_, sent)| !sent.counts().is_empty());
+    has_likes && now.world.history().apart().is_some()
 }
 
 /// The first copy that was sent, and by whom.
@@ -196,12 +181,7 @@ fn judged(shown: i128, right: i128) -> usize {
 }
 
 fn likes_after(now: &Now) -> Option<usize> {
-    let (_, comparison) = compared(now)?;
-    let (sender, sent) = first_sent(now)?;
-    let is_it = comparison.from == sender && comparison.theirs == *sent;
-    if !is_it || comparison.found != Found::Concurrent {
-        return None;
-    }
+    let (_, comparison) = caught_up(now)?;
     Some(judged(comparison.count, due_at(&comparison.clock, now)?))
 }
 
@@ -221,11 +201,13 @@ fn merge(now: &Now) -> Option<String> {
     Some(text::merge(who, comparison))
 }
 
+/// Returns the comparison of this step if a newer copy has reached a server that had counted.
+fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+    compared(now).filter(|(_, it)| it.found == Found::Newer && !it.mine.counts().is_empty())
+}
+
 fn newer(now: &Now) -> Option<String> {
-    let (who, comparison) = compared(now)?;
-    if comparison.found != Found::Newer || comparison.mine.counts().is_empty() {
-        return None;
-    }
+    let (who, comparison) = caught_up(now)?;
     // Without a rule about entries they do not tell what a server knows.
     let newer =
         match [Line::ByEntry, Line::OwnEntry, Line::NewEntry].map(|it| now.protocol.keeps(it)) {

@@ -541,13 +541,17 @@ pub(super) fn comes(who: NodeId, comment: &Comment, reply: &Comment) -> String {
 // Questions. The order of the answers counts: `story.rs` knows the right one by its place.
 
 pub(super) const WHICH_IS_NEWER: Asked = (
-    "When one server sends its version to the other, which version is newer?",
+    "The first server to receive this copy compares it with its own. Which one will it find newer?",
     &["The receiver's", "The sender's", "Neither", "They are the same"],
 );
 
 pub(super) const HOW_MANY_LIKES: Asked = (
-    "Another server has likes that this copy lacks. How many will it show after a merge?",
-    &["Too few: some are lost", "All of them, each once", "Too many: some count twice"],
+    "Later, a server receives a copy that is newer than its own. How many likes will it show?",
+    &[
+        "Too few: some are lost",
+        "All that it has heard of, each once",
+        "Too many: some count twice",
+    ],
 );
 
 pub(super) const WHAT_CHANGES: Asked = (

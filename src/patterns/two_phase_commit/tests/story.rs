@@ -111,22 +111,21 @@ fn what_a_lock_hides_is_told() {
     assert!(!words(link("one-no")).contains("stays locked"), "it is aborted");
 }
 
-/// In every run one answer is right, and it says which node it was.
 #[test]
-fn the_node_that_tells_the_decision_is_named() {
+fn the_response_to_a_node_in_doubt_is_named() {
     for (query, right) in [
-        ("", "The coordinator"),
-        ("coordinators=3", "The coordinator"),
-        (link("three-coordinators"), "Another coordinator"),
+        (link("lost-decision"), "The coordinator sends the decision"),
+        ("coordinators=3&latency=constant&do=0.drop.C-N2.2", "The coordinator sends the decision"),
+        (link("three-coordinators"), "A node takes over from the coordinator"),
         (
             "protocol=cooperative&latency=constant&do=0.drop.C-N1.2~50ms.crash.C",
-            "Another participant",
+            "Another node sends the decision",
         ),
-        ("latency=constant&off=never-guess&do=0.drop.C-N1.2", "None: it decides alone"),
+        (link("peers-in-doubt"), "The other participants are in doubt, too"),
     ] {
         let trace = run(query);
-        let part = trace.beats.iter().find(|part| part.name == "yes").expect("a part");
-        let question = part.predict.as_ref().expect("a question");
+        let part = trace.beats.iter().find(|part| part.name == "doubt").expect("a part");
+        let question = part.predict.as_ref().expect(query);
         let answer = question.answer.map(|(answer, _)| question.options[answer]);
         assert_eq!(answer, Some(right), "{query}");
     }

@@ -635,9 +635,19 @@ pub const WHAT_FIRST: Asked = (
     &["A promise to commit", "The change itself", "A refusal"],
 );
 
-pub const WHO_WILL_TELL: Asked = (
-    "A node that has voted yes has to wait. Which node will tell it the decision in this run?",
-    &["The coordinator", "Another participant", "None: it decides alone", "Another coordinator"],
+pub const HOW_WILL_THE_VOTE_END: Asked = (
+    "One node has voted yes. How will the vote end in this run?",
+    &["Every node votes yes", "Another node votes no", "A vote does not arrive in time"],
+);
+
+pub const WHO_WILL_RESPOND: Asked = (
+    "A node in doubt has asked for the decision. What will happen next?",
+    &[
+        "The coordinator sends the decision",
+        "Another node sends the decision",
+        "A node takes over from the coordinator",
+        "The other participants are in doubt, too",
+    ],
 );
 
 pub const WHEN_COMMITTED: Asked = (

@@ -45,7 +45,7 @@ fn predictions_are_settled_by_the_run() {
         ("", [2, 1, 0]),
         ("merge=set-of-users", [2, 1, 0]),
         ("merge=last-writer-wins", [2, 0, 0]),
-        ("merge=add", [2, 1, 0]),
+        ("merge=add", [2, 2, 0]),
     ] {
         let trace = run(query);
         let puzzles = trace.beats.iter().filter_map(|beat| beat.predict.as_ref());
@@ -72,25 +72,19 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
     let [(_, Some((0, at)))] = asked(&trace)[..] else { panic!("{:?}", asked(&trace)) };
     let message = trace.record(at).message.expect("a message answers");
     assert!(trace.letters[message as usize].label.starts_with("STATE [1, 1]"), "{at}");
-    // Server 1 and Server 2 count apart; Server 3, between the two, is another pair.
-    for (like, others) in [("", 0), ("~14ms.like.S3.D", 1)] {
+    // Server 3 sends first. Its copy is asked about if it has a like, and only that copy answers.
+    for (like, questions) in [("", 0), ("~14ms.like.S3.D", 1)] {
         let trace = run(&format!(
             "servers=3&users=4&topology=line&gossip=off&skip=all&do=10ms.like.S1.B~\
              12ms.like.S2.C{like}~30ms.sync.S3~60ms.sync.S1"
         ));
         let all = asked(&trace);
-        assert_eq!(all.len(), 1 + others, "{all:?}");
-        let from = |at: u32| {
-            let message = trace.record(at).message.expect("a message answers");
-            trace.letters[message as usize].name.from
-        };
-        let (part, answer) = all[0];
-        assert_eq!(part, "apart");
-        let (option, at) = answer.expect("answered");
-        assert_eq!((option, from(at)), (2, NodeId(0)));
-        for (_, answer) in &all[1..] {
+        assert_eq!(all.len(), questions, "{all:?}");
+        for (part, answer) in all {
             let (option, at) = answer.expect("answered");
-            assert_eq!((option, from(at)), (1, NodeId(2)));
+            let message = trace.record(at).message.expect("a message answers");
+            let from = trace.letters[message as usize].name.from;
+            assert_eq!((part, option, from), ("sends", 2, NodeId(2)));
         }
     }
 }

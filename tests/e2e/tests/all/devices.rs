@@ -277,10 +277,10 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
     assert_eq!(page.count("[data-test=caution]"), 0, "a short run is not warned of");
 }
 
-/// One event decides what two questions asked, or the answer is jumped over: both are judged.
+/// The next question is already open, or the answer is jumped over: both are judged.
 #[test]
 fn every_answer_is_judged_whatever_comes_next() {
-    let page = Page::open("#/vector-clock?seed=1&at=2");
+    let page = Page::open("#/vector-clock?seed=1&at=3");
     let answer = || {
         page.wait_for("[data-test=option]");
         page.click("[data-test=option]");

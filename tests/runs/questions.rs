@@ -1,0 +1,53 @@
+//! Outside the chapters, too, the next part answers a question, and the right answer moves around.
+
+use patternscope::lesson::{Link, Trace};
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+
+/// Runs with the general story: the usual one of each pattern, and some with faults.
+const LINKS: &[&str] = &[
+    "quorum?seed=1",
+    "two-phase-commit?seed=1",
+    "vector-clock?seed=1",
+    "quorum?r=1&w=1&seed=2",
+    "two-phase-commit?protocol=cooperative&latency=constant&do=30ms.crash.C",
+    "two-phase-commit?coordinators=3&latency=constant&do=30ms.crash.C",
+    "vector-clock?merge=add",
+];
+
+fn open(link: &str) -> Session {
+    Session::open(&catalog(), Link::parse(link)).expect("a pattern of the catalog")
+}
+
+fn stops_between(trace: &Trace, from: u32, to: u32) -> usize {
+    trace.beats.iter().filter_map(|part| part.at).filter(|at| from < *at && *at < to).count()
+}
+
+#[test]
+fn no_part_comes_between_a_question_and_its_answer() {
+    for link in LINKS {
+        let trace = &open(link).trace;
+        for part in &trace.beats {
+            let answer = part.predict.as_ref().and_then(|question| question.answer);
+            if let (Some(asked), Some((_, answered))) = (part.at, answer) {
+                assert_eq!(stops_between(trace, asked, answered), 0, "{link}: {}", part.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
+    for link in &LINKS[..3] {
+        let session = open(link);
+        let questions = session.trace.beats.iter().filter_map(|part| part.predict.as_ref());
+        let place = |question| {
+            let order = session.option_order(question);
+            order.iter().position(|option| Some(*option) == question.answer.map(|it| it.0))
+        };
+        let places: Vec<usize> = questions.filter_map(place).collect();
+        let first = places.iter().filter(|place| **place == 0).count();
+        let varies = places.iter().any(|place| *place != places[0]);
+        assert!(places.len() == 3 && first <= 1 && varies, "{link}: {places:?}");
+    }
+}

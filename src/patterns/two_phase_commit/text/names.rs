@@ -77,7 +77,24 @@ impl Names<'_> {
 
     /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
     pub fn message(self, message: &Message) -> String {
-        let (tx, words) = match *message {
+        let (tx, words) = self.words(message);
+        match self.qualifier(tx) {
+            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
+            None => words,
+        }
+    }
+
+    /// Returns "PREPARE", for a capsule that has no room for the full name.
+    pub fn short_message(self, message: &Message) -> String {
+        match message {
+            Message::Ask { .. } => "Decision?".to_string(),
+            Message::Uncertain { .. } => "In doubt".to_string(),
+            _ => self.words(message).1.split(' ').next().unwrap_or_default().to_string(),
+        }
+    }
+
+    fn words(self, message: &Message) -> (Tx, String) {
+        match *message {
             Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into()),
             Message::Prepare { tx, change, .. } => (tx, format!("PREPARE {}", signed(change))),
             Message::Yes { tx, .. } => (tx, "YES".into()),
@@ -105,10 +122,6 @@ impl Names<'_> {
             }
             Message::Accept { tx, decision, .. } => (tx, format!("ACCEPT {decision}")),
             Message::Accepted { tx, .. } => (tx, "ACCEPTED".into()),
-        };
-        match self.qualifier(tx) {
-            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
-            None => words,
         }
     }
 }

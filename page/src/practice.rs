@@ -1,9 +1,12 @@
 //! Practice for an interview: a question, the reader's own answer, the guide's, and how it went.
 //! What went badly comes again.
 
+pub mod folds;
+
 use crate::Begin;
 use crate::home::raw;
 use crate::progress::{change, progress};
+use folds::use_open_answers;
 use patternscope::guide::closing;
 use patternscope::guide::home::entries;
 use patternscope::guide::read::Section;
@@ -13,9 +16,22 @@ use std::cell::RefCell;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+/// The state of the page, which is restored when the reader comes back from a run.
+#[derive(Clone)]
+struct Visit {
+    /// The topic in the address that the page was opened with.
+    address: String,
+    /// The topic that the filter is set to.
+    topic: String,
+    /// The id of the question.
+    question: String,
+    /// Whether its answer is shown.
+    is_open: bool,
+}
+
 thread_local! {
-    /// The question that is practised until the reader goes home, also while its runs are seen.
-    static ASKED: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The latest visit. It lasts until the reader goes home.
+    static ASKED: RefCell<Option<Visit>> = const { RefCell::new(None) };
     /// What the reader wrote, by questions; it lasts as long as the page.
     static WRITTEN: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
 }
@@ -94,23 +110,28 @@ pub struct Props {
 
 /// One question after the other.
 #[component]
-pub fn Practice(Props { begin: Begin { catalog }, topic }: &Props) -> Html {
-    let topic = use_state(|| topic.clone());
+pub fn Practice(Props { begin: Begin { catalog }, topic: address }: &Props) -> Html {
+    // An address that asks for another topic starts afresh.
+    let earlier = ASKED.with_borrow(Clone::clone);
+    let earlier = earlier.filter(|visit| address.is_empty() || visit.address == *address);
+    let earlier = earlier.as_ref();
+    let topic = use_state(|| earlier.map_or(address, |visit| &visit.topic).clone());
     let all = use_memo((*topic).clone(), |topic| questions(topic));
     let ids: Vec<String> = all.iter().map(Asked::id).collect();
-    let first = {
-        let ids = ids.clone();
-        move || {
-            // Who comes back from a run finds the question.
-            let asked =
-                ASKED.with_borrow(|asked| ids.iter().position(|id| Some(id) == asked.as_ref()));
-            asked.or_else(|| progress().next(&ids)).unwrap_or(0)
-        }
-    };
-    let now = use_state(first);
-    let is_open = use_state(|| false);
+    let now = use_state(|| {
+        let asked = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
+        asked.or_else(|| progress().next(&ids)).unwrap_or(0)
+    });
+    let is_open = use_state(|| earlier.is_some_and(|visit| visit.is_open));
+    let root = use_node_ref();
+    let onclick = use_open_answers(&root);
     let Some(asked) = all.get(*now).or(all.first()) else { return html! {} };
-    ASKED.replace(Some(asked.id()));
+    ASKED.replace(Some(Visit {
+        address: earlier.map_or(address, |visit| &visit.address).clone(),
+        topic: (*topic).clone(),
+        question: asked.id(),
+        is_open: *is_open,
+    }));
     let title = catalog.listed().iter().find(|it| it.about.name == asked.pattern);
     let went = |well: bool| {
         let (id, ids, now, is_open) = (asked.id(), ids.clone(), now.clone(), is_open.clone());
@@ -149,7 +170,7 @@ pub fn Practice(Props { begin: Begin { catalog }, topic }: &Props) -> Html {
     let well = ids.iter().filter(|id| known.iter().any(|it| it.question == **id && it.well));
     let senior = closing(asked.pattern).into_iter().find(|section| section.kind == "senior");
     html! {
-        <main>
+        <main ref={root} {onclick}>
             <article class="guide practice" data-test="practice">
                 <h1>{ "Practise for an interview" }</h1>
                 <p class="soft">

@@ -4,28 +4,20 @@ use crate::Begin;
 use crate::exercise::list::next;
 use crate::home::raw;
 use crate::panel::{Panel, Steady};
+use crate::practice::folds::use_open_answers;
 use crate::story::{about, experiments};
 use patternscope::guide::closing::{Seen, asked, more, onward, seen_parts, when};
 use patternscope::guide::write::Place;
-use patternscope::lesson::Link;
+use patternscope::guide::{pictures, recap};
 use patternscope::session::{Action, Session};
-use patternscope::view::{Sheet, svg, tableau};
 use yew::prelude::*;
 
-/// How large a picture is, in units of the page.
-const PICTURE: (f64, f64) = (400.0, 130.0);
 /// So many things were seen.
 const SEEN: usize = 3;
 
-/// What is looked back at: the guide's words where the run is the usual one, else those of the
-/// story, which are true of any run.
+/// Returns the parts to look back at in a run that is not a chapter, in that run's own words.
 fn seen(session: &Session) -> Vec<Seen> {
-    let pattern = session.declared.about.name;
-    let is_usual = session.link.same_experiment(&Link::of(pattern));
-    let parts = seen_parts(pattern);
-    if is_usual && !parts.is_empty() {
-        return parts.into_iter().map(|(seen, _)| seen).collect();
-    }
+    let parts = seen_parts(session.declared.about.name);
     let told = |part: &patternscope::lesson::trace::NarratedPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(Seen { title, text, at: part.at? })
@@ -59,17 +51,26 @@ pub fn Closing(panel: &Panel) -> Html {
     };
     let right = judged.iter().filter(|is_right| **is_right).count();
     let card = |seen: Seen| {
-        let drawn = svg(&tableau(&session.trace, seen.at, &[], PICTURE), Sheet::Stage, "");
+        let direction = session.direction_at(seen.at, "");
         html! {
             <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(seen.at))}>
-                { raw(drawn) }
-                <strong>{ seen.title }</strong>
-                <span>{ seen.text }</span>
+                { raw(pictures::still(&session.trace, seen.at, &direction).into_string()) }
+                <span class="lesson">
+                    <strong>{ seen.title }</strong>
+                    <span>{ seen.text }</span>
+                </span>
             </button>
         }
     };
+    let chapters = use_memo((pattern, session.chapter().is_some()), |(pattern, is_chapter)| {
+        is_chapter.then(|| raw(recap::cards(&catalog, pattern, Place::Lab).into_string()))
+    });
+    let cards =
+        (*chapters).clone().unwrap_or_else(|| seen(session).into_iter().map(card).collect());
+    let root = use_node_ref();
+    let onclick = use_open_answers(&root);
     html! {
-        <main class="closing" data-test="closing">
+        <main class="closing" data-test="closing" ref={root} {onclick}>
             <div class="closing-top">
                 <h2>{ "What you have seen" }</h2>
                 <span class="soft">
@@ -81,7 +82,7 @@ pub fn Closing(panel: &Panel) -> Html {
                 <button class="button" data-test="again" onclick={panel.on(Action::Home)}>
                     { "See it again" }</button>
             </div>
-            <div class="seen-parts">{ for seen(session).into_iter().map(card) }</div>
+            <div class="seen-parts">{ cards }</div>
             <div class="after">
                 <div>{ raw(asked(pattern, Place::Lab).into_string()) }</div>
                 <div>{ raw(when(&catalog, pattern, Place::Lab).into_string()) }</div>

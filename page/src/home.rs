@@ -14,16 +14,19 @@ use crate::progress::progress;
 use crate::theme::ThemeButton;
 use crate::words::set_title;
 use gloo_timers::callback::Timeout;
-use patternscope::guide::home::{Entry, Standing, entries, home_with_bookmarks, picture};
+use patternscope::guide::home::{
+    LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,
+};
 use patternscope::guide::write::Place;
-use patternscope::guide::{Page, pages};
-use patternscope::lesson::{Complaint, Link};
+use patternscope::guide::{Page, pages, pictures};
+use patternscope::lesson::{Catalog, Complaint, Link};
+use patternscope::patterns::catalog_with_exercises;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
-    /// The pictures of patterns, by their names.
+    /// The posters by the names of their patterns, and the live scene.
     static PICTURES: RefCell<Vec<(&'static str, Rc<str>)>> = const { RefCell::new(Vec::new()) };
     /// Markup of the links to the static documents. Empty in a development build, which has none.
     static DOCUMENTS: RefCell<String> = const { RefCell::new(String::new()) };
@@ -35,13 +38,29 @@ pub fn keep_static_parts() {
     if let Ok(Some(links)) = document.query_selector("#home .documents") {
         DOCUMENTS.set(links.outer_html());
     }
-    for Entry { pattern, .. } in entries() {
-        let css = format!("#home [data-picture={pattern}]");
+    for (name, _) in picture_names() {
+        let css = format!("#home [data-picture={name}]");
         let drawn = document.query_selector(&css).ok().flatten().map(|it| it.inner_html());
         if let Some(drawn) = drawn.filter(|drawn| !drawn.is_empty()) {
-            PICTURES.with_borrow_mut(|all| all.push((pattern, drawn.into())));
+            PICTURES.with_borrow_mut(|all| all.push((name, drawn.into())));
         }
     }
+}
+
+/// Returns the name of every picture with the pattern that draws it. The live scene is last,
+/// because each new picture replaces the markup, which would restart its animation.
+fn picture_names() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let posters = entries().into_iter().map(|entry| (entry.pattern, entry.pattern));
+    posters.chain([(LIVE, LIVE_PATTERN)])
+}
+
+fn draw(catalog: &Catalog, name: &'static str) {
+    let picture = match name {
+        LIVE => live_scene(catalog),
+        pattern => catalog.get(pattern).map(pictures::poster),
+    };
+    let markup = picture.map(|picture| picture.into_string()).unwrap_or_default();
+    PICTURES.with_borrow_mut(|all| all.push((name, markup.into())));
 }
 
 fn drawn(pattern: &str) -> Option<Rc<str>> {
@@ -76,6 +95,7 @@ pub fn frame(inner: Html) -> Html {
         <>
             <header class="top">
                 { brand() }
+                <span class="space"></span>
                 <nav class="modes" aria-label="To read">
                     { link(Page::Which, "Which pattern when?") }
                     { link(Page::Interview, "Interview") }
@@ -83,7 +103,6 @@ pub fn frame(inner: Html) -> Html {
                     { link(Page::Glossary, "Glossary") }
                     { link(Page::Log, "Your own log") }
                 </nav>
-                <span class="space"></span>
                 <ThemeButton />
             </header>
             { inner }
@@ -107,22 +126,19 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
         // One a frame, so that the page is there first.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
-            let missing = entries().into_iter().find(|entry| drawn(entry.pattern).is_none());
-            let timeout =
-                missing.filter(|entry| super::arrival::is_here(entry.pattern)).map(|entry| {
-                    Timeout::new(0, move || {
-                        if let Some(trace) = catalog.run(&Link::of(entry.pattern)) {
-                            let drawn = picture(&entry, &trace).into_string();
-                            PICTURES.with_borrow_mut(|all| all.push((entry.pattern, drawn.into())));
-                        }
-                        count.set(*count + 1);
-                    })
-                });
+            let missing = picture_names()
+                .find(|(name, pattern)| drawn(name).is_none() && super::arrival::is_here(pattern));
+            let timeout = missing.map(|(name, _)| {
+                Timeout::new(0, move || {
+                    draw(&catalog, name);
+                    count.set(*count + 1);
+                })
+            });
             move || drop(timeout)
         });
     }
     let picture = |name: &str| drawn(name).map_or_else(String::new, |it| it.to_string());
-    let shown = home_with_bookmarks(catalog, standing, bookmark, picture);
+    let shown = home_with_bookmarks(&catalog_with_exercises(), standing, bookmark, picture);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }

@@ -90,12 +90,21 @@ pub fn when(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     }
 }
 
+/// Returns the address of the first chapter of `pattern`.
+pub(crate) fn story(pattern: &str, place: Place) -> String {
+    let entry = super::home::entries().into_iter().find(|entry| entry.pattern == pattern);
+    place.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
+}
+
 /// The way to the next pattern.
 pub fn onward(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     let next = next(pattern).and_then(|name| Some((name, title(catalog, name)?)));
     html! {
         @if let Some((name, title)) = next {
-            a.card.next-pattern href=(place.pattern(name)) data-test="next-pattern" {
+            a.card.next-pattern href=(match place {
+                Place::Lab => story(name, place),
+                Place::Document => place.pattern(name),
+            }) data-test="next-pattern" {
                 span.eyebrow { "Next pattern" }
                 strong { (title) }
                 span { (super::home::hook(name)) }

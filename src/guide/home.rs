@@ -1,16 +1,24 @@
-//! The way in: eight patterns as answers to four questions, and what else there is to read.
+//! The home page: a live scene, a card for each pattern, and links to the guide.
+
+mod flipbook;
+mod live;
+mod more;
+
+pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
 use super::read::{Item, Section, sections};
-use super::write::plain;
-use super::{HOME, Page, WHICH};
-use crate::lesson::{Catalog, Link, Trace};
-use crate::view::{Sheet, svg, tableau};
+use super::{HOME, pictures};
+use crate::lesson::{Catalog, Direction, Link, Trace};
+use crate::sim::sorted::sort_by_key;
 use maud::{Markup, PreEscaped, html};
 
-/// So many rows of "Which pattern when?" stand on the home page.
-const ROWS: usize = 4;
-/// How large a picture is, in units of the page.
-const PICTURE: (f64, f64) = (288.0, 112.0);
+/// The headline of the home page.
+pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
+/// The sentence below the headline.
+pub const PROMISE: &str = "Learn eight design patterns by crashing servers, losing messages, and \
+    watching what happens.";
+/// The number of chapters in every story.
+pub(super) const CHAPTERS: usize = 3;
 
 /// A pattern on the home page.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -23,10 +31,6 @@ pub struct Entry {
     pub hook: &'static str,
     /// How many minutes the story takes.
     pub minutes: u32,
-    /// Who is in its picture, by codes.
-    nodes: &'static str,
-    /// The events that the picture shows, the one that it rests on first.
-    events: &'static str,
     /// The query of its first chapter, or `""`. The home page loads no pattern, so it cannot ask.
     first_chapter: &'static str,
 }
@@ -35,6 +39,18 @@ impl Entry {
     /// Returns the link at which its story begins.
     pub fn start(&self) -> Link {
         Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
+    }
+
+    /// Returns the index of the chapter that `link` is in. The second chapter of every story is
+    /// the pattern's default run.
+    pub(super) fn chapter(&self, link: &Link) -> usize {
+        let sorted = |mut link: Link| {
+            sort_by_key(&mut link.params, |(name, _)| name.clone());
+            link
+        };
+        let link = sorted(link.clone());
+        let known = [self.start(), Link::of(self.pattern)].map(sorted);
+        known.iter().position(|chapter| chapter.same_experiment(&link)).unwrap_or(CHAPTERS - 1)
     }
 }
 
@@ -57,9 +73,7 @@ pub fn entries() -> Vec<Entry> {
         pattern: item.part(0),
         hook: item.part(1),
         minutes: item.part(2).parse().unwrap_or(0),
-        nodes: item.part(3),
-        events: item.part(4),
-        first_chapter: item.part(5),
+        first_chapter: item.part(3),
     };
     let all = sections(HOME);
     all.iter().flat_map(|section| section.items.iter().map(|it| entry(section, it))).collect()
@@ -70,20 +84,13 @@ pub fn hook(pattern: &str) -> &'static str {
     entries().into_iter().find(|entry| entry.pattern == pattern).map_or("", |entry| entry.hook)
 }
 
-/// The picture of a pattern, made from its run: one event at rest, and the others when it is
-/// pointed at.
-pub fn picture(entry: &Entry, trace: &Trace) -> Markup {
-    let nodes: Vec<&str> = entry.nodes.split_whitespace().collect();
-    let events = entry.events.split_whitespace().filter_map(|event| event.parse().ok());
-    let frames: Vec<u32> = events.collect();
-    html! {
-        @for at in frames {
-            (PreEscaped(svg(&tableau(trace, at, &nodes, PICTURE), Sheet::Stage, "")))
-        }
-    }
+/// Returns a picture of the end of `trace`. The home page itself shows each pattern's
+/// [poster](pictures::poster).
+pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
+    pictures::still(trace, trace.last(), &Direction::default())
 }
 
-/// The home page: how far somebody has come, and the picture of every pattern.
+/// Returns the home page. `picture` returns the markup for the name of a pattern or for [`LIVE`].
 pub fn home(
     catalog: &Catalog,
     standing: impl Fn(&str) -> Standing,
@@ -99,137 +106,93 @@ pub fn home_with_bookmarks(
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
-    let entries = entries();
-    let href = |entry: &Entry| {
-        let link = match standing(entry.pattern) {
+    let card = |entry: Entry| {
+        let listed = catalog.listed().iter().find(|listed| listed.about.name == entry.pattern);
+        let standing = standing(entry.pattern);
+        let link = match standing {
             Standing::Begun(..) => bookmark(entry.pattern).unwrap_or(Link::of(entry.pattern)),
             Standing::New | Standing::Done => entry.start(),
         };
-        format!("#{link}")
+        Card { entry, title: listed.map_or("", |listed| listed.about.title), standing, link }
     };
-    let mut questions: Vec<&str> = entries.iter().map(|entry| entry.question).collect();
-    questions.dedup();
-    let begun = entries.iter().find(|it| matches!(standing(it.pattern), Standing::Begun(..)));
-    let fresh = entries.iter().find(|it| standing(it.pattern) == Standing::New);
-    let is_new = entries.iter().all(|it| standing(it.pattern) == Standing::New);
-    let title = |name: &str| {
-        let listed = catalog.listed().iter().find(|listed| listed.about.name == name);
-        listed.map_or("", |listed| listed.about.title)
-    };
-    let numbered = || (1..).zip(&entries);
+    let cards: Vec<Card> = entries().into_iter().map(card).collect();
     html! {
-        div.way-in {
-            div {
-                h1 { "Run distributed systems, and see what breaks them" }
-                p.lead { "Follow eight patterns step by step. Crash a machine, delay a message or \
-                    switch off a rule, and watch what happens." }
-            }
-            @if let Some(entry) = begun.or(fresh) {
-                a.button.primary.go href=(href(entry)) data-test="start" {
-                    @match standing(entry.pattern) {
-                        Standing::Begun(part, of) => {
-                            strong { "Continue with " (title(entry.pattern)) }
-                            span { "Part " (part) " of " (of) }
-                        }
-                        _ => {
-                            strong { @if is_new { "Start with " } @else { "Go on with " }
-                                (title(entry.pattern)) }
-                            span { (entry.minutes) " minutes" }
-                        }
-                    }
-                }
-            }
+        div.hero {
+            h1 { (HEADLINE) }
+            div.way-in { p { (PROMISE) } (start(&cards)) }
+            div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {
-            @for question in questions {
+            @for column in cards.chunk_by(|one, next| one.entry.question == next.entry.question) {
                 section.answers {
-                    h2 { (question) }
-                    @for (number, entry) in numbered().filter(|(_, it)| it.question == question) {
-                        @let standing = standing(entry.pattern);
-                        @let heading = (number, title(entry.pattern));
-                        (card(entry, heading, &href(entry), standing, &picture))
+                    h2 { (column[0].entry.question) }
+                    @for card in column { (card.markup(&picture(card.entry.pattern))) }
+                }
+            }
+        }
+        (more::links(catalog))
+    }
+}
+
+/// Returns the link to the story that the reader has begun, or else to the next new one.
+fn start(cards: &[Card]) -> Markup {
+    let is_new = |card: &&Card| card.standing == Standing::New;
+    let begun = cards.iter().find(|card| matches!(card.standing, Standing::Begun(..)));
+    let is_first_visit = cards.iter().all(|card| is_new(&card));
+    html! {
+        @if let Some(card) = begun.or_else(|| cards.iter().find(is_new)) {
+            @let href = format!("#{}", card.link);
+            a.button.go.primary[!is_first_visit] href=(href) data-test="start" {
+                @if let Standing::Begun(part, of) = card.standing {
+                    strong { "Continue with " (card.title) }
+                    span { "Part " (part) " of " (of) }
+                } @else {
+                    strong {
+                        @if is_first_visit { "Start with " } @else { "Go on with " }
+                        (card.title)
                     }
                 }
             }
         }
-        div.reading { (which()) (interview()) }
-        (links())
     }
 }
 
-fn card(
-    entry: &Entry,
-    (number, title): (u32, &str),
-    href: &str,
+/// A pattern with the reader's progress in it.
+struct Card {
+    entry: Entry,
+    title: &'static str,
     standing: Standing,
-    picture: &impl Fn(&str) -> String,
-) -> Markup {
-    html! {
-        a.entry href=(href) data-test={ "entry-" (entry.pattern) } {
-            span.living data-picture=(entry.pattern) aria-hidden="true" {
-                (PreEscaped(picture(entry.pattern)))
-            }
-            strong { span.soft { (number) } " " (title) }
-            span.hook { (entry.hook) }
-            span.standing {
-                @match standing {
-                    Standing::New => { span { "Not started" } }
-                    Standing::Begun(part, of) => {
-                        progress value=(part) max=(of) aria-hidden="true" {}
-                        span.begun { "Part " (part) " of " (of) }
-                    }
-                    Standing::Done => { span.done { "✓ Done" } }
-                }
-                span { (entry.minutes) " min" }
-            }
-        }
-    }
+    /// The link that a click opens.
+    link: Link,
 }
 
-fn which() -> Markup {
-    let all = sections(WHICH);
-    let rows = all.iter().flat_map(|section| &section.items).take(ROWS);
-    html! {
-        section.card.which {
-            h2 { (Page::Which.title()) }
-            a.all href={ "#/" (Page::Which.name()) } data-test="which" {
-                "All " (all.iter().map(|section| section.items.len()).sum::<usize>()) " problems" }
-            ul {
-                @for item in rows {
-                    li {
-                        span { (item.part(0)) }
-                        a href={ "#/" (item.part(1)) } { (item.part(2)) }
-                        small { (plain(item.part(5))) }
+impl Card {
+    fn markup(&self, poster: &str) -> Markup {
+        let Card { entry, title, standing, link } = self;
+        let (finished, is_begun) = match standing {
+            Standing::New => (0, false),
+            Standing::Begun(..) => (entry.chapter(link), true),
+            Standing::Done => (CHAPTERS, false),
+        };
+        html! {
+            a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
+                span.poster data-picture=(entry.pattern) { (PreEscaped(poster)) }
+                strong { (title) }
+                span.hook { (entry.hook) }
+                span.standing {
+                    span.thirds aria-hidden="true" {
+                        @for chapter in 0..CHAPTERS {
+                            i.read[chapter < finished].open[is_begun && chapter == finished] {}
+                        }
                     }
+                    @match standing {
+                        Standing::New => { span { "Not started" } }
+                        Standing::Begun(..) => { span.begun { "Continue chapter " (finished + 1) } }
+                        Standing::Done => { span.done { "Done ✓" } }
+                    }
+                    span { (entry.minutes) " min" }
                 }
             }
-        }
-    }
-}
-
-fn interview() -> Markup {
-    let all = super::closing("quorum");
-    let first = all.iter().find(|section| section.kind == "ask");
-    html! {
-        section.card.practise {
-            h2 { "Preparing for an interview?" }
-            @if let Some(first) = first { p { "“" (first.title) "”" } }
-            p.soft {
-                "Answer aloud, compare with a one-minute answer, then see it happen in a run."
-            }
-            a.button href={ "#/" (Page::Interview.name()) "?topic=quorum" } data-test="interview" {
-                "Practise with questions" }
-        }
-    }
-}
-
-/// What else there is to read.
-fn links() -> Markup {
-    let others =
-        Page::all().into_iter().filter(|page| !matches!(page, Page::Which | Page::Interview));
-    html! {
-        nav.more-pages aria-label="More to read" {
-            @for page in others { a href={ "#/" (page.name()) } { (page.title()) } }
         }
     }
 }

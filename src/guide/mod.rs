@@ -12,7 +12,9 @@
 pub mod closing;
 pub mod home;
 pub mod pages;
+pub mod pictures;
 pub mod read;
+pub mod recap;
 pub mod terms;
 pub mod write;
 
@@ -172,5 +174,7 @@ impl Page {
     }
 }
 
+#[cfg(test)]
+mod chapter_tests;
 #[cfg(test)]
 mod tests;

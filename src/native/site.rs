@@ -11,13 +11,12 @@ mod metadata;
 #[cfg(test)]
 mod tests;
 
-use crate::guide::closing::{asked, more, onward, seen_parts, when};
-use crate::guide::home::{Entry, Standing, entries, home, picture};
+use crate::guide::closing::{asked, more, onward, story, when};
+use crate::guide::home::{LIVE, Standing, entries, home, live_scene};
 use crate::guide::write::{LAB, Place};
-use crate::guide::{self, Page};
-use crate::lesson::{About, Catalog, Link, Trace};
+use crate::guide::{self, Page, pictures, recap};
+use crate::lesson::{About, Catalog};
 use crate::patterns::catalog;
-use crate::view::{Sheet, svg, tableau};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use metadata::{SiteUrl, open_graph, without_open_graph};
 use std::fs;
@@ -27,8 +26,8 @@ use std::path::Path;
 const ARRIVAL: &str = "<main class=\"arrival\"";
 /// Opening tag of the home page in `index.html`.
 const HOME: &str = "<main class=\"home\" id=\"home\">";
-/// How large the pictures of what was seen are.
-const SEEN: (f64, f64) = (400.0, 130.0);
+/// The link preview of the home page and of the guide.
+const PREVIEW: &str = "preview.png";
 /// What a page may do that has no program.
 const POLICY: &str = "default-src 'none'; style-src 'self'; style-src-attr 'unsafe-inline'; \
     img-src 'self' data:; frame-src 'self'; base-uri 'none'; form-action 'none'";
@@ -38,6 +37,8 @@ struct Document {
     file: String,
     title: String,
     description: &'static str,
+    /// The file name of its link preview.
+    preview: String,
     body: Markup,
 }
 
@@ -52,15 +53,14 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
         .split_once(ARRIVAL)
         .ok_or_else(|| format!("{} has no `{ARRIVAL}`", path.display()))?;
     let before = before.split_once(HOME).map_or(before, |(before, _old_home)| before);
-    let runs: Vec<(Entry, Trace)> = entries()
-        .into_iter()
-        .filter_map(|entry| Some((entry, catalog.run(&Link::of(entry.pattern))?)))
-        .collect();
     let drawn = |name: &str| {
-        let run = runs.iter().find(|(entry, _)| entry.pattern == name);
-        run.map_or_else(String::new, |(entry, trace)| picture(entry, trace).into_string())
+        let picture = match name {
+            LIVE => live_scene(&catalog),
+            pattern => catalog.get(pattern).map(pictures::poster),
+        };
+        picture.map(Markup::into_string).unwrap_or_default()
     };
-    let documents = documents(&catalog, &runs);
+    let documents = documents(&catalog);
     let home = html! { (home(&catalog, |_| Standing::New, drawn)) (links(&documents)) };
     let before = with_open_graph(before, site.as_ref());
     save(&path, &format!("{before}{HOME}{}</main>\n    {ARRIVAL}{rest}", home.into_string()))?;
@@ -75,20 +75,22 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
 }
 
 /// Returns a document for each pattern, then one for each page of the guide.
-fn documents(catalog: &Catalog, runs: &[(Entry, Trace)]) -> Vec<Document> {
-    let patterns = runs.iter().filter_map(|(entry, trace)| {
+fn documents(catalog: &Catalog) -> Vec<Document> {
+    let patterns = entries().into_iter().filter_map(|entry| {
         let about = catalog.get(entry.pattern)?.about();
         Some(Document {
             file: Place::Document.pattern(entry.pattern),
             title: format!("{}, step by step", about.title),
             description: about.idea,
-            body: pattern(catalog, &about, trace),
+            preview: format!("preview-{}.png", entry.pattern),
+            body: pattern(catalog, &about),
         })
     });
     let pages = Page::all().into_iter().map(|page| Document {
         file: Place::Document.page(page.name()),
         title: page.title().to_string(),
         description: page.description(),
+        preview: PREVIEW.to_string(),
         body: guide::pages::page(page, catalog, Place::Document),
     });
     patterns.chain(pages).collect()
@@ -112,7 +114,7 @@ fn with_open_graph(start: &str, site: Option<&SiteUrl>) -> String {
     let mut start = without_open_graph(start);
     let description = start.split('<').find(|tag| tag.contains("name=\"description\""));
     let description = description.and_then(|tag| attribute(tag, "content")).unwrap_or_default();
-    let tags = open_graph(site, "", "patternscope", PreEscaped(description)).into_string();
+    let tags = open_graph(site, "", "patternscope", PreEscaped(description), PREVIEW).into_string();
     start.insert_str(start.find("<title>").unwrap_or(start.len()), &tags);
     start
 }
@@ -131,21 +133,13 @@ fn styles(index: &str) -> Vec<&str> {
 }
 
 /// What a pattern is, what is seen in its story, and what to say of it.
-fn pattern(catalog: &Catalog, about: &About, trace: &Trace) -> Markup {
+fn pattern(catalog: &Catalog, about: &About) -> Markup {
     html! {
         article.guide data-page=(about.name) {
             h1 { (about.title) }
             p.lead { (about.idea) }
-            p { a.button.primary href={ (LAB) "#/" (about.name) } { "Play the story" } }
-            div.seen-parts {
-                @for (seen, _) in seen_parts(about.name) {
-                    a.card href={ (LAB) "#/" (about.name) "?at=" (seen.at) } {
-                        (PreEscaped(svg(&tableau(trace, seen.at, &[], SEEN), Sheet::Stage, "")))
-                        strong { (seen.title) }
-                        span { (seen.text) }
-                    }
-                }
-            }
+            p { a.button.primary href=(story(about.name, Place::Document)) { "Play the story" } }
+            div.seen-parts { (recap::cards(catalog, about.name, Place::Document)) }
             (asked(about.name, Place::Document))
             (when(catalog, about.name, Place::Document))
             (more(about.name, Place::Document))
@@ -155,7 +149,7 @@ fn pattern(catalog: &Catalog, about: &About, trace: &Trace) -> Markup {
 }
 
 fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl>) -> String {
-    let Document { file, title, description, body } = document;
+    let Document { file, title, description, preview, body } = document;
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -166,7 +160,7 @@ fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl>) -> Strin
                 meta name="color-scheme" content="light dark";
                 title { (title) " · patternscope" }
                 meta name="description" content=(description);
-                (open_graph(site, file, title, description))
+                (open_graph(site, file, title, description, preview))
                 link rel="icon" type="image/svg+xml" href="./icon.svg";
                 @for style in styles { link rel="stylesheet" href={ "./" (style) }; }
             }

@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod facts;
+mod previews;
 
 use patternscope::guide;
 use patternscope::guide::read::{self, Shown};

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! native command ─▶ home page in index.html, documents that need no engine
-//! built files ─▶ version ─▶ service-worker.js   keeps exactly these files
+//! built files ─▶ version ─▶ service-worker.js   keeps these files, except link previews
 //!                     └───▶ offline.js          registers it and offers newer versions
 //! index.html  ─▶ + policy                       nothing from elsewhere, no inline script
 //! ```
@@ -58,7 +58,24 @@ pub fn seal() -> Result {
         return Ok(());
     }
     write_documents(&folder)?;
+    copy_previews(&sources, &folder)?;
     seal_folder(&folder, &sources)
+}
+
+/// Returns whether a file is the picture of a link preview, which only other sites load.
+fn is_preview(name: &str) -> bool {
+    name.starts_with("preview") && name.ends_with(".png")
+}
+
+/// Copies the pictures that the documents' Open Graph tags name.
+fn copy_previews(sources: &Path, folder: &Path) -> Result {
+    let entries = fs::read_dir(sources).map_err(|error| unreadable(sources, &error))?;
+    for entry in entries.flatten().filter(|it| is_preview(&it.file_name().to_string_lossy())) {
+        let to = folder.join(entry.file_name());
+        fs::copy(entry.path(), &to)
+            .map_err(|error| format!("{} cannot be written: {error}.", to.display()))?;
+    }
+    Ok(())
 }
 
 /// Has the native command write what can be read without the engine; not for a page that is being
@@ -238,7 +255,8 @@ fn replace_one(text: &str, from: &str, to: &str) -> Result<String> {
 }
 
 fn sealed_worker(worker: &str, version: &str, files: &[File]) -> String {
-    let names: Vec<_> = files.iter().map(|file| &file.name).collect();
+    let names: Vec<_> =
+        files.iter().map(|file| &file.name).filter(|name| !is_preview(name)).collect();
     format!("const VERSION = {};\nconst FILES = {};\n{worker}", json!(version), json!(names))
 }
 
@@ -360,7 +378,7 @@ mod tests {
 
     #[test]
     fn the_worker_knows_its_version_and_its_files() {
-        let files = [file("a/b.png", b""), file("index.html", b"")];
+        let files = [file("a/b.png", b""), file("index.html", b""), file("preview-a.png", b"")];
         let worker = sealed_worker("rest", "v1", &files);
         let files = r#"const FILES = ["a/b.png","index.html"];"#;
         assert_eq!(worker, format!("const VERSION = \"v1\";\n{files}\nrest"));

@@ -57,14 +57,16 @@ impl SiteUrl {
     }
 }
 
-/// Returns the link preview tags of `file`. The empty name stands for the home page.
+/// Returns the link preview tags of `file`, whose picture is the file `preview`. The empty name
+/// stands for the home page.
 pub(super) fn open_graph(
     site: Option<&SiteUrl>,
     file: &str,
     title: &str,
     description: impl Render,
+    preview: &str,
 ) -> Markup {
-    let image = site.map_or_else(|| "./preview.png".to_string(), |site| site.of("preview.png"));
+    let image = site.map_or_else(|| format!("./{preview}"), |site| site.of(preview));
     let kind = if file.is_empty() { "website" } else { "article" };
     html! {
         meta property="og:type" content=(kind);

@@ -53,7 +53,8 @@ fn a_built_page_gets_its_documents() {
     let folder = Folder::with_pages("documents", None);
     let home = folder.read("index.html");
     assert!(home.contains("id=\"home\"") && home.contains("<main class=\"arrival\">…</main>"));
-    assert_eq!(home.matches("data-picture=").count(), entries().len());
+    assert_eq!(home.matches("data-picture=").count(), entries().len() + 1);
+    assert!(home.contains("data-test=\"live-crash\""));
     let quorum = folder.read("quorum.html");
     assert!(quorum.contains("href=\"./style-1.css\"") && quorum.contains("index.html#/quorum?at="));
     assert!(folder.read("glossary.html").contains("<dt>"));
@@ -76,6 +77,14 @@ fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
 }
 
 #[test]
+fn the_home_page_links_to_every_page_of_the_guide() {
+    let home = home(&catalog(), |_| Standing::New, |_| String::new()).into_string();
+    for page in Page::all() {
+        assert!(home.contains(&format!("href=\"#/{}\"", page.name())), "{}", page.name());
+    }
+}
+
+#[test]
 fn the_home_page_of_a_development_build_links_to_no_document() {
     let home = home(&catalog(), |_| Standing::New, |_| String::new()).into_string();
     assert!(!home.contains(".html"));
@@ -91,7 +100,9 @@ fn a_site_url_gives_a_sitemap_and_absolute_tags() {
     for (file, url) in pages.chain([("index.html", site.to_string())]) {
         assert!(sitemap.contains(&format!("<url><loc>{url}</loc></url>")), "{file}");
         assert_eq!(folder.property(file, "og:url"), [url]);
-        assert_eq!(folder.property(file, "og:image"), [format!("{site}preview.png")]);
+        let pattern = entries().into_iter().find(|it| file == format!("{}.html", it.pattern));
+        let image = pattern.map_or(PREVIEW.to_string(), |it| format!("preview-{}.png", it.pattern));
+        assert_eq!(folder.property(file, "og:image"), [format!("{site}{image}")]);
     }
     assert_eq!(folder.property("index.html", "og:description"), ["Run &amp; learn"]);
     assert!(!folder.0.join("robots.txt").exists());

@@ -1,6 +1,6 @@
 //! The way in, the end of a story, and the pages that are read.
 
-use e2e::Page;
+use e2e::{Key, Page};
 
 /// Whether the engine or a part of it was loaded.
 const LOADED: &str = "performance.getEntriesByType('resource').some(e => e.name.endsWith('.wasm'))";
@@ -9,13 +9,68 @@ const LOADED: &str = "performance.getEntriesByType('resource').some(e => e.name.
 fn the_home_page_needs_no_engine() {
     let page = Page::open("#/");
     page.wait_text("[data-test=entry-lease]", "Leases");
-    page.wait_count("[data-test=catalog] .living", 8);
-    page.wait_least("[data-test=catalog] .living svg", 32); // pictures of real runs
+    page.wait_count("[data-test=catalog] .poster > svg:has(text)", 8);
     assert_eq!(page.exec(&format!("return {LOADED}")), false);
     page.click("[data-test=entry-lease]");
     page.wait_for("[data-test=stage] .node");
     assert_eq!(page.exec(&format!("return {LOADED}")), true);
     page.assert_no_console_errors();
+}
+
+/// Waits until the live scene has stopped moving, and checks that it shows `words` but not `gone`.
+#[track_caller]
+fn wait_live(page: &Page, words: &str, gone: &str) {
+    let shows = |words: &str| {
+        format!(
+            "[...document.querySelectorAll('[data-test=live] text')].some((one) => \
+             one.getBoundingClientRect().width > 0 && one.textContent.includes({words:?}) \
+             && getComputedStyle(one).visibility == 'visible')"
+        )
+    };
+    let rests = "document.getAnimations().every((one) => one.playState != 'running')";
+    page.wait_until(words, &format!("{rests} && {} && !{}", shows(words), shows(gone)));
+}
+
+#[test]
+fn the_live_scene_is_crashed_and_replayed_without_the_engine() {
+    for (width, height) in [(1366, 650), (390, 750)] {
+        let page = Page::open_sized("#/", width, height);
+        wait_live(&page, "$1,500", "$4,000");
+        let (_, top, _, high) = page.rect("[data-test=live-crash]");
+        assert!(top + high <= f64::from(height), "the button is in view at {width}×{height}");
+        // By keyboard, because a pointer that rests on the link would start loading the engine.
+        page.exec("document.querySelector('[data-test=live-crash]').focus()");
+        page.press(Key::Enter);
+        wait_live(&page, "$4,000", "$5,000");
+        page.press(Key::Enter);
+        wait_live(&page, "$5,000", "$4,000");
+        assert_eq!(page.exec(&format!("return {LOADED}")), false);
+        page.assert_no_console_errors();
+    }
+}
+
+#[test]
+fn the_live_scene_leads_into_the_lesson_and_works_again_afterwards() {
+    let page = Page::open("#/");
+    for _ in 0..2 {
+        page.click("[data-test=live-crash]");
+        wait_live(&page, "$4,000", "$5,000");
+        page.click("[data-test=live-lesson]");
+        page.wait_text(".chapters [aria-current]", "2 The pattern");
+        page.click("[data-test=brand]");
+        page.wait_text("[data-test=entry-two-phase-commit]", "Continue chapter 2");
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn with_reduced_motion_the_live_scene_starts_where_it_waits() {
+    let page = Page::open("#/");
+    page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
+    page.reload();
+    page.wait_for("[data-test=live-crash]");
+    assert_eq!(page.exec("return document.getAnimations().length"), 0);
+    wait_live(&page, "$1,500", "$4,000");
 }
 
 #[test]
@@ -36,8 +91,10 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
     page.wait_for("[data-test=stage] .node");
     page.back();
     page.wait_for("[data-test=closing]");
+    page.wait_for("[data-test=answer][open]");
     page.click("[data-test=seen]");
-    page.wait_text("[data-test=position]", "event 10 /");
+    page.wait_text(".chapters [aria-current]", "1 The problem");
+    page.wait_text(".telling h2", "A dangerous answer");
     page.back();
     page.wait_for("[data-test=closing]");
     page.back();
@@ -52,28 +109,29 @@ fn the_end_of_another_run_tells_of_that_run() {
     page.wait_for("[data-test=closing]");
     let seen = page.text("[data-test=closing] .seen-parts");
     assert!(!seen.contains("W = 3") && seen.len() > 100, "{seen}");
+    page.wait_count("button[data-test=seen] svg.picture", 3);
 }
 
 #[test]
 fn home_knows_how_far_somebody_has_come() {
-    let page = Page::open("#/lease?at=23");
+    let page = Page::open("#/quorum?at=19");
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=brand]");
-    page.wait_text("[data-test=start]", "Start with"); // Who looks at one thing has not begun.
-    page.visit("#/lease");
+    page.wait_text("[data-test=start]", "Start with"); // Looking at one part is not beginning.
+    page.visit("#/quorum");
     page.click("[data-test=beat-next]");
-    page.wait_text("[data-test=beat-count]", "Part ");
+    page.wait_text(".chapters [aria-current]", "2 The pattern");
     page.click("[data-test=brand]");
-    page.wait_text("[data-test=entry-lease]", "Part ");
-    page.wait_text("[data-test=start]", "Continue with Leases");
+    page.wait_text("[data-test=entry-quorum]", "Continue chapter 2");
+    page.wait_text("[data-test=start]", "Continue with Quorum");
     page.reload();
-    page.wait_text("[data-test=start]", "Continue with Leases");
+    page.wait_text("[data-test=start]", "Continue with Quorum");
     page.click("[data-test=start]");
     page.wait_for("[data-test=stage] .node");
-    page.exec("location.hash = '#/lease?at=end'");
+    page.exec("location.hash = '#/quorum?at=end'");
     page.wait_for("[data-test=closing]");
     page.click("[data-test=brand]");
-    page.wait_text("[data-test=entry-lease]", "Done");
+    page.wait_text("[data-test=entry-quorum]", "Done");
     page.assert_no_console_errors();
 }
 
@@ -91,7 +149,6 @@ fn a_question_is_answered_compared_and_comes_again() {
     assert_eq!(page.text("[data-test=asked]"), first, "the same question");
     let written = page.prop("[data-test=own-answer]", "value");
     assert_eq!(written.as_deref(), Some("<b>I ask the others</b>"));
-    page.click("[data-test=compare]");
     page.click("[data-test=went-badly]");
     let asked = "document.querySelector('[data-test=asked]').textContent";
     page.wait_until("another question", &format!("{asked} != {first:?}"));
@@ -100,6 +157,23 @@ fn a_question_is_answered_compared_and_comes_again() {
         page.click("[data-test=went-well]");
     }
     page.wait_until("the first again", &format!("{asked} == {first:?}"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn back_from_a_run_keeps_the_topic_and_the_open_answers() {
+    let page = Page::open("#/interview?topic=quorum");
+    page.click("[data-test=topic] option[value=lease]");
+    page.wait_text("[data-test=practice] .eyebrow", "Leases");
+    let asked = page.text("[data-test=asked]");
+    page.click("[data-test=compare]");
+    page.click("[data-test=one-minute] .question > summary");
+    page.click("[data-test=one-minute] .question .see");
+    page.wait_for("[data-test=stage] .node");
+    page.back();
+    page.wait_for("[data-test=one-minute] .question[open]");
+    assert_eq!(page.text("[data-test=asked]"), asked);
+    assert_eq!(page.prop("[data-test=topic]", "value").as_deref(), Some("lease"));
     page.assert_no_console_errors();
 }
 

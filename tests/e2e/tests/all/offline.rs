@@ -154,6 +154,8 @@ fn exactly_the_files_of_the_build_are_kept() {
     let name = |url: &String| url.strip_prefix(&site.url).expect("a file of this host").to_owned();
     let mut built = names(&site.folder);
     assert!(built.remove("service-worker.js"), "a worker does not keep itself");
+    assert!(built.contains("preview.png") && built.contains("preview-quorum.png"));
+    built.retain(|name| !name.starts_with("preview"));
     assert_eq!(kept.iter().map(name).collect::<BTreeSet<_>>(), built);
     assert_eq!(kept.len(), built.len());
     for (file, status) in [("./index.html?a#b", 200), ("icon.svg", 200), ("elsewhere/", 404)] {

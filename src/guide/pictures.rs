@@ -1,0 +1,58 @@
+//! Scenes as inline SVG. Colors are CSS variables, so a picture follows the page's theme.
+
+use crate::draw::{Item, POSTER, Rect, Room, Shape};
+use crate::lesson::{AnyLesson, Direction, Trace};
+use crate::view::stage::{self, Element, element};
+use crate::view::{Sheet, number, svg, tableau};
+use maud::{Markup, PreEscaped, html};
+
+/// The size of the row of cards that stands in for a missing scene.
+const CARDS: (f64, f64) = (360.0, 130.0);
+/// Room around a scene for the halos of its highlighted items.
+const MARGIN: f64 = 6.0;
+
+/// Returns the picture on a pattern's card on the home page.
+pub fn poster(lesson: &dyn AnyLesson) -> Markup {
+    canvas(POSTER, "", &items(&stage::poster(lesson)))
+}
+
+/// Returns the scene after `event` in the narrow room, or a row of cards if the run has no scene.
+pub fn still(trace: &Trace, event: u32, direction: &Direction) -> Markup {
+    match stage::scene(trace, event, Room::Narrow, direction) {
+        Some(scene) => canvas(scene.room.area().grown(MARGIN), "", &items(&scene.layers())),
+        None => PreEscaped(svg(&tableau(trace, event, &[], CARDS), Sheet::Stage, "")),
+    }
+}
+
+/// Wraps `content` in an `svg` element. It is hidden from screen readers, because the text beside
+/// a picture describes it.
+pub(super) fn canvas(area: Rect, class: &str, content: &Markup) -> Markup {
+    let view_box = [area.x, area.y, area.width, area.height].map(number).join(" ");
+    html! { svg.picture.(class) viewBox=(view_box) aria-hidden="true" { (content) } }
+}
+
+fn items(all: &[Item]) -> Markup {
+    html! {
+        @for item in all {
+            g opacity=[item.opacity_attribute()] {
+                @for one in &item.shapes { (shape(one)) }
+                (items(&item.children))
+            }
+        }
+    }
+}
+
+/// Returns the element of one shape.
+pub(super) fn shape(shape: &Shape) -> Markup {
+    let Element { tag, attributes, text } =
+        element(shape, &|color| format!("var({})", color.variable()));
+    let escaped = |text: &str| html! { (text) }.into_string();
+    let mut out = format!("<{tag}");
+    for (name, value) in attributes {
+        out += &format!(" {name}=\"{}\"", escaped(&value));
+    }
+    PreEscaped(match text {
+        Some(text) => format!("{out}>{}</{tag}>", escaped(text)),
+        None => out + "/>",
+    })
+}

@@ -1,0 +1,75 @@
+//! The cards of a closing page: one picture and one lesson for each chapter.
+//!
+//! `texts/recap.txt` has a section for each pattern and a line for each chapter: the id of the part
+//! to show, a title and a text. A chapter without a line shows its last part in that part's words.
+
+use super::pictures;
+use super::read::{Item, sections};
+use super::write::Place;
+use crate::lesson::storyboard::Chapter;
+use crate::lesson::{Catalog, Link};
+use crate::session::Session;
+use maud::{Markup, html};
+
+/// The part and the lesson of every chapter.
+pub(super) const RECAP: &str = include_str!("texts/recap.txt");
+
+/// The summary of a chapter.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recap {
+    /// The link to the part that shows it best.
+    pub link: Link,
+    /// The chapter's title.
+    chapter: &'static str,
+    title: &'static str,
+    text: String,
+}
+
+/// Returns the summary of each chapter of `pattern`, or nothing if it has no storyboard.
+pub fn recaps(catalog: &Catalog, pattern: &str) -> Vec<Recap> {
+    let storyboard = catalog.get(pattern).and_then(|lesson| lesson.storyboard());
+    let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
+    let section = sections(RECAP).into_iter().find(|section| section.id == pattern);
+    let lines = section.map(|section| section.items).unwrap_or_default();
+    let recaps =
+        chapters.iter().enumerate().map(|(index, it)| recap(pattern, it, lines.get(index)));
+    recaps.flatten().collect()
+}
+
+fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Option<Recap> {
+    let parts = chapter.parts;
+    let chosen = line.and_then(|line| parts.iter().position(|part| part.id == line.part(0)));
+    let index = chosen.or(parts.len().checked_sub(1))?;
+    let part = &parts[index];
+    let (title, text) = match line {
+        Some(line) => (line.part(1), line.part(2).to_string()),
+        None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
+    };
+    // An event alone stands for the last of its parts.
+    let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
+        let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
+        format!("{}.{number}", part.event)
+    } else {
+        part.event.to_string()
+    };
+    let link = Link { at: Some(at), ..chapter.link(pattern) };
+    Some(Recap { link, chapter: chapter.title, title, text })
+}
+
+/// Returns a card for each chapter of `pattern`. It shows the scene that a click on it opens.
+pub fn cards(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
+    html! {
+        @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
+            a.card.seen href=(place.run(&recap.link.to_string())) data-test="seen" {
+                @if let Some(session) = Session::open(catalog, recap.link) {
+                    (pictures::still(&session.trace, session.cursor, &session.direction()))
+                }
+                span.lesson {
+                    span.eyebrow { "Chapter " (number) ": " (recap.chapter) }
+                    strong { (recap.title) }
+                    span { (recap.text) }
+                }
+            }
+        }
+    }
+}

@@ -38,7 +38,7 @@ mod tests;
 mod text;
 mod verdicts;
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::Choice;
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
@@ -46,8 +46,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
-    Look, Metric, Milestone, Moment, Outline, Param, Params, Phrases, Preset, Run, Study, Sweep,
-    Switch, Theory, Tone, Value, Values, choice,
+    Look, Metric, Milestone, Moment, Outline, Param, Params, Phrase, Phrases, Preset, Run, Study,
+    Sweep, Switch, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -327,6 +327,10 @@ impl Lesson for Quorum {
         PRESETS
     }
 
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
+    }
+
     fn study() -> Study {
         Study { compare: Some("w"), measure: "workload=probe" }
     }
@@ -372,6 +376,10 @@ impl Lesson for Quorum {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -18,7 +18,6 @@ use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::simulation::Journey;
 use crate::sim::{Event, Fault, Intervention, NodeId, Outcome, Status, Time};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
@@ -56,7 +55,7 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (is_saga && lesson.keeps(Line::Pending), part("pending", saga::pending)),
         (is_saga, part("complete", saga::complete)),
         (votes, part("prepare", prepare)),
-        (votes, part("yes", yes).asking(text::WHO_WILL_TELL, yes_has_left, told_by)),
+        (votes, part("yes", yes).asking(text::HOW_WILL_THE_VOTE_END, vote_is_open, vote_ended)),
         (true, part("no", no)),
         (is_saga && lesson.keeps(Line::TurnBack), part("turn-back", saga::turn_back)),
         (is_saga && undoes, part("undone", saga::undone)),
@@ -67,7 +66,7 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (votes, part("abort", abort)),
         (has_rules && !switched_off(lesson).is_empty(), part("broken-rule", broken_rule)),
         (true, part("crash", crash).asking(text::WHAT_IN_DOUBT, leaves_doubt, done_in_doubt)),
-        (votes, part("doubt", doubt)),
+        (votes, part("doubt", doubt).asking(text::WHO_WILL_RESPOND, can_be_answered, responded)),
         (asks_majority, part("new-coordinator", replicas::takes_over)),
         (asks_majority, part("found-out", replicas::found_out)),
         (lesson.variant == Variant::Cooperative, part("all-in-doubt", all_in_doubt)),
@@ -88,9 +87,12 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
-    when("yes", 1, "protocol=cooperative&latency=constant&do=0.drop.C-N1.2~50ms.crash.C&at=5"),
-    when("yes", 2, "latency=constant&off=never-guess&do=0.drop.C-N1.2&at=5"),
-    when("yes", 3, "coordinators=3&latency=constant&do=30ms.crash.C&at=4"),
+    when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
+    when("yes", 2, "latency=constant&do=0.drop.N2-C.1&at=5"),
+    when("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=13"),
+    when("doubt", 1, "protocol=cooperative&latency=constant&do=20ms.crash.C.1&at=13"),
+    when("doubt", 2, "coordinators=3&latency=constant&do=30ms.crash.C&at=9"),
+    when("doubt", 3, "protocol=cooperative&latency=constant&do=30ms.crash.C&at=9"),
     when("crash", 0, "latency=constant&do=30ms.crash.C&at=6"),
     when("crash", 1, "protocol=three-phase&latency=constant&do=30ms.crash.C&at=6"),
     when("crash", 2, "protocol=three-phase&latency=constant&do=50ms.crash.C&at=9"),
@@ -132,6 +134,11 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
         return None;
     }
     Some((*node, now.world.node(*node).journal().brought(*token)?))
+}
+
+/// Returns the name of `tx` inside a sentence.
+pub(super) fn name(now: &Now, tx: Tx) -> String {
+    text::named(now.protocol, now.world, tx)
 }
 
 fn deed<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m Deed> {
@@ -192,7 +199,7 @@ fn debit(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
             let is_known = desk.is_some_and(|desk| desk.deals.contains_key(tx));
-            Some(text::debit(who, *tx, -change, is_known))
+            Some(text::debit(who, &name(now, *tx), -change, is_known))
         }
         _ => None,
     })
@@ -208,7 +215,13 @@ fn prepare(now: &Now) -> Option<String> {
             change if bank.balance + change < 0 => Can::Overdraw,
             _ => Can::Pay,
         };
-        Some(text::prepare(who, *tx, can, *locks, now.protocol.keeps(Line::LogThenVote)))
+        Some(text::prepare(
+            who,
+            &name(now, *tx),
+            can,
+            *locks,
+            now.protocol.keeps(Line::LogThenVote),
+        ))
     })
 }
 
@@ -220,7 +233,7 @@ fn yes(now: &Now) -> Option<String> {
         _ => Waits::ForDecision,
     };
     noted(now, |who, note| match note {
-        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, *tx, waits)),
+        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), waits)),
         _ => None,
     })
 }
@@ -233,47 +246,36 @@ fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
     })
 }
 
-fn yes_has_left(now: &Now) -> bool {
-    first_yes(now).is_some()
+fn vote_is_open(now: &Now) -> bool {
+    first_yes(now).and_then(|(_, tx)| deed(now, tx)).is_some_and(|deed| {
+        deed.verdict.is_none() && deed.votes.values().all(|vote| *vote == Vote::Yes)
+    })
 }
 
-fn told_by(now: &Now) -> Option<usize> {
-    const THE_COORDINATOR: usize = 0;
-    const ANOTHER_PARTICIPANT: usize = 1;
-    const NO_NODE: usize = 2;
-    const ANOTHER_COORDINATOR: usize = 3;
-    let voted = first_yes(now)?;
-    noted(now, |who, note| match note {
-        Note::Applied { tx, why, .. } if (who, *tx) == voted => match why {
-            Why::Told(COORDINATOR) => Some(THE_COORDINATOR),
-            Why::Told(by) if now.protocol.backups().any(|id| id == *by) => {
-                Some(ANOTHER_COORDINATOR)
-            }
-            Why::Told(_) => Some(ANOTHER_PARTICIPANT),
-            Why::Terminated if has_reply(now, who, *tx) => Some(ANOTHER_PARTICIPANT),
-            _ => Some(NO_NODE),
-        },
+fn vote_ended(now: &Now) -> Option<usize> {
+    const ALL_YES: usize = 0;
+    const A_NO: usize = 1;
+    const TIMED_OUT: usize = 2;
+    let (_, asked) = first_yes(now)?;
+    if last_yes(now) == Some(asked) {
+        return Some(ALL_YES);
+    }
+    noted(now, |_, note| match note {
+        Note::Voted { tx, vote: Vote::No } if *tx == asked => Some(A_NO),
+        Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == asked => Some(TIMED_OUT),
         _ => None,
     })
 }
 
-/// Three-phase: whether another participant has told `who` how far it is.
-fn has_reply(now: &Now, who: NodeId, asked: Tx) -> bool {
-    now.flights.iter().any(|flight| {
-        let arrived = matches!(flight.journey, Journey::Arrived(_));
-        let of_it = matches!(
-            flight.message,
-            Message::Uncertain { tx } | Message::Ready { tx } if tx == asked
-        );
-        arrived && of_it && flight.name.to == who
-    })
+/// Returns the transaction whose last yes has just reached the coordinator.
+fn last_yes(now: &Now) -> Option<Tx> {
+    let (_, to, message) = now.arrived()?;
+    let Message::Yes { tx, .. } = message else { return None };
+    now.world.node(to).desk()?.deals.get(tx)?.all_yes().then_some(*tx)
 }
 
 fn votes_are_in(now: &Now) -> Option<String> {
-    let (_, to, message) = now.arrived()?;
-    let Message::Yes { tx, .. } = message else { return None };
-    let is_last = now.world.node(to).desk()?.deals.get(tx)?.all_yes();
-    is_last.then(|| text::votes(*tx))
+    last_yes(now).map(|tx| text::votes(&name(now, tx)))
 }
 
 fn waits_for_disk(now: &Now) -> bool {
@@ -303,7 +305,7 @@ fn commit_point(now: &Now) -> Option<String> {
                 _ if binds(now.protocol) => Point::Final,
                 _ => Point::RuleOff,
             };
-            Some(text::commit_point(*tx, point))
+            Some(text::commit_point(&name(now, *tx), point))
         }
         // Three-phase: a participant commits, and the coordinator has not.
         Note::Applied { tx, decision: Decision::Commit, .. } => {
@@ -312,11 +314,11 @@ fn commit_point(now: &Now) -> Option<String> {
             };
             let deed = deed(now, *tx).filter(|deed| has_not(deed.verdict))?;
             let votes = |id| deed.votes.get(id) == Some(&Vote::Yes);
-            Some(text::commits_alone(who, *tx, deed.changes.keys().all(votes)))
+            Some(text::commits_alone(who, &name(now, *tx), deed.changes.keys().all(votes)))
         }
         _ => None,
     });
-    told.or_else(|| finished_in_crash(now).map(text::commits_in_crash))
+    told.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
 }
 
 /// The coordinator crashes, and its disk finishes the record that decides this.
@@ -344,13 +346,13 @@ pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
 fn abort(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(*tx, *why, commits(now, *tx)))
+            Some(text::aborted(&name(now, *tx), *why, commits(now, *tx)))
         }
         // A coordinator that lost its memory does not announce what it presumes.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
-            Some(text::aborts(who, *tx, *why, presumed, commits(now, *tx)))
+            Some(text::aborts(who, &name(now, *tx), *why, presumed, commits(now, *tx)))
         }
         _ => None,
     })
@@ -360,9 +362,9 @@ fn no(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
             let has_promised = deed(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
-            Some(text::no(who, *tx, refusal::reason(now, who, *tx), has_promised))
+            Some(text::no(who, &name(now, *tx), refusal::reason(now, who, *tx), has_promised))
         }
-        Note::Denied { tx } => Some(text::debit_rejected(*tx)),
+        Note::Denied { tx } => Some(text::debit_rejected(&name(now, *tx))),
         Note::Verdict { tx, why: Why::Rejected(by), .. } => Some(saga::rejected(now, *tx, *by)),
         _ => None,
     })
@@ -378,7 +380,7 @@ fn carried_out(now: &Now) -> Option<String> {
                 Decision::Commit => hides(now, *tx),
                 Decision::Abort => Vec::new(),
             };
-            Some(text::carried_out(who, *tx, *decision, unlocks, *balance, &hides))
+            Some(text::carried_out(who, &name(now, *tx), *decision, unlocks, *balance, &hides))
         }
         _ => None,
     })
@@ -414,7 +416,7 @@ fn end(now: &Now) -> Option<String> {
         _ => Ends::RuleOff,
     };
     let sum = transit::total(lesson, now.world, now.flights);
-    Some(text::end(ended, ends, (sum, opening(lesson))))
+    Some(text::end(&name(now, ended), ends, (sum, opening(lesson))))
 }
 
 fn audit(now: &Now) -> Option<String> {
@@ -476,15 +478,46 @@ fn doubt(now: &Now) -> Option<String> {
             // A crash can come between the record and the vote.
             let has_voted = deed(now, *tx)?.votes.contains_key(&who);
             let is_locked = now.world.node(who).bank()?.lock.is_some();
-            Some(text::doubt(who, *tx, has_voted, *peers, is_locked))
+            Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
         }
+        _ => None,
+    })
+}
+
+/// Returns the first node that asked for a decision, and the transaction.
+fn first_ask(now: &Now) -> Option<(NodeId, Tx)> {
+    now.flights.iter().find_map(|flight| match flight.message {
+        Message::Ask { tx } => Some((flight.name.from, tx)),
+        _ => None,
+    })
+}
+
+/// Returns whether the node asks any node other than a crashed coordinator.
+fn can_be_answered(now: &Now) -> bool {
+    let asks_others = now.protocol.is_replicated()
+        || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);
+    first_ask(now).is_some() && (asks_others || now.world.is_up(COORDINATOR))
+}
+
+fn responded(now: &Now) -> Option<usize> {
+    const THE_COORDINATOR: usize = 0;
+    const ANOTHER_NODE: usize = 1;
+    const TAKES_OVER: usize = 2;
+    const ALL_IN_DOUBT: usize = 3;
+    let asked = first_ask(now)?;
+    noted(now, |who, note| match note {
+        Note::Applied { tx, why: Why::Told(by), .. } if (who, *tx) == asked => {
+            Some(if *by == COORDINATOR { THE_COORDINATOR } else { ANOTHER_NODE })
+        }
+        Note::TakesOver { tx } if *tx == asked.1 => Some(TAKES_OVER),
+        Note::Blocked { tx } if *tx == asked.1 => Some(ALL_IN_DOUBT),
         _ => None,
     })
 }
 
 fn all_in_doubt(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Blocked { tx } => Some(text::all_in_doubt(who, *tx)),
+        Note::Blocked { tx } => Some(text::all_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
@@ -492,7 +525,7 @@ fn all_in_doubt(now: &Now) -> Option<String> {
 /// Three-phase: the others may still take over.
 fn back_in_doubt(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Blocked { tx } => Some(text::back_in_doubt(who, *tx)),
+        Note::Blocked { tx } => Some(text::back_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
@@ -500,7 +533,7 @@ fn back_in_doubt(now: &Now) -> Option<String> {
 fn peer_knows(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Applied { tx, decision, why: Why::Told(peer), .. } if *peer != COORDINATOR => {
-            Some(text::peer_knows(*peer, who, *tx, *decision))
+            Some(text::peer_knows(*peer, who, &name(now, *tx), *decision))
         }
         _ => None,
     })
@@ -508,14 +541,14 @@ fn peer_knows(now: &Now) -> Option<String> {
 
 fn takes_over(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::TakesOver { tx } => Some(text::takes_over(who, *tx)),
+        Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
         _ => None,
     })
 }
 
 fn waits(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
-        Note::Queued { tx, behind } => Some(text::waits(who, *tx, *behind)),
+        Note::Queued { tx, behind } => Some(text::waits(who, &name(now, *tx), &name(now, *behind))),
         _ => None,
     })
 }
@@ -524,7 +557,7 @@ fn lock_free(now: &Now) -> Option<String> {
     noted(now, |who, note| match note {
         Note::Preparing { tx, .. } => {
             let waited = deed(now, *tx)?.queued.get(&who)?.until(now.step.time);
-            Some(text::lock_free(who, *tx, waited))
+            Some(text::lock_free(who, &name(now, *tx), waited))
         }
         _ => None,
     })
@@ -537,7 +570,8 @@ fn restart(now: &Now) -> Option<String> {
         }
         Note::Recovered { .. } => {
             let log = now.world.node(who).journal();
-            let says: Vec<String> = log.durable().map(ToString::to_string).collect();
+            let names = text::Names::Words(now.protocol, now.world.history());
+            let says: Vec<String> = log.durable().map(|record| names.record(record)).collect();
             Some(text::restart(who, &says))
         }
         _ => None,

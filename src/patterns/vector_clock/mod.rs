@@ -36,15 +36,15 @@ mod text;
 mod thread;
 mod verdicts;
 
-use crate::draw::{Room, Scene};
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
-    Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run, Study, Sweep,
-    Tone, Value, Values, choice,
+    Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Study,
+    Sweep, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -285,6 +285,10 @@ impl Lesson for VectorClocks {
         PRESETS
     }
 
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
+    }
+
     fn study() -> Study {
         // How long it takes until all agree, when messages are lost, late and doubled.
         Study {
@@ -328,6 +332,10 @@ impl Lesson for VectorClocks {
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
         scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

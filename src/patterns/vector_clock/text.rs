@@ -223,6 +223,23 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
+/// Headings among the experiments, each with the id of its first one.
+pub(super) const TOPICS: &[Phrase] = &[
+    phrase(
+        "concurrent",
+        "Concurrent likes",
+        "Servers count on their own and then exchange their copies.",
+    ),
+    phrase(
+        "last-writer-wins",
+        "Ways to merge",
+        "The clocks find a conflict, and the merge decides the count.",
+    ),
+    phrase("split", "An unreliable network", "Messages are lost, late, repeated or out of order."),
+    phrase("new-entry", "Lost disks and long clocks", "Every server needs an entry of its own."),
+    phrase("by-entry", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
+];
+
 // The story: a title, and what it takes when the part did not come. Without that the part is listed
 // only in runs in which it comes.
 
@@ -524,13 +541,17 @@ pub(super) fn comes(who: NodeId, comment: &Comment, reply: &Comment) -> String {
 // Questions. The order of the answers counts: `story.rs` knows the right one by its place.
 
 pub(super) const WHICH_IS_NEWER: Asked = (
-    "When one server sends its version to the other, which version is newer?",
+    "The first server to receive this copy compares it with its own. Which one will it find newer?",
     &["The receiver's", "The sender's", "Neither", "They are the same"],
 );
 
 pub(super) const HOW_MANY_LIKES: Asked = (
-    "Another server has likes that this copy lacks. How many will it show after a merge?",
-    &["Too few: some are lost", "All of them, each once", "Too many: some count twice"],
+    "Later, a server receives a copy that is newer than its own. How many likes will it show?",
+    &[
+        "Too few: some are lost",
+        "All that it has heard of, each once",
+        "Too many: some count twice",
+    ],
 );
 
 pub(super) const WHAT_CHANGES: Asked = (
@@ -627,9 +648,10 @@ pub fn dotted(dot: Dot<Slot>) -> String {
     format!("{}.{}", dot.who, dot.count)
 }
 
-/// "S1.1 and S3.2": comments that are missing.
+/// "comment 1 from Server 1": comments that are missing.
 fn lacking(dots: &[Dot<Slot>]) -> String {
-    let all: Vec<String> = dots.iter().copied().map(dotted).collect();
+    let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
+    let all: Vec<String> = dots.iter().map(one).collect();
     listed(&all)
 }
 
@@ -773,9 +795,8 @@ impl fmt::Display for Note {
                 named(comment)
             ),
             Note::HeldBack { comment, lacks } => {
-                let earlier = if lacks.len() == 1 { "comment" } else { "comments" };
                 let (comment, lacks) = (named(comment), lacking(lacks));
-                write!(f, "It holds back {comment} and waits for the earlier {earlier} {lacks}.")
+                write!(f, "It holds back {comment} and waits for {lacks}.")
             }
             Note::Booted { slot, clock, disk: Disk::Kept } => {
                 write!(f, "Its disk still has clock {clock}, so it goes on in entry {slot}.")

@@ -6,6 +6,7 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::history::History;
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::record::{Record, Task, Tx, money};
+use crate::sim::World;
 
 /// A way to name transactions.
 #[derive(Copy, Clone)]
@@ -42,9 +43,26 @@ impl Names<'_> {
         Some(self.of(tx)).filter(|name| name != ONLY_TRANSFER)
     }
 
+    /// Returns "Transfer 2" or "Audit 2", however many there are.
+    pub fn numbered(self, tx: Tx) -> String {
+        let task = if self.task(tx) == Task::Audit { "Audit" } else { "Transfer" };
+        format!("{task} {}", tx.0)
+    }
+
+    /// Returns "in doubt", or "Transfer 2: in doubt", for a bar or a chip of the diagram. The words
+    /// do not change when a later transfer begins, because that would split the bar.
+    pub fn state(self, tx: Tx, state: &str) -> String {
+        let is_alone = matches!(self, Names::Words(lesson, _) if lesson.concurrent == 1);
+        if is_alone && tx == Tx(1) && self.task(tx) == Task::Transfer {
+            state.to_string()
+        } else {
+            format!("{}: {state}", self.numbered(tx))
+        }
+    }
+
     /// Returns "PREPARED", or "PREPARED for Transfer 2".
     pub fn entry(self, kind: &str, tx: Tx) -> String {
-        self.qualifier(tx).map_or_else(|| kind.to_string(), |name| format!("{kind} for {name}"))
+        entry(kind, &self.of(tx))
     }
 
     /// Returns the name of a log record, as [`Names::entry`] does.
@@ -59,7 +77,24 @@ impl Names<'_> {
 
     /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
     pub fn message(self, message: &Message) -> String {
-        let (tx, words) = match *message {
+        let (tx, words) = self.words(message);
+        match self.qualifier(tx) {
+            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
+            None => words,
+        }
+    }
+
+    /// Returns "PREPARE", for a capsule that has no room for the full name.
+    pub fn short_message(self, message: &Message) -> String {
+        match message {
+            Message::Ask { .. } => "Decision?".to_string(),
+            Message::Uncertain { .. } => "In doubt".to_string(),
+            _ => self.words(message).1.split(' ').next().unwrap_or_default().to_string(),
+        }
+    }
+
+    fn words(self, message: &Message) -> (Tx, String) {
+        match *message {
             Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into()),
             Message::Prepare { tx, change, .. } => (tx, format!("PREPARE {}", signed(change))),
             Message::Yes { tx, .. } => (tx, "YES".into()),
@@ -87,12 +122,18 @@ impl Names<'_> {
             }
             Message::Accept { tx, decision, .. } => (tx, format!("ACCEPT {decision}")),
             Message::Accepted { tx, .. } => (tx, "ACCEPTED".into()),
-        };
-        match self.qualifier(tx) {
-            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
-            None => words,
         }
     }
+}
+
+/// Returns the name of `tx` inside a sentence.
+pub fn named(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
+    Names::Words(lesson, world.history()).of(tx)
+}
+
+/// Returns the name of a log record of the transaction that is called `name`.
+pub(super) fn entry(kind: &str, name: &str) -> String {
+    if name == ONLY_TRANSFER { kind.to_string() } else { format!("{kind} for {name}") }
 }
 
 const ONLY_TRANSFER: &str = "the transfer";

@@ -1,18 +1,19 @@
 //! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! Its text is in `pseudocode.rs`.
 
 use super::guarantees::{
     CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,
     ticking,
 };
 use super::text;
-use super::{Coordination, Keeping, Lease, Mistake};
-use crate::lesson::algorithm::{Row, words};
-use crate::lesson::{Algorithm, Bounds, Rule, lines};
+use super::{Coordination, Lease, Mistake};
+use crate::lesson::algorithm::words;
+use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         CountFromRequest = "count-from-request",
         Ask = "ask",
@@ -49,116 +50,6 @@ lines! {
         ShowOwnCopy = "show-own-copy",
         TakePrice = "take-price",
     }
-}
-
-const LISTING: &str = "\
-Node: every node that shows the price
- 1  ● start ← my own clock, before I ask
- 2      no lease yet: send ACQUIRE
- 3      lease held: send RENEW, every {renew}
- 3a   on PROMISE from 2 of 3:
- 3c     send CONFIRM(token)
- 4    on GRANT(token):
- 5  ●   I hold the lease until start + {deadline}
- 5a ●   not the whole {lease}: clocks drift
- 6  ●   if it is a new one: send LOAD(token)
- 7  ● time is up, or REJECT: stop using it
- 7a   asked to give it back: finish, RELEASE
- 8    on “set the price”:
- 9  ●   without the lease: reject the request
-10      work {work}, send WRITE(price, token)
-11    on PRICE?: if I hold it, show my copy
-12      otherwise FETCH the price, show that
-Coordinator: grants the lease
-13    on ACQUIRE:
-14  ●   if another node has it: send REJECT
-15  ●   token ← highest token ever + 1
-16      keep it for {lease}, send GRANT(token)
-16a   on CONFIRM(token): the same, send GRANT
-17    on RENEW: {lease} from now, send GRANT
-18  ●   but if it has expired: send REJECT
-19    it expires or is given back: send FREE
-20  ● after a crash: wait {lease}, grant nothing
-20    after a crash: keep it another {lease}
-21  ● I know the highest token from my disk
-Store: keeps the price
-22    remember the highest token I have seen
-23  ● on WRITE with a lower one: send REJECT
-24    otherwise set the price, send WROTE
-Node: every node for itself
- 1    on “set the price”: change my own copy
- 2      and send WRITE to the store
- 3    on PRICE?: show my own copy
-Store: keeps a price that no node reads
- 4    on WRITE: set the price, send WROTE";
-
-/// The lines of a cluster without leases, which come after all others.
-const ALONE: [Line; 4] = [Line::ChangeCopy, Line::TellStore, Line::ShowOwnCopy, Line::TakePrice];
-
-fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
-    lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
-}
-
-/// The listing under these settings.
-pub(super) fn algorithm(lease: &Lease) -> Algorithm {
-    let asides = all([Line::Margin]);
-    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(lease), asides);
-    if !lease.keeps(Line::Margin) {
-        listing.reword(Line::OwnClock, "I hold the lease until start + {lease}");
-    }
-    if !lease.fencing {
-        listing.reword(Line::SetPrice, "on WRITE: set the price, send WROTE");
-    }
-    match lease.keeping {
-        Keeping::Single => {}
-        Keeping::Durable => listing.reword(Line::Grant, "keep it for {lease}, on disk, send GRANT"),
-        Keeping::Replicated => {
-            listing.reword(Line::OnGrant, "on GRANT(token) from 2 of 3:");
-            listing.reword(Line::Ask, "no lease yet: send ACQUIRE to all 3");
-            listing.reword(Line::GrowingToken, "token ← highest they know + 1");
-            listing.reword(Line::Grant, "keep it for {lease}, send PROMISE");
-            give_the_token_to_the_node(&mut listing);
-        }
-    }
-    listing.without(unused(lease))
-}
-
-/// The lines that mean nothing under these settings.
-fn unused(lease: &Lease) -> Lines {
-    use Line::{
-        KeepAfterCrash, Margin, OnConfirm, OnPromise, RejectLower, RememberToken, SendConfirm,
-        WaitAfterCrash,
-    };
-    if lease.coordination == Coordination::None {
-        let leased = (0..ALONE[0] as u8).map(Lines::at);
-        return leased.fold(Lines::NONE, Lines::with);
-    }
-    let unless = |is_used: bool, lines: &[Line]| match is_used {
-        true => Lines::NONE,
-        false => all(lines.iter().copied()),
-    };
-    let is_durable = lease.keeping == Keeping::Durable;
-    let is_replicated = lease.keeping == Keeping::Replicated;
-    all(ALONE)
-        .with(unless(is_replicated, &[OnPromise, SendConfirm, OnConfirm]))
-        .with(unless(is_durable, &[KeepAfterCrash]))
-        .with(unless(!is_durable, &[WaitAfterCrash]))
-        .with(unless(lease.fencing, &[RememberToken, RejectLower]))
-        .with(unless(lease.deadline < lease.lease, &[Margin]))
-}
-
-/// None of three coordinators need know the highest token, so the node works out its own.
-fn give_the_token_to_the_node(listing: &mut Algorithm) {
-    let rows = &mut listing.rows;
-    let place = |rows: &[Row], line: Line| {
-        let is_it = |row: &Row| matches!(row, Row::Line(it) if it.line == line.into());
-        rows.iter().position(is_it).expect("every line is listed")
-    };
-    let mut token = rows.remove(place(rows, Line::GrowingToken));
-    if let Row::Line(line) = &mut token {
-        line.number = "3b".to_string();
-    }
-    rows.insert(place(rows, Line::SendConfirm), token);
 }
 
 /// The lines that do not run under these settings, by whatever words they are switched off.

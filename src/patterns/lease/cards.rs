@@ -5,6 +5,7 @@
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};
 use super::coordinator::{Coordinator, Table};
+use super::history::LateWrite;
 use super::message::Timer;
 use super::roles::{FIRST_PRICE, Node};
 use super::store::Store;
@@ -32,7 +33,7 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
             Some(holding) => {
                 let own = lease.shown(client, stopwatch(world, &slot.clock));
                 let is_stale = own.is_some_and(|own| !is_current(world, own));
-                let tone = if is_stale { Tone::Bad } else { Tone::Active };
+                let tone = if is_stale { stale_tone(lease, world, id) } else { Tone::Active };
                 (words::token(holding.token), tone)
             }
             None => none,
@@ -53,6 +54,25 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
 /// not noticed yet that its lease has expired.
 fn stopwatch(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.stopwatch(world.history().now())
+}
+
+/// Returns the late write that set the current price, if it replaced a newer write or left the
+/// holder with an outdated copy. A write that the next holder loads afterward does no harm.
+pub(super) fn harmful_write(lease: &Lease, world: &Cluster) -> Option<LateWrite> {
+    let late = world.history().late_write()?;
+    let is_misled = |id: NodeId| {
+        let slot = world.slot(id);
+        let client = slot.node.client().filter(|_| slot.status != Status::Down);
+        let own = client.and_then(|client| lease.shown(client, stopwatch(world, &slot.clock)));
+        world.history().holders.was_last(id) && own.is_some_and(|own| !is_current(world, own))
+    };
+    (late.is_out_of_order || lease.clients().any(is_misled)).then_some(late)
+}
+
+/// Returns the tone of a node with an outdated copy. It is not to blame for another's late write.
+fn stale_tone(lease: &Lease, world: &Cluster, id: NodeId) -> Tone {
+    let is_innocent = harmful_write(lease, world).is_some_and(|late| late.by != id);
+    if is_innocent { Tone::Warn } else { Tone::Bad }
 }
 
 /// Whether a price is the price now.
@@ -110,7 +130,7 @@ pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
 pub(super) fn card(lease: &Lease, world: &Cluster, id: NodeId) -> Card {
     let slot = world.slot(id);
     let mut card = match &slot.node {
-        Node::Client(client) => client_card(lease, world, client, &slot.clock),
+        Node::Client(client) => client_card(lease, world, id, client),
         Node::Coordinator(coordinator) => coordinator_card(coordinator, &slot.clock),
         Node::Store(store) => store_card(lease, store),
         Node::Trader(trader) => trader_card(world, trader, id),
@@ -141,8 +161,9 @@ fn cells(token: Option<u32>, window: Window, clock: &Clock) -> Vec<Cell> {
     ]
 }
 
-fn client_card(lease: &Lease, world: &Cluster, client: &Client, clock: &Clock) -> Card {
-    let mut rows = vec![copy_row(lease, world, client)];
+fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Card {
+    let clock = &world.slot(id).clock;
+    let mut rows = vec![copy_row(lease, world, id, client)];
     if let Some(Holding { token, window }) = client.holding {
         let value = words::token_until(token, shown(clock, window.end()));
         let cells = cells(Some(token), window, clock);
@@ -168,14 +189,17 @@ fn client_card(lease: &Lease, world: &Cluster, client: &Client, clock: &Clock) -
     let (own, holds) = (lease.shown(client, now), lease.valid(client, now).is_some());
     let shows = own.unwrap_or_else(|| in_store(lease, world));
     let is_stale = !is_current(world, shows);
+    let late = harmful_write(lease, world).filter(|late| late.by == id);
     let tone = match holds {
-        _ if is_stale => Tone::Bad,
+        _ if late.is_some() => Tone::Bad,
+        _ if is_stale => stale_tone(lease, world, id),
         true => Tone::Active,
         false => Tone::Plain,
     };
-    let line = match own {
-        Some(own) => words::shows(own, is_stale),
-        None => words::HAS_TO_ASK.to_string(),
+    let line = match (late, own) {
+        (Some(late), _) => words::overwrote(late.replaced),
+        (None, Some(own)) => words::shows(own, is_stale),
+        (None, None) => words::HAS_TO_ASK.to_string(),
     };
     // Without the lease a node learns the price only when a trader asks for it.
     let is_known = own.is_some() || holds;
@@ -185,12 +209,12 @@ fn client_card(lease: &Lease, world: &Cluster, client: &Client, clock: &Clock) -
     Card { line, tone, rows, picture, ..Card::default() }
 }
 
-fn copy_row(lease: &Lease, world: &Cluster, client: &Client) -> Row {
+fn copy_row(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Row {
     let Some(copied) = client.copied else {
         return Row::volatile(words::OWN_COPY, words::ASKS_THE_STORE);
     };
     let is = world.history().price();
-    let tone = if copied.price == is { Tone::Good } else { Tone::Bad };
+    let tone = if copied.price == is { Tone::Good } else { stale_tone(lease, world, id) };
     let value = words::copy(copied.price, is);
     match lease.coordination {
         Coordination::Lease => Row::volatile(words::OWN_COPY, value).tone(tone),

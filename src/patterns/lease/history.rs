@@ -22,6 +22,20 @@ pub struct History {
     /// Who held when.
     pub holders: Holders,
     rates: SortedMap<NodeId, Rates>,
+    /// The write that set the current price, if it was late.
+    late: Shown<Option<LateWrite>>,
+}
+
+/// A write that the store accepted from a node other than the latest holder.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) struct LateWrite {
+    pub(super) by: NodeId,
+    /// Its token, or 0 if it had none.
+    pub(super) token: u32,
+    /// The price before it.
+    pub(super) replaced: i64,
+    /// Whether that price had been set with a higher token.
+    pub(super) is_out_of_order: bool,
 }
 
 /// The rates that a clock was set to while it ran, in parts per million.
@@ -137,7 +151,12 @@ impl History {
             Note::Unchecked { price, .. } if !self.holders.since.contains_key(&who) => {
                 self.writes.unleased.get_or_insert((who, *price));
             }
-            Note::Accepted { price, token, .. } => {
+            Note::Accepted { op, price, token } => {
+                let is_out_of_order = *token < self.writes.last;
+                let is_late = is_out_of_order || !self.holders.was_last(op.at);
+                let late =
+                    LateWrite { by: op.at, token: *token, replaced: self.price(), is_out_of_order };
+                self.late = Shown(is_late.then_some(late));
                 self.prices.push(*price);
                 self.writes.accept(*price, *token);
             }
@@ -189,6 +208,11 @@ impl History {
     /// The price now.
     pub fn price(&self) -> i64 {
         self.prices.last().copied().unwrap_or(FIRST_PRICE)
+    }
+
+    /// Returns the write that set the current price, if it was late.
+    pub(super) fn late_write(&self) -> Option<LateWrite> {
+        self.late.0
     }
 
     /// The true time of the last announcement.

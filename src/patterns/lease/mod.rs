@@ -28,6 +28,7 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 pub mod client;
 mod compat;
 pub mod coordinator;
@@ -35,8 +36,11 @@ pub mod guarantees;
 pub mod history;
 mod measures;
 pub mod message;
+mod names;
 mod price;
+mod pseudocode;
 pub mod roles;
+mod scene;
 pub mod store;
 #[doc(hidden)]
 pub mod story;
@@ -47,13 +51,15 @@ pub mod timing;
 pub mod trader;
 mod verdicts;
 
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
 use crate::lesson::statement::Statements;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
-    Group, Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases,
-    Preset, Run, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
+    Group, Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase,
+    Phrases, Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -341,6 +347,10 @@ impl Lesson for Lease {
         PRESETS
     }
 
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
+    }
+
     fn study() -> Study {
         Study { compare: Some("coordinator"), measure: "workload=crash" }
     }
@@ -397,7 +407,7 @@ impl Lesson for Lease {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        pseudocode::listing(self)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
@@ -477,6 +487,10 @@ impl Lesson for Lease {
         story::tell(moment)
     }
 
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(names::title(message))
+    }
+
     /// An update is done when its node knows that it is set, a trade when it is made.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
@@ -554,6 +568,18 @@ impl Lesson for Lease {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         cards::card(self, world, node)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(self, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {

@@ -8,6 +8,7 @@
 use super::Lease;
 use super::algorithm::Line;
 use super::message::{Message, Note};
+use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, OpId};
 
@@ -82,6 +83,7 @@ impl Lease {
             return;
         }
         if self.fencing && highest < token {
+            io.line(SECOND_PLACE);
             io.line(Line::RememberToken);
         }
         store.highest = highest.max(token);

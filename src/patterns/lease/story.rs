@@ -317,7 +317,8 @@ fn another_asked(now: &Now) -> Option<usize> {
     const IT_GETS_THE_LEASE: usize = 1;
     now.notes().find_map(|(_, note)| match note {
         Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
-        Note::Holds { tenure: Tenure::New, .. } => Some(IT_GETS_THE_LEASE),
+        // A node that gets the lease after the holder has lost it does not get it "too".
+        Note::Holds { tenure: Tenure::New, .. } if !one_holds(now) => Some(IT_GETS_THE_LEASE),
         _ => None,
     })
 }
@@ -334,7 +335,11 @@ fn b_has_shown(now: &Now) -> Option<usize> {
     now.notes().find_map(|(_, note)| match note {
         Note::Traded { at: B, price, .. } if *price == is => Some(THE_NEW_PRICE),
         Note::Traded { at: B, .. } => Some(AN_OLDER_PRICE),
-        Note::Unanswered { .. } => Some(NOTHING),
+        Note::Unanswered { op } => {
+            let ask = Message::Ask { number: op.number };
+            let asks_b = |it: &Envelope<Lease>| (it.name.from, it.name.to) == (op.at, B);
+            now.flights.iter().any(|it| asks_b(it) && it.message == ask).then_some(NOTHING)
+        }
         _ => None,
     })
 }

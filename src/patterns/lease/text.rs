@@ -5,6 +5,7 @@
 
 use super::history::Stale;
 use super::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
+use super::names::comparison;
 use super::roles::{FIRST_PRICE, FIRST_TOKEN};
 use super::{Coordination, Keeping, Lease, Line};
 use crate::lesson::phrase::said_of;
@@ -22,12 +23,12 @@ pub(super) const TITLE: &str = "Leases";
 pub(super) const SCENARIO: &str = "Stock trading";
 pub(super) const IDEA: &str = "\
 Only one server may set the price of a stock, and that server has just stopped answering. Find out \
-when another one may safely take over, and what happens if the first was only asleep.";
+when another one may safely take over, and what happens if the first was only paused.";
 pub(super) const OMITTED: &str = "\
 There is one lease, on one price, and no lease that several readers share. Three coordinators \
 grant it by majority, without a leader or a log. A coordinator's highest token and the numbers of \
 requests and updates survive every crash, because they are reserved on disk ahead of their use. \
-Those forced writes are not shown, take no time and are not in the costs.";
+Those disk writes are not shown, take no time and are not in the costs.";
 
 pub(super) const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Only one node sets the price, and it shows its own copy"),
@@ -46,12 +47,12 @@ pub(super) const TRADE_OFFS: &[TradeOff] = &[
 
 pub(super) const SETTINGS: &[Phrase] = &[
     phrase("coordination", "Coordination", "Whether a node needs a lease to set the price"),
-    phrase("lease", "Lease", "How long the coordinator keeps a lease for its holder"),
+    phrase("lease", "Lease", "How long the coordinator reserves a lease for its holder"),
     phrase("renew", "Renew", "How long after a request the holder sends the next one"),
     phrase("deadline", "Deadline", "How long after its request the holder uses the lease"),
     phrase("retry", "Retry", "How long a node waits for an answer before it asks again"),
     phrase("nodes", "Nodes", "How many nodes show the price and ask for the lease"),
-    phrase("skew", "Clock speed of Node A", "How much faster the clock runs; below 0, slower"),
+    phrase("skew", "Clock drift of Node A", "How much faster the clock runs; below 0, slower"),
     phrase("offset", "Clock offset of Node A", "How far the clock is ahead; below 0, behind"),
     phrase(
         "fencing",
@@ -59,9 +60,13 @@ pub(super) const SETTINGS: &[Phrase] = &[
         "Whether the store rejects a token that is lower than the highest it has seen",
     ),
     phrase("coordinator", "Coordinator", "How many coordinators there are, and what a crash costs"),
-    phrase("work", "Work", "How long a node works between its look at the lease and its write"),
+    phrase("work", "Work", "How long a node works between checking its lease and writing"),
     phrase("workload", "Workload", "What happens without interventions"),
-    phrase("force", "Forced write", "How long a coordinator takes to write a lease to its disk"),
+    phrase(
+        "force",
+        "Disk write (fsync)",
+        "How long a coordinator takes to write a lease to its disk",
+    ),
 ];
 
 pub(super) const COORDINATION: &[(&str, &str)] = &[
@@ -115,23 +120,23 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
         "no-leases",
         "Without leases, two nodes show different prices",
         "Node A sets its own copy to $95 and tells no other node. Watch the trader who asks Node \
-         B: it pays $100.",
+         B and pays $100.",
     ),
     phrase(
         "paused",
         "Without fencing, a paused node overwrites a newer price",
-        "Watch the store at 8 s. Node A wakes up and its old price, $95, is accepted. Node B holds \
-         the lease now, still shows $96, and a trader buys at that price.",
+        "Watch the store at 8 s. Node A resumes, and its late write replaces $96 with $95. Node B \
+         holds the lease and is never told, so Trader 1 pays $100 too much.",
     ),
     phrase(
         "paused-fenced",
         "With fencing, the store rejects the paused node",
-        "Node A pauses as before and wakes up at 8 s. Watch the store: it has seen token 34, so it \
-         rejects the write with token 33.",
+        "Node A pauses before its write and resumes at 8 s. Watch the store: it has seen token \
+         34, so it rejects the write with token 33.",
     ),
     phrase(
         "slow-write",
-        "Fencing also stops a write that was slow on its way",
+        "Fencing also stops a write that the network delayed",
         "No node is paused here. The write of Node A takes 7 s to arrive. Watch the store at 8 s: \
          Node B has shown it token 34, so it rejects token 33.",
     ),
@@ -190,7 +195,7 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "forgets",
-        "A coordinator that has forgotten its table waits",
+        "A coordinator that has forgotten the holder waits",
         "It restarts at 1.5 s and does not know that Node A holds the lease, so it grants nothing \
          until 6.5 s. It rejects even the renewal of Node A.",
     ),
@@ -228,19 +233,41 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
         "no-late-renewal",
         "Broken rule: an expired lease is renewed",
         "The renewal of Node A takes 2.5 s to arrive. Node B holds the lease by then, but the \
-         coordinator renews that of Node A all the same.",
+         coordinator still renews the lease of Node A.",
     ),
     phrase(
         "reject-lower",
         "Broken rule: the store accepts lower tokens",
-        "Node A wakes up at 8 s and sends $95 with token 33. The store has seen token 34, and it \
+        "Node A resumes at 8 s and sends $95 with token 33. The store has seen token 34, and it \
          accepts the write all the same.",
     ),
     phrase(
         "growing-token",
         "Broken rule: every grant has the same token",
         "Node B gets token 33, which was the token of Node A. So the store cannot tell the two \
-         apart when Node A wakes up at 8 s.",
+         apart when Node A resumes at 8 s.",
+    ),
+];
+
+/// Headings over the experiments, each with the id of its first one.
+pub(super) const TOPICS: &[Phrase] = &[
+    phrase("one-sets", "The basics", "One node at a time holds the lease and sets the price."),
+    phrase(
+        "paused",
+        "Late writes and fencing",
+        "A pause or a slow network delivers a write after its lease has expired.",
+    ),
+    phrase("slow-clock", "Wrong clocks", "A wrong speed can do harm, but a wrong time cannot."),
+    phrase("short", "The length of a lease", "A quicker takeover costs more renewals."),
+    phrase(
+        "coordinator-down",
+        "When the coordinator cannot be reached",
+        "It crashes, restarts, is cut off, or has two others beside it.",
+    ),
+    phrase(
+        "count-from-request",
+        "Broken rules",
+        "Each run leaves out one line of the algorithm and shows why it is needed.",
     ),
 ];
 
@@ -265,7 +292,7 @@ pub(super) const PARTS: &[Phrase] = &[
     ),
     phrase("crash", "The holder crashes", "Crash the node that holds the lease."),
     phrase("pause", "The holder is paused", "Pause the node that holds the lease."),
-    phrase("give-back", "The holder is asked to give the lease back", ""),
+    phrase("give-back", "The holder is asked to release the lease", ""),
     phrase(
         "step-down",
         "The holder stops using the lease",
@@ -291,7 +318,7 @@ pub(super) const PARTS: &[Phrase] = &[
     phrase(
         "late-write",
         "A late write reaches the store",
-        "It takes a write that arrives after another node has got the lease.",
+        "It takes a write that arrives after another node has acquired the lease.",
     ),
     phrase(
         "stale-trade",
@@ -302,8 +329,7 @@ pub(super) const PARTS: &[Phrase] = &[
 
 pub(super) fn one_price(lease: &Lease) -> String {
     let span = lease.lease;
-    let numbered =
-        format!("Each lease has a number, its token, and the last lease had {FIRST_TOKEN}.");
+    let numbered = format!("Each lease has a number, its token, starting at {}.", FIRST_TOKEN + 1);
     let only = match lease.keeps(Line::CheckFirst) {
         true => "Only the node that holds the lease may change it.",
         false => "Only the lease holder should change it, but no node checks that.",
@@ -397,11 +423,7 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, counts: Counts) -> S
 }
 
 pub(super) fn changes_copy(who: NodeId, to: i64) -> String {
-    format!(
-        "{} sets its own copy to {}. It asks no other node, and it tells none.",
-        node(who),
-        price(to)
-    )
+    format!("{} sets its own copy to {} and does not tell the other nodes.", node(who), price(to))
 }
 
 /// What the store makes of the tokens of writes.
@@ -431,7 +453,7 @@ pub(super) fn update(who: NodeId, to: i64, token: u32, looks_at: LooksAt) -> Str
              the token is."
         ),
         (_, LooksAt::Nothing) => format!(
-            "{sets} It sends its token, {token}, with the write, but this store does not look at \
+            "{sets} It sends its token, {token}, with the write, but this store does not check \
              tokens."
         ),
         (_, LooksAt::Equals) => format!(
@@ -494,7 +516,7 @@ pub(super) fn pause(who: NodeId, writes: bool) -> String {
 
 pub(super) fn give_back(who: NodeId) -> String {
     format!(
-        "{} is asked to give the lease back while it sets the price. A write that arrives later \
+        "{} is asked to release the lease while it sets the price. A write that arrives later \
          could overwrite a newer price. So it finishes first, and it no longer renews the lease.",
         node(who)
     )
@@ -506,7 +528,7 @@ pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     let why = match why {
         Loss::Expired => "its lease has expired, and no renewal has arrived",
         Loss::Refused => "its renewal was rejected",
-        Loss::Released => "it gives the lease back",
+        Loss::Released => "it releases the lease",
         Loss::Fenced => "the store has seen a higher token",
     };
     let dropped: Vec<String> = dropped.iter().map(|one| price(*one)).collect();
@@ -590,8 +612,8 @@ pub(super) type Write = (NodeId, u32, i64);
 
 pub(super) fn sends_old_token((who, token, to): Write, (holder, later): Holder) -> String {
     format!(
-        "{} sends {} with token {token}. Since that token was granted, {} has got the lease, with \
-         token {later}.",
+        "{} sends {} with token {token}. Since that token was granted, {} has acquired the \
+         lease, with token {later}.",
         node(who),
         price(to),
         node(holder)
@@ -626,11 +648,11 @@ pub(super) fn late_write_accepted(
     let why = match ignores {
         None | Some(LooksAt::Tokens | LooksAt::Equals) => "has not seen that token yet",
         Some(LooksAt::AcceptsAll) => "accepts lower tokens",
-        Some(LooksAt::Nothing) => "does not look at tokens",
+        Some(LooksAt::Nothing) => "does not check tokens",
     };
     format!(
-        "{} sets {} with token {token}, although {} has got the lease with token {later}. The \
-         store {why}.",
+        "{} sets {} with token {token}, although {} has acquired the lease with token {later}. \
+         The store {why}.",
         node(who),
         price(to),
         node(holder)
@@ -640,8 +662,8 @@ pub(super) fn late_write_accepted(
 pub(super) fn late_write_again((who, token, to): Write) -> String {
     let who = node(who);
     format!(
-        "{} arrives from {who} with the old token {token}. The store has already had this update, \
-         or a later one of {who}, so it changes nothing.",
+        "{} arrives from {who} with the old token {token}. The store has already applied this \
+         update, or a later one of {who}, so it changes nothing.",
         price(to)
     )
 }
@@ -682,7 +704,7 @@ pub(super) const WHAT_WITH_OLD_TOKEN: Asked = (
 // What a person may ask for.
 
 pub(super) const SET: &str = "Set the price";
-pub(super) const GIVE_BACK: &str = "Give the lease back";
+pub(super) const GIVE_BACK: &str = "Release the lease";
 pub(super) const BUY: &str = "Buy at the price of a node";
 pub(super) const PRICE: &str = "price";
 pub(super) const AT: &str = "node";
@@ -718,9 +740,9 @@ pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
 /// Of few announcements: a token, a price, a few words.
 pub(super) fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Holds { token, tenure: Tenure::New, .. } => Some(card::token(*token)),
+        Note::Holds { token, tenure: Tenure::New, .. } => Some(card::token_name(*token)),
         Note::Lost { .. } => Some("stops using it".to_string()),
-        Note::Rejected { token, highest, .. } => Some(compared(*token, *highest)),
+        Note::Rejected { token, highest, .. } => Some(comparison(*token, *highest)),
         Note::Accepted { price: to, .. }
         | Note::Changed { price: to, .. }
         | Note::Traded { price: to, .. } => Some(price(*to)),
@@ -808,11 +830,11 @@ impl fmt::Display for Message {
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Timer::Ask => f.write_str("time to contact the coordinator"),
+            Timer::Ask => f.write_str("it is time to request the lease"),
             Timer::Deadline => f.write_str("its lease has expired"),
             Timer::Work(number) => write!(f, "update {number} is ready to be sent"),
             Timer::Patience(_) => f.write_str("no answer has arrived in time"),
-            Timer::Fail => f.write_str("a part of it breaks"),
+            Timer::Fail => f.write_str("a hardware fault occurs"),
             Timer::Expiry => f.write_str("the lease has expired"),
             Timer::Waited => f.write_str("it has waited for a whole lease"),
         }
@@ -823,7 +845,7 @@ impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Command::Update(to) => write!(f, "set the price to {}", price(*to)),
-            Command::Release => f.write_str("give the lease back"),
+            Command::Release => f.write_str("release the lease"),
             Command::Read(at) => {
                 write!(f, "buy {SHARES} shares at the price shown by {}", node(*at))
             }
@@ -846,7 +868,7 @@ impl fmt::Display for Loss {
         f.write_str(match self {
             Loss::Expired => "its lease has expired",
             Loss::Refused => "it was not renewed",
-            Loss::Released => "it gives the lease back",
+            Loss::Released => "it releases the lease",
             Loss::Fenced => "the store has seen a higher token",
         })
     }
@@ -882,7 +904,7 @@ impl fmt::Display for Note {
                 write!(f, "It rejects the request of {}: {why}.", node(*to))
             }
             Note::RanOut { of } => write!(f, "The lease of {} can be granted again.", node(*of)),
-            Note::Freed { by } => write!(f, "{} has given the lease back.", node(*by)),
+            Note::Freed { by } => write!(f, "{} has released the lease.", node(*by)),
             Note::Back { holder: Some(holder), .. } => {
                 write!(f, "It reads from its disk that {} holds the lease.", node(*holder))
             }
@@ -900,15 +922,15 @@ impl fmt::Display for Note {
             ),
             Note::Unchecked { price: to, .. } => write!(
                 f,
-                "It starts to set the price to {} without a look at its lease.",
+                "It starts to set the price to {} without checking its lease.",
                 price(*to)
             ),
             Note::NotHolder { price: to, .. } => {
                 write!(f, "It rejects the change to {}, because it has no lease.", price(*to))
             }
-            Note::NothingToRelease => f.write_str("It has no lease to give back."),
+            Note::NothingToRelease => f.write_str("It has no lease to release."),
             Note::Finishes => {
-                f.write_str("It waits for its update to finish before it gives the lease back.")
+                f.write_str("It waits for its update to finish before it releases the lease.")
             }
             Note::Dropped { price: to, .. } => write!(
                 f,
@@ -1005,7 +1027,7 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     phrase(
         "holder",
         "Only the lease holder starts to set the price",
-        "A node looks at its lease before it starts. It may still be paused after that look, so \
+        "A node checks its lease before it starts. It may still be paused after that check, so \
          the store needs fencing, too.",
     ),
 ];
@@ -1027,7 +1049,7 @@ pub(super) mod unless {
     use super::Span;
 
     pub const NO_LEASES: &str = "there are no leases";
-    pub const NOT_FENCED: &str = "the store does not look at tokens";
+    pub const NOT_FENCED: &str = "the store does not check tokens";
 
     /// Of clocks, the rates in parts per million of true time.
     pub fn drift(coordinator_ppm: u32, node_ppm: u32, lease: Span, deadline: Span) -> String {
@@ -1054,7 +1076,7 @@ pub(super) mod broken {
     }
 
     pub fn covered(holder: NodeId, keeping: Keeping) -> String {
-        format!("{} uses the lease, but {} does not keep it", node(holder), keeper(keeping))
+        format!("{} uses the lease, but {} has not reserved it", node(holder), keeper(keeping))
     }
 
     pub fn tokens((who, token): Holder, (before, last): Holder) -> String {
@@ -1100,7 +1122,7 @@ pub(super) mod broken {
 pub(super) const RULES: &[(&str, &str)] = &[
     (
         "count-from-request",
-        "The holder cannot know how long the GRANT was on its way, so it counts from a moment that \
+        "The holder cannot know how long the Grant was on its way, so it counts from a moment that \
          was surely earlier (Gray and Cheriton 1989).",
     ),
     (
@@ -1194,7 +1216,7 @@ pub(super) mod card {
     pub const UNKNOWN: &str = "?";
     pub const LEASE: &str = "lease";
     pub const NONE: &str = "none";
-    pub const GIVES_BACK: &str = "gives it back";
+    pub const GIVES_BACK: &str = "releases it";
     pub const WHEN_FINISHED: &str = "when its updates are finished";
     pub const REQUESTS: &str = "requests sent";
     pub const UPDATES: &str = "updates asked for";
@@ -1248,7 +1270,7 @@ pub(super) mod card {
         let holder = letter(holder.0);
         match token {
             Some(token) => format!("{holder} has it, token {token}"),
-            None => format!("kept for {holder}"),
+            None => format!("promised to {holder}"),
         }
     }
 
@@ -1257,6 +1279,10 @@ pub(super) mod card {
     pub fn shows(own: i64, is_stale: bool) -> String {
         let state = if is_stale { "stale" } else { "up to date" };
         format!("shows {}, {state}", price(own))
+    }
+
+    pub fn overwrote(replaced: i64) -> String {
+        format!("overwrote {}", price(replaced))
     }
 
     pub fn copy(own: i64, is: i64) -> String {
@@ -1341,7 +1367,7 @@ pub(super) mod card {
 
     pub fn store(highest: u32, rejected: Option<u32>) -> String {
         match (rejected, highest) {
-            (Some(rejected), _) => format!("rejected {}", super::compared(rejected, highest)),
+            (Some(rejected), _) => format!("rejected {}", super::comparison(rejected, highest)),
             (None, 0) => "no token seen".to_string(),
             (None, _) => format!("highest token {highest}"),
         }

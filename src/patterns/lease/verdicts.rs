@@ -25,7 +25,7 @@ const GUARANTEES: &[Statement] = &[
     statement(
         "highest",
         "the store accepted a write without a current token",
-        "no write has got past a higher token at the store",
+        "no write has passed a higher token at the store",
     ),
     statement(
         "holder",
@@ -40,7 +40,7 @@ const GUARANTEES: &[Statement] = &[
     statement(
         "tokens",
         "a new lease holder did not get a higher token",
-        "no new lease holder has got an old token",
+        "no new lease holder has received an old token",
     ),
     statement(
         "takeover",
@@ -51,7 +51,7 @@ const GUARANTEES: &[Statement] = &[
 
 const METRICS: &[Quantity] = &[
     quantity("unavailable_ms", Millis, "the longest wait for the next lease holder was {}")
-        .if_unmeasured("no node has got the lease after a failure yet"),
+        .if_unmeasured("no node has acquired the lease after a failure yet"),
     quantity("price", Dollars, "the store ends with a price of {}"),
     quantity("accepted", Count("write", "writes"), "the store accepted {}")
         .if_zero("the store has not accepted a write yet"),

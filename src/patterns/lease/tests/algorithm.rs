@@ -70,24 +70,47 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<Lease>;
-    assert!(text("lease=8s").contains("keep it for 8s, send GRANT(token)"));
-    assert!(text("off=margin").contains("I hold the lease until start + 5s"));
-    assert!(text("off=margin").contains(" 5a ○   not the whole 5s"));
-    assert!(!text("deadline=5s").contains("not the whole"), "it is the whole");
-    assert!(text("mistake=lower-tokens").contains(" 23 ○ on WRITE with a lower one"));
-    assert!(!text("fencing=off").contains("on WRITE with a lower one"));
+    assert!(text("lease=8s").contains("expires = my_clock() + 8s"));
+    assert!(text("off=margin").contains("term = 5s  // instead"));
+    assert!(text("off=margin").contains("○   term = 3.3s"));
+    assert!(!text("deadline=5s").contains("leaves a margin"));
+    assert!(text("mistake=lower-tokens").contains("○   if token < highest:"));
+    assert!(!text("fencing=off").contains("if token < highest:"));
     let durable = text("coordinator=durable");
-    assert!(durable.contains("keep it another 5s") && !durable.contains("grant nothing"));
+    assert!(durable.contains("last holder on disk") && !durable.contains("deny all requests"));
     let three = text("coordinator=replicated");
     let place = |words: &str| three.find(words).expect("a line");
-    assert!(place("on PROMISE from 2 of 3") < place("highest they know + 1"));
-    assert!(place("highest they know + 1") < place("send CONFIRM(token)"));
+    assert!(place("on Promise(highest) from 2 of 3") < place("max(all highest) + 1"));
+    assert!(place("max(all highest) + 1") < place("send Confirm(t)"));
     let alone = text("coordination=none");
-    assert!(alone.contains("change my own copy") && !alone.contains("Coordinator"));
-    assert!(!text("").contains("change my own copy") && !text("").contains("PROMISE"));
+    assert!(alone.contains("copy = price") && !alone.contains("Coordinator"));
+    assert!(!text("").contains("copy = price") && !text("").contains("Promise"));
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Lease::new(&Lease::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =
         listed.lines().filter(|line| line.rule.is_some()).map(|line| line.id).collect();
     assert_eq!(names, rules, "in the order of the listing");
+}
+
+#[test]
+fn every_variant_lists_its_lines_and_fits_the_column() {
+    let single = "count-from-request ask renew on-grant own-clock margin show-new-token step-down \
+                  give-back on-update check-first send-write show-copy fetch on-acquire \
+                  one-at-a-time growing-token grant on-renew no-late-renewal expire \
+                  wait-after-crash token-survives remember-token reject-lower set-price";
+    let replicated = single
+        .replace("on-grant", "on-promise send-confirm on-grant")
+        .replace("on-renew", "on-confirm on-renew");
+    let all_off = format!("off={}", RULES.each_ref().map(|rule| rule.line).join("~"));
+    for (query, ids) in [
+        ("", single),
+        (&all_off, single),
+        ("fencing=off", &single.replace("remember-token reject-lower", "")),
+        ("deadline=5s", &single.replace("margin", "")),
+        ("coordinator=durable", &single.replace("wait-after-crash", "keep-after-crash")),
+        ("coordinator=replicated", &replicated),
+        ("coordination=none", "change-copy tell-store show-own-copy take-price"),
+    ] {
+        rules::lists::<Lease>(query, ids);
+    }
 }

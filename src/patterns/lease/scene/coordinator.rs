@@ -1,0 +1,114 @@
+//! A coordinator: its record of the holder, and its own countdown.
+
+use super::labels::{Remark, bold, fitting, seconds};
+use super::{Set, color};
+use crate::draw::text::{MIN_SIZE, width};
+use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::patterns::lease::Keeping;
+use crate::patterns::lease::coordinator::{Coordinator, Table};
+use crate::patterns::lease::text::node;
+use crate::sim::{NodeId, Span, Status};
+
+/// A coordinator's record in words.
+pub(super) struct Record {
+    /// Its wordings, longest first.
+    pub(super) wordings: Vec<String>,
+    color: Color,
+    left: Option<Span>,
+}
+
+pub(super) fn record(set: &Set<'_>, id: NodeId) -> Record {
+    let slot = set.shot.world.slot(id);
+    let now = slot.clock.stopwatch(set.last_awake(id));
+    let plain = |long: &str, short: &str, color, left| Record {
+        wordings: vec![long.to_string(), short.to_string()],
+        color,
+        left,
+    };
+    match slot.node.coordinator().map(|it| &it.table) {
+        _ if slot.status == Status::Down => plain("Grants nothing", "No grants", Color::Bad, None),
+        Some(Table::Kept(kept)) => {
+            let holder = node(kept.holder);
+            let long = match kept.token {
+                Some(token) => format!("{holder} has token {token}"),
+                None => format!("Promised to {holder}"),
+            };
+            plain(&long, &holder, color(kept.holder), Some(kept.window.left(now)))
+        }
+        Some(Table::Waiting(window)) => {
+            plain("Waits out old leases", "Waits", Color::Warn, Some(window.left(now)))
+        }
+        Some(Table::Free) | None => plain("The lease is free", "Lease is free", Color::Soft, None),
+    }
+}
+
+pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
+    let index = id.index() - set.layout.nodes.len();
+    let (frame, slot) = (set.layout.coordinators[index], set.shot.world.slot(id));
+    let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
+    let (name, record) = (set.shot.trace.name(id), record(set, id));
+    let share = record.left.map_or(0.0, |left| left.0 as f64 / set.lease.lease.0 as f64);
+    let item = if frame.height > 80.0 {
+        large(things::server(&key, frame, name, Color::Ink, slot.status), &record, share)
+    } else {
+        small(Item::new(key.clone(), frame), (name, slot.status), &record, share)
+    };
+    let disk = slot.node.coordinator().and_then(|it| disk(set, it, slot.status));
+    let remark = Remark::of_clock(&slot.clock).or(disk);
+    let below = frame.at(frame.width / 2.0, frame.height + 16.0);
+    let chip = remark.and_then(|it| it.chip(&format!("{key}-remark"), below, frame.width));
+    [item.node(id)].into_iter().chain(chip)
+}
+
+fn disk(set: &Set<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
+    if !coordinator.forcing.is_empty() && status != Status::Down {
+        return Some(Remark::new(&["Writing to disk"], Color::Warn, Sign::Disk));
+    }
+    let (holder, _) = coordinator.disk.filter(|_| set.lease.keeping == Keeping::Durable)?;
+    Some(Remark::new(&[&format!("On disk: {}", node(holder))], Color::Ink, Sign::Disk))
+}
+
+fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
+    let left = Rect { width: rail.width * share, ..rail };
+    [(rail, Color::METAL), (left, color)]
+        .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).solid(color))
+}
+
+fn large(server: Item, record: &Record, share: f64) -> Item {
+    let frame = server.bounds;
+    let top = frame.height / 2.0 + 14.0;
+    let words = fitting(&record.wordings, frame.width - 24.0);
+    let line = bold(frame.at(14.0, top - 2.0), words, record.color, Anchor::Start);
+    let timer = record.left.map(|left| {
+        let row = frame.part(14.0, top + 4.0, frame.width - 24.0, 18.0);
+        let left = format!("{} left", seconds(left));
+        Item::new("countdown", row)
+            .shapes(countdown(row.part(0.0, 4.0, row.width - 78.0, 10.0), share, record.color))
+            .shape(bold(row.at(row.width, 14.0), &left, record.color, Anchor::End))
+    });
+    server.child(Item::of_text(words, line)).children(timer)
+}
+
+fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64) -> Item {
+    let (frame, outage) = (item.bounds, things::outage(status));
+    let hull = match outage {
+        Some((_, color, _)) => Shape::rect(frame, 10.0).tinted(color).dash(Dash::Dashed),
+        None => Shape::rect(frame, 10.0),
+    };
+    let (note, ink) = match outage {
+        Some((word, color, _)) => (word.to_string(), color),
+        None => (record.left.map(seconds).unwrap_or_default(), record.color),
+    };
+    // The countdown or the outage stands beside the name if it fits, else beside the record.
+    let (room, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
+    let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
+    let (y, rest) =
+        if width(name, MIN_SIZE) + needed <= room { (upper, room) } else { (lower, room - needed) };
+    let words = fitting(&record.wordings, rest);
+    let rail = frame.part(8.0, frame.height - 8.0, room, 4.0);
+    item.shape(hull).shapes(countdown(rail, share, record.color)).shapes([
+        bold(frame.at(8.0, upper), name, Color::Ink, Anchor::Start),
+        bold(frame.at(frame.width - 8.0, y), &note, ink, Anchor::End),
+        bold(frame.at(8.0, lower), words, record.color, Anchor::Start),
+    ])
+}

@@ -1,0 +1,51 @@
+//! The lease as a key, with its fencing token on the bow and the holder's countdown around it.
+
+use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
+
+const LONG: &str = "M19-6H66V16H57V6H50V13H42V6H19A20 20 0 1 1 19-6z";
+const SHORT: &str = "M19-6H50V15H42V6H19A20 20 0 1 1 19-6z";
+
+/// The state of a node's lease.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub(super) enum Key {
+    Missing,
+    /// In use, with this share of its time left.
+    Held {
+        token: u32,
+        share: f64,
+    },
+    Expired {
+        token: u32,
+    },
+}
+
+impl Key {
+    /// Draws the key with its bow on `center`. A small key has a shorter shaft.
+    pub(super) fn item(self, center: Point, scale: f64, color: Color) -> Item {
+        let outline = Shape::path(center, if scale < 0.7 { SHORT } else { LONG }).scaled(scale);
+        let bounds = Rect::around(center, 60.0 * scale, 60.0 * scale);
+        let number = |token: u32| Shape::label(center, token.to_string(), 18.0).fit(27.0 * scale);
+        let item = match self {
+            Key::Missing => Item::new("no-key", bounds)
+                .shape(outline.stroke(Color::Edge, 1.5).dash(Dash::Dashed)),
+            Key::Expired { token } => Item::new(format!("expired-{token}"), bounds).shapes([
+                outline.tinted(Color::Bad).dash(Dash::Dashed),
+                number(token).fill(Color::Bad),
+            ]),
+            Key::Held { token, share } => {
+                let (radius, width) = (27.0 * scale, 5.0 * scale);
+                let ring = Shape::circle(center, radius).hollow();
+                let left = Shape::arc(center, radius, (360.0 * (1.0 - share), 360.0));
+                Item::new(format!("key-{token}"), bounds).shapes([
+                    ring.stroke(Color::METAL, width),
+                    left.stroke(color, width),
+                    outline.fill(Color::GOLD),
+                    Shape::circle(center, (15.0 * scale).max(10.0)).solid(Color::Panel),
+                    number(token),
+                ])
+            }
+        };
+        // The status may stand in the free corner below the shaft.
+        item.backdrop()
+    }
+}

@@ -1,0 +1,76 @@
+//! Numbers and labels that fit the room they are given.
+
+use crate::draw::text::{MIN_SIZE, first_fitting, width};
+use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
+use crate::patterns::lease::text::price;
+use crate::sim::time::TRUE_RATE_PPM;
+use crate::sim::{Clock, Span};
+
+/// Returns a duration to a tenth of a second, or in milliseconds if it is very short.
+pub(super) fn seconds(span: Span) -> String {
+    match span.0.saturating_add(50_000) / 100_000 {
+        0 => format!("{} ms", span.0.div_ceil(1_000)),
+        tenths @ 1..1_000 => format!("{}.{} s", tenths / 10, tenths % 10),
+        tenths @ 1_000..10_000 => format!("{} s", tenths / 10),
+        tenths => format!("{} min", tenths / 600),
+    }
+}
+
+/// Returns a sum of dollars, rounded to thousands or millions if it is wider than `room`.
+pub(super) fn amount(dollars: i64, room: f64) -> String {
+    let rounded = match dollars {
+        ..1_000 => price(dollars),
+        1_000..999_500 => format!("${}k", (dollars + 500) / 1_000),
+        _ => format!("${}M", (dollars + 500_000) / 1_000_000),
+    };
+    first_fitting(&[price(dollars), rounded], MIN_SIZE, room).to_string()
+}
+
+/// Returns bold text of the smallest size on the baseline through `at`.
+pub(super) fn bold(at: Point, words: &str, color: Color, anchor: Anchor) -> Shape {
+    Shape::text(at, words, MIN_SIZE).bold().fill(color).anchor(anchor)
+}
+
+/// Returns the first of `wordings` that fits into `room`, or nothing.
+pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], room: f64) -> &str {
+    wordings.iter().map(AsRef::as_ref).find(|it| width(it, MIN_SIZE) <= room).unwrap_or_default()
+}
+
+/// A short statement, shown as a chip.
+pub(super) struct Remark {
+    /// Its wordings, longest first.
+    pub(super) wordings: Vec<String>,
+    pub(super) color: Color,
+    pub(super) sign: Sign,
+}
+
+impl Remark {
+    pub(super) fn new(wordings: &[&str], color: Color, sign: Sign) -> Remark {
+        Remark { wordings: wordings.iter().map(|it| it.to_string()).collect(), color, sign }
+    }
+
+    /// Describes a clock that runs at the wrong speed or shows the wrong time.
+    pub(super) fn of_clock(clock: &Clock) -> Option<Remark> {
+        let (long, short) = if clock.rate_ppm() != TRUE_RATE_PPM {
+            let tenths = clock.rate_ppm().saturating_add(500) / 1_000;
+            let decimal = if tenths % 10 > 0 { format!(".{}", tenths % 10) } else { String::new() };
+            let speed = format!("{}{decimal}%", tenths / 10);
+            (format!("Clock runs at {speed}"), speed)
+        } else if clock.offset_us() != 0 {
+            let (way, sign) =
+                if clock.offset_us() < 0 { ("behind", '−') } else { ("ahead", '+') };
+            let offset = seconds(Span(clock.offset_us().unsigned_abs()));
+            (format!("Clock {offset} {way}"), format!("{sign}{offset}"))
+        } else {
+            return None;
+        };
+        Some(Remark::new(&[&long, &format!("Clock {short}"), &short], Color::Warn, Sign::Wait))
+    }
+
+    /// Returns the longest chip that fits into `room`. The sign goes before any words do.
+    pub(super) fn chip(&self, key: &str, center: Point, room: f64) -> Option<Item> {
+        let mut forms = self.wordings.iter().flat_map(|it| [(it, Some(self.sign)), (it, None)]);
+        let (words, sign) = forms.find(|(words, sign)| things::chip_width(words, *sign) <= room)?;
+        Some(things::chip(key, center, words, self.color, sign))
+    }
+}

@@ -1,0 +1,125 @@
+//! The tracks between the participants, and the messages on them.
+
+use super::Set;
+use crate::draw::{Cargo, Color, Progress, Room, Scene};
+use crate::patterns::lease::message::{Message, Note};
+use crate::patterns::lease::names;
+use crate::patterns::lease::text::price;
+use crate::sim::NodeId;
+
+pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
+    let flights = set.shot.flights();
+    let ends: Vec<_> =
+        flights.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
+    add_tracks(set, scene, &ends);
+    add_source(set, scene);
+
+    let is_rejected = set.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
+    let is_late = |message: &Message| match message {
+        Message::Write { token, .. } => set.shot.world.history().holders.after(*token).is_some(),
+        _ => false,
+    };
+    let has_late_write = flights.iter().any(|(_, sent)| is_late(sent.message));
+    let mut labels = Vec::new();
+    for (mut flight, sent) in flights {
+        let track = set.layout.track(sent.from, sent.to);
+        let mut cargo = cargo(sent.message, set.layout.room);
+        let is_write = matches!(sent.message, Message::Write { .. });
+        if is_write && is_rejected && flight.progress == Progress::Arrived {
+            flight.progress = Progress::Lost;
+        }
+        // The reply would cover the write that has just arrived, and the store shows its decision.
+        let is_decision = matches!(sent.message, Message::Wrote { .. } | Message::Reject { .. });
+        if is_decision && sent.sent_by == set.shot.event {
+            continue;
+        }
+        let is_aside = has_late_write && sent.from.max(sent.to) < set.lease.store();
+        let label = (sent.from.min(sent.to), cargo.label.clone());
+        if matches!(flight.progress, Progress::Moving(_)) {
+            if is_aside || labels.contains(&label) {
+                cargo = Cargo::default();
+            }
+            labels.push(label);
+        }
+        match sent.message {
+            Message::Grant { .. } if set.lease.coordinators() == 1 => {
+                scene.deliver(flight, track, cargo);
+            }
+            Message::Acquire { .. }
+            | Message::Renew { .. }
+            | Message::Confirm { .. }
+            | Message::Ask { .. }
+            | Message::Fetch { .. }
+            | Message::Fetched { .. }
+            | Message::Price { .. }
+            | Message::Loaded { .. } => scene.deliver(flight, track, cargo),
+            _ => scene.send(flight, track, cargo),
+        }
+    }
+}
+
+/// Adds the usual tracks, those that are cut, and those in `busy`.
+fn add_tracks(set: &Set<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
+    let (lease, store) = (set.lease, set.lease.store());
+    for node in lease.clients() {
+        for other in (lease.nodes..=lease.trader_id(2).0).map(NodeId) {
+            let is_usual = match other.0.checked_sub(store.0 + 1) {
+                // A trader is tied to the node of its last trade, or else to the nearest one.
+                Some(trader) => {
+                    let nearest = NodeId(trader * (lease.nodes - 1));
+                    node == set.trades[usize::from(trader)].map_or(nearest, |trade| trade.at)
+                }
+                None => true,
+            };
+            let key = format!("track-{}-{}", node.0, other.0);
+            if set.shot.is_cut(node, other) {
+                scene.add_cut(&key, &set.layout.track(node, other));
+            } else if is_usual || busy.contains(&(node, other)) {
+                scene.add(set.layout.track(node, other).idle(key));
+            }
+        }
+    }
+    if let Some(late) = set.late_write.filter(|late| !set.shot.is_cut(late.by, store)) {
+        scene.add(set.layout.track(late.by, store).used("late-write", Color::Bad));
+    }
+}
+
+/// Marks the way by which the price of the current event's trade has come.
+fn add_source(set: &Set<'_>, scene: &mut Scene) {
+    let Some((_, trader, Note::Traded { op, at, .. })) = set.current_notes().next() else { return };
+    let color = if set.has_misled(*at) { Color::Bad } else { Color::Answer };
+    scene.add(set.layout.track(*at, *trader).used("answered", color));
+    let mut earlier = set.shot.deliveries().rev().map(|(_, sent)| (sent.from, sent.message));
+    let is_from_store = earlier.find_map(|(from, message)| match *message {
+        Message::Fetched { trader, number, .. } if (trader, number) == (op.at, op.number) => {
+            Some(true)
+        }
+        Message::Ask { number } if (from, number) == (op.at, op.number) => Some(false),
+        _ => None,
+    });
+    if is_from_store == Some(true) {
+        scene.add(set.layout.track(*at, set.lease.store()).used("fetched", color));
+    }
+}
+
+fn cargo(message: &Message, room: Room) -> Cargo {
+    let name = names::name(message);
+    let mut cargo = match message {
+        Message::Reject { .. } => Cargo::new(names::title(message), name).colored(Color::Bad),
+        Message::Refuse { .. } => Cargo::new(&name, &name).colored(Color::Warn),
+        Message::Ask { .. } => Cargo::new(name, "Price?"),
+        Message::Write { price: it, .. }
+        | Message::Loaded { price: it, .. }
+        | Message::Fetched { price: it, .. }
+        | Message::Price { price: it, .. } => Cargo::new(name, price(*it)),
+        _ => Cargo::new(&name, &name),
+    };
+    if let Some(token) = names::token(message) {
+        let words = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
+        cargo.cells.push((words, Color::Warn));
+        if room == Room::Narrow {
+            cargo.label = cargo.short.clone();
+        }
+    }
+    cargo
+}

@@ -1,0 +1,128 @@
+//! The scene: the coordinator on top, the nodes with their traders in the middle, and the store
+//! behind its gate at the bottom.
+
+mod coordinator;
+mod key;
+mod labels;
+mod layout;
+mod messages;
+mod node;
+mod remarks;
+mod store;
+mod terms;
+#[cfg(test)]
+mod tests;
+mod timeline;
+mod trader;
+mod trades;
+mod verdict;
+
+pub(super) use trader::poster;
+
+use super::Lease;
+use super::cards::harmful_write;
+use super::client::Client;
+use super::history::LateWrite;
+use super::message::Note;
+use super::roles::Node;
+use super::store::Store;
+use crate::draw::{Color, Room, Scene};
+use crate::lesson::Shot;
+use crate::lesson::trace::StretchKind;
+use crate::sim::{NodeId, Status, Time};
+use layout::Layout;
+use trades::Trade;
+
+/// A moment of the pattern, with its layout.
+struct Set<'s> {
+    lease: &'s Lease,
+    shot: &'s Shot<'s, Lease>,
+    layout: Layout,
+    /// The nodes whose lease is valid by their own clocks.
+    holders: Vec<NodeId>,
+    /// The last trade of each trader.
+    trades: [Option<Trade>; 2],
+    /// The write that set the current price behind the holder's back.
+    late_write: Option<LateWrite>,
+}
+
+pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
+    let holds = |id: &NodeId| {
+        let slot = shot.world.slot(*id);
+        let client = slot.node.client().filter(|_| slot.status != Status::Down);
+        client.is_some_and(|it| lease.valid(it, slot.clock.stopwatch(shot.now())).is_some())
+    };
+    let set = Set {
+        lease,
+        shot,
+        layout: Layout::new(lease, room),
+        holders: lease.clients().filter(holds).collect(),
+        trades: [1, 2].map(|number| Trade::last(shot, lease.trader_id(number))),
+        late_write: harmful_write(lease, shot.world),
+    };
+    let mut scene = Scene::new(room);
+    messages::add(&set, &mut scene);
+    for id in lease.clients() {
+        scene.add(node::item(&set, id));
+        scene.items.extend(remarks::item(&set, id));
+    }
+    scene.items.extend(lease.coordinator_ids().flat_map(|id| coordinator::items(&set, id)));
+    scene.items.extend(store::items(&set));
+    scene.items.extend((1..=2).flat_map(|number| trader::items(&set, number)));
+    scene.items.extend(timeline::item(&set));
+    scene.items.extend(trader::bill(&set));
+    scene.summary = verdict::summary(&set);
+    scene.verdict = Some(verdict::verdict(&set));
+    scene
+}
+
+/// Returns the color of a node and of its leases.
+fn color(node: NodeId) -> Color {
+    Color::Id(node.0)
+}
+
+impl<'s> Set<'s> {
+    fn client(&self, id: NodeId) -> &'s Client {
+        self.shot.world.node(id).client().expect("the id of a node")
+    }
+
+    fn store(&self) -> &'s Store {
+        match self.shot.world.node(self.lease.store()) {
+            Node::Store(store) => store,
+            _ => unreachable!("the id of the store"),
+        }
+    }
+
+    /// Returns the price that was set last.
+    fn price(&self) -> i64 {
+        self.shot.world.history().price()
+    }
+
+    /// Returns whether a trader's last price came from this node and was outdated.
+    fn has_misled(&self, id: NodeId) -> bool {
+        self.trades.iter().flatten().any(|trade| trade.at == id && trade.is_stale())
+    }
+
+    /// Returns the notes of the current event, last first.
+    fn current_notes(&self) -> impl Iterator<Item = &'s (u32, NodeId, Note)> + use<'s> {
+        let event = self.shot.event;
+        self.shot.notes().iter().rev().take_while(move |(at, ..)| *at == event)
+    }
+
+    /// Returns the start of a node's latest pause, and its end if it is over.
+    fn pause(&self, id: NodeId) -> Option<(Time, Option<Time>)> {
+        let (trace, event) = (self.shot.trace, self.shot.event);
+        let mut begun = trace.stretches.iter().filter(|it| it.from <= event);
+        let pause = begun.rfind(|it| it.kind == StretchKind::Paused(id))?;
+        let end = pause.to.filter(|to| *to <= event);
+        Some((trace.record(pause.from).time, end.map(|to| trace.record(to).time)))
+    }
+
+    /// Returns the last moment at which a node could look at its clock.
+    fn last_awake(&self, id: NodeId) -> Time {
+        match self.pause(id) {
+            Some((from, None)) => from,
+            _ => self.shot.now(),
+        }
+    }
+}

@@ -1,0 +1,161 @@
+//! A node: its key, its countdown and its copy of the price.
+
+use super::key::Key;
+use super::labels::{amount, bold, fitting, seconds};
+use super::{Set, color};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
+use crate::patterns::kit::names::letter;
+use crate::patterns::lease::client::{Client, Stage};
+use crate::patterns::lease::text;
+use crate::sim::{NodeId, Status};
+
+/// The content of a node's frame.
+struct Face {
+    key: Key,
+    /// The state of the lease, long and short, with its color.
+    state: (String, String, Color),
+    /// A caption, and the price that the node has or is writing, with its color.
+    price: Option<(&'static str, i64, Color)>,
+}
+
+pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
+    let (frame, key) = (set.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
+    let face = face(set, id, set.client(id));
+    let mut item = if frame.height > 80.0 {
+        let server = things::server(&key, frame, &text::node(id), color(id), set.shot.status(id));
+        large(set, id, server, &face)
+    } else {
+        small(set, id, Item::new(key, frame), &face)
+    };
+    // Always present, so that the other shapes keep moving when the blame comes or goes.
+    let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
+    blame.stroke = blame.stroke.filter(|_| set.late_write.is_some_and(|it| it.by == id));
+    item.shapes.push(blame);
+    item.node(id)
+}
+
+fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
+    let now = set.shot.world.slot(id).clock.stopwatch(set.last_awake(id));
+    let word = |word: &str, color| (word.to_string(), word.to_string(), color);
+    let expired = |token| (Key::Expired { token }, word("expired", Color::Bad));
+    let unanswered = client.writing.values().find(|it| it.stage == Stage::Sent && it.token > 0);
+    let (key, state) = match (set.lease.valid(client, now), client.holding, unanswered) {
+        (Some(held), ..) => {
+            let left = held.window.left(now);
+            let share = left.0 as f64 / held.window.span.0.max(1) as f64;
+            let state = match left.0 {
+                0 => word("overdue", Color::Bad),
+                _ => (format!("{} left", seconds(left)), seconds(left), color(id)),
+            };
+            (Key::Held { token: held.token, share }, state)
+        }
+        (None, Some(held), _) => expired(held.token),
+        (None, None, Some(write)) => expired(write.token),
+        (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
+    };
+    let writing = client.writing.values().filter(|it| client.holds_with(it.token)).last();
+    // An earlier holder that still answers is at fault, unlike one whose price was overwritten.
+    let holders = &set.shot.world.history().holders;
+    let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
+    let copy = set.lease.shown(client, now).map(|own| match own == set.price() {
+        true => ("own copy", own, Color::Ink),
+        false if is_superseded => ("outdated", own, Color::Bad),
+        false if set.lease.is_leased() => ("outdated", own, Color::Warn),
+        false if set.has_misled(id) => ("own copy", own, Color::Bad),
+        false => ("own copy", own, Color::Ink),
+    });
+    Face { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
+}
+
+fn large(set: &Set<'_>, id: NodeId, server: Item, face: &Face) -> Item {
+    let frame = server.bounds;
+    let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
+    if set.shot.status(id) == Status::Down {
+        let words = if set.lease.is_leased() { "no more renewals" } else { "no answers" };
+        let label = Shape::label(body.center(), words, 14.0).fill(Color::Bad);
+        return server.child(Item::of_text("silent", label));
+    }
+    if !set.lease.is_leased() {
+        return server.child(price(face, body, 30.0));
+    }
+    let scale = body.height / 84.0;
+    let bow = body.at(40.0, body.height / 2.0);
+    let (state, _, ink) = &face.state;
+    let at = body.at(40.0 + 30.0 * scale, body.height - 8.0);
+    server
+        .child(face.key.item(bow, scale, color(id)))
+        .child(Item::of_text("state", bold(at, state, *ink, Anchor::Start)))
+        .child(price(face, body.part(body.width - 90.0, 0.0, 86.0, body.height - 16.0), 24.0))
+}
+
+fn price(face: &Face, slot: Rect, size: f64) -> Item {
+    let line = |dy: f64, words: &str, color| {
+        let at = slot.center().offset(0.0, dy);
+        Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+    };
+    let bounds = Rect::around(slot.center(), slot.width, size + 20.0);
+    let Some((caption, dollars, color)) = face.price else {
+        let lines = [line(-3.0, "reads from", Color::Soft), line(13.0, "the store", Color::Soft)];
+        return Item::new("no-copy", bounds).shapes(lines);
+    };
+    let words = amount(dollars, slot.width);
+    let value = Shape::label(slot.center().offset(0.0, 9.0), words, size).fit(slot.width);
+    let pale = if color == Color::Ink { Color::Soft } else { color };
+    Item::new("copy", bounds)
+        .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
+}
+
+fn small(set: &Set<'_>, id: NodeId, item: Item, face: &Face) -> Item {
+    let (frame, status) = (item.bounds, set.shot.status(id));
+    let outage = things::outage(status);
+    let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
+    let ink = outage.map_or(color(id), |it| it.1);
+    let body = if status == Status::Down { edge.tint() } else { Color::Panel };
+    let mut item = item.shapes([
+        Shape::rect(frame, 12.0).solid(body),
+        Shape::rect(frame.part(0.0, 0.0, frame.width, 22.0), 11.0).solid(ink.tint()),
+        Shape::rect(frame.part(0.0, 11.0, frame.width, 11.0), 0.0).solid(ink.tint()),
+        Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
+        bold(frame.at(9.0, 16.5), &text::node(id), ink, Anchor::Start),
+    ]);
+    let center = |y: f64| frame.at(frame.width / 2.0, y);
+    let state = match outage {
+        Some((word, color, _)) => (word, color),
+        None if set.lease.is_leased() => (face.state.1.as_str(), face.state.2),
+        None => ("own copy", Color::Soft),
+    };
+    let below = |(words, ink): (&str, Color)| {
+        let words = fitting(&[words, "copy"], frame.width - 4.0).to_string();
+        Item::of_text("state", bold(center(66.0), &words, ink, Anchor::Middle))
+    };
+    let room = if set.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
+    let value = face.price.map(|(_, dollars, ink)| {
+        Shape::label(center(38.0), amount(dollars, room), 20.0).fit(room).fill(ink).counting()
+    });
+    if let Some((.., sign)) = outage.filter(|_| status == Status::Down) {
+        return item.child(below(state)).child(
+            Item::new("bolt", Rect::around(center(38.0), 20.0, 20.0)).shape(sign.shape(
+                center(38.0),
+                ink,
+                1.0,
+            )),
+        );
+    }
+    if !set.lease.is_leased() {
+        return item.child(below(state)).children(value.map(|it| Item::of_text("copy", it)));
+    }
+    if frame.width < 100.0 {
+        let key = face.key.item(center(39.0).offset(-8.0, 0.0), 0.54, color(id));
+        return item.child(key).child(below(state));
+    }
+    let right = |y: f64| frame.at(frame.width - 6.0, y);
+    item.children.extend(value.map(|mut value| {
+        if let Geometry::Text(text) = &mut value.geometry {
+            (text.at, text.anchor) = (right(44.0), Anchor::End);
+        }
+        Item::of_text("copy", value)
+    }));
+    item.child(face.key.item(frame.at(23.0, 45.0), 0.6, color(id)))
+        .child(Item::of_text("state", bold(right(64.0), state.0, state.1, Anchor::End)))
+}

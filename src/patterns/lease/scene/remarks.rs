@@ -1,0 +1,109 @@
+//! The chip below a node, which says what the node is doing or what has happened to it.
+
+use super::Set;
+use super::labels::{Remark, seconds};
+use crate::draw::{Color, Dash, Item, Room, Shape, Sign};
+use crate::patterns::lease::client::{Leaving, Stage};
+use crate::patterns::lease::message::{Loss, Note, Why};
+use crate::patterns::lease::text::{node, price};
+use crate::sim::{NodeId, Status};
+
+pub(super) fn item(set: &Set<'_>, id: NodeId) -> Option<Item> {
+    let (layout, frame) = (&set.layout, set.layout.nodes[id.index()]);
+    let key = format!("remark-{}", id.0);
+    let mut center = frame.at(frame.width / 2.0, frame.height + 16.0);
+    if layout.is_pair && layout.room == Room::Presenting {
+        // Keeps clear of the gate.
+        center.x += layout.side(center) * 12.0;
+    }
+    if let Some(untold) = never_told(set, id) {
+        if !layout.is_pair {
+            return untold.chip(&key, center, frame.width);
+        }
+        let (left, right) = (layout.nodes[0], layout.nodes[1]);
+        let gap = right.x - left.right();
+        // Both copies are outdated only for a moment, and each then needs its own place.
+        let is_alone = set.lease.clients().filter(|it| never_told(set, *it).is_some()).count() == 1;
+        let between = left.at(left.width + gap / 2.0, left.height * 0.25);
+        if !is_alone {
+            return untold.chip(&key, center, frame.width);
+        }
+        let mut chip = untold.chip(&format!("untold-{}", id.0), between, gap - 6.0)?;
+        let line = Shape::line(&[-gap, gap].map(|dx| between.offset(dx / 2.0, 0.0)));
+        chip.shapes.insert(0, line.stroke(Color::Edge, 2.0).dash(Dash::Dotted));
+        return Some(chip);
+    }
+    let is_up = set.shot.status(id) != Status::Down;
+    let remark = blame(set, id).or_else(|| is_up.then(|| activity(set, id)).flatten())?;
+    remark.chip(&key, center, frame.width)
+}
+
+fn never_told(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+    let copy = set.client(id).copied.filter(|_| !set.lease.is_leased())?;
+    let long = format!("{} is never told", node(id));
+    let wordings = [&long, "Never told", "Stale"];
+    (copy.price != set.price()).then(|| Remark::new(&wordings, Color::Bad, Sign::Cross))
+}
+
+fn blame(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+    let late = set.late_write.filter(|late| late.by == id)?;
+    let what = if late.token == 0 { "Write" } else { "Late write" };
+    let long = format!("{what} replaced {}", price(late.replaced));
+    Some(Remark::new(&[&long, what, "Late"], Color::Bad, Sign::Alert))
+}
+
+/// Returns the most pressing thing to say about a node that is not down.
+fn activity(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+    let warn = |wordings: &[&str], sign| Some(Remark::new(wordings, Color::Warn, sign));
+    let client = set.client(id);
+    if let Some((from, Some(to))) = set.pause(id)
+        && set.shot.now().since(to).0 <= set.lease.lease.0 / 20
+        && to > from
+    {
+        let long = format!("Resumed after {}", seconds(to.since(from)));
+        return warn(&[&long, "Resumed"], Sign::Pause);
+    }
+    let mut mine = set.current_notes().filter(|(_, by, _)| *by == id);
+    if let Some(remark) = mine.find_map(|(.., note)| of_note(note)) {
+        return Some(remark);
+    }
+    if set.holders.len() > 1 && set.holders.contains(&id) {
+        return warn(&["Not the only holder", "Two holders", "Clash"], Sign::Alert);
+    }
+    if client.leaving == Leaving::Yes {
+        return warn(&["Releasing the lease", "Releasing"], Sign::Wait);
+    }
+    if let Some(write) = client.writing.values().find(|it| it.stage == Stage::Working) {
+        let to = price(write.price);
+        let wordings = [&format!("About to write {to}"), &format!("{to} not sent"), &to];
+        return Some(Remark::new(&wordings.map(String::as_str), Color::Request, Sign::Wait));
+    }
+    if let Some(copy) = client.copied.filter(|it| !set.lease.is_leased() && it.update > 0) {
+        let to = price(copy.price);
+        let wordings = [&format!("Price set to {to}"), &format!("Set to {to}"), "Set"];
+        return Some(Remark::new(&wordings, Color::Answer, Sign::Check));
+    }
+    Remark::of_clock(&set.shot.world.slot(id).clock).filter(|_| set.lease.is_leased())
+}
+
+fn of_note(note: &Note) -> Option<Remark> {
+    let bad = |wordings: &[&str]| Some(Remark::new(wordings, Color::Bad, Sign::Cross));
+    let warn = |wordings: &[&str]| Some(Remark::new(wordings, Color::Warn, Sign::Cross));
+    match note {
+        Note::NotHolder { price: to, .. } => {
+            let to = price(*to);
+            bad(&[&format!("Cannot set {to}: no lease"), &format!("{to} rejected"), "No"])
+        }
+        Note::Failed { price: to, .. } => bad(&[&format!("{} rejected", price(*to)), "Failed"]),
+        Note::Denied { why: Why::Held(holder) } => {
+            warn(&[&format!("Denied: {} has it", node(*holder)), "Denied"])
+        }
+        Note::Denied { .. } => warn(&["Denied"]),
+        Note::TooLate { .. } => warn(&["Grant came too late", "Too late"]),
+        Note::Lost { why: Loss::Released, .. } => {
+            Some(Remark::new(&["Lease released", "Released"], Color::Answer, Sign::Check))
+        }
+        Note::Lost { .. } => warn(&["Stops using the lease", "Stops"]),
+        _ => None,
+    }
+}

@@ -1,0 +1,146 @@
+//! The recent leases in true time, as each holder and each coordinator counted them.
+//!
+//! They are rebuilt from the notes so far, because the bars of a trace include later renewals.
+
+use crate::lesson::Shot;
+use crate::lesson::trace::StretchKind;
+use crate::patterns::lease::Lease;
+use crate::patterns::lease::message::{Loss, Note};
+use crate::sim::{LocalTime, NodeId, Span, Status, Time};
+
+/// How many lease lengths to look back.
+const HORIZON: u64 = 5;
+
+/// One lease with its renewals, as one participant counted it.
+#[derive(Copy, Clone, Debug)]
+pub(super) struct Term {
+    /// The holder or the coordinator that counted.
+    pub(super) by: NodeId,
+    /// `None` while a coordinator waits out the leases that it has forgotten.
+    pub(super) holder: Option<NodeId>,
+    pub(super) from: Time,
+    /// Its end, unless it is renewed again.
+    pub(super) to: Time,
+    /// The moment at which a crash cut the count short.
+    pub(super) crash: Option<Time>,
+    /// The token, or 0 if there is none yet.
+    pub(super) token: u32,
+    /// The event that began it.
+    pub(super) began: u32,
+    /// The event of its last renewal.
+    event: u32,
+}
+
+impl Term {
+    /// Returns the moment at which it was last in effect.
+    pub(super) fn end(&self) -> Time {
+        self.crash.unwrap_or(self.to)
+    }
+
+    pub(super) fn is_a_holders(&self) -> bool {
+        self.holder == Some(self.by)
+    }
+}
+
+/// Returns the recent terms, in the order in which they began.
+pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
+    let time = |event: u32| shot.trace.record(event).time;
+    let horizon = Time(shot.now().0.saturating_sub(lease.lease.0 * HORIZON));
+    let notes = shot.notes();
+    let mut terms: Vec<Term> = Vec::new();
+    for (event, by, note) in &notes[notes.partition_point(|it| time(it.0) < horizon)..] {
+        let (event, by, from) = (*event, *by, time(*event));
+        let (holder, token, span) = match *note {
+            Note::Holds { token, left, .. } => (Some(by), token, left),
+            Note::Granted { to, token } | Note::Extended { to, token } => {
+                (Some(to), token, lease.lease)
+            }
+            Note::Promised { to } => (Some(to), 0, lease.lease),
+            Note::Back { holder, waits } if holder.is_some() || waits.is_some() => {
+                (holder, 0, lease.lease)
+            }
+            Note::Lost { why: Loss::Refused | Loss::Released | Loss::Fenced, .. }
+            | Note::Freed { .. } => {
+                if let Some(last) = terms.iter_mut().rfind(|it| it.by == by) {
+                    last.to = last.to.min(from);
+                }
+                continue;
+            }
+            _ => continue,
+        };
+        let is_endless = holder == Some(by) && !lease.stops();
+        let to = if is_endless { Time(u64::MAX) } else { elapses(shot, (by, event), span) };
+        if let Some(last) = terms.iter_mut().rfind(|it| it.by == by) {
+            let is_same = last.holder == holder && (last.token == token || last.token == 0);
+            if is_same && last.to >= from && crash(shot, last).is_none_or(|(at, _)| at > event) {
+                *last = Term { to, token, event, ..*last };
+                continue;
+            }
+            last.to = last.to.min(from);
+        }
+        terms.push(Term { by, holder, from, to, crash: None, token, began: event, event });
+    }
+    // A holder that does not stop in time may have got its lease before the horizon.
+    for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
+        let slot = shot.world.slot(by);
+        let now = slot.clock.stopwatch(shot.now());
+        let held = slot.node.client().and_then(|client| lease.valid(client, now));
+        if let Some(held) = held.filter(|_| terms.iter().all(|it| it.by != by)) {
+            let to = if lease.stops() { held.window.until(&slot.clock) } else { Time(u64::MAX) };
+            let (holder, token, event) = (Some(by), held.token, shot.event);
+            let term = Term { by, holder, from: horizon, to, crash: None, token, began: 0, event };
+            terms.insert(0, term);
+        }
+    }
+    for term in &mut terms {
+        term.crash = crash(shot, term).map(|(_, time)| time);
+    }
+    terms
+}
+
+/// Returns the event and the time of a crash between the last renewal of `term` and its end.
+fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
+    let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(term.by));
+    let event = crashes.map(|it| it.from).find(|at| (term.event..=shot.event).contains(at))?;
+    Some((event, shot.trace.record(event).time)).filter(|(_, time)| *time < term.to)
+}
+
+/// Returns the true time at which a node has counted `span` from `event`, by the speeds that its
+/// clock has had so far.
+fn elapses(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
+    let dials = &shot.trace.dials;
+    let mut clock = dials.after(node, event);
+    let start = clock.stopwatch(shot.trace.record(event).time);
+    let end = LocalTime(start.0.saturating_add_unsigned(span.0));
+    for piece in dials.of(node) {
+        if (event..=shot.event).contains(&piece.from) && piece.clock.stopwatch(piece.since) < end {
+            clock = piece.clock;
+        }
+    }
+    clock.when(end)
+}
+
+/// Returns the time until which a majority of the coordinators reserves the lease for `held`.
+pub(super) fn reserved_until(lease: &Lease, terms: &[Term], held: &Term) -> Option<Time> {
+    let end = |coordinator: NodeId| {
+        let is_it = |it: &&Term| {
+            let is_same = it.holder == held.holder && (it.token == held.token || it.token == 0);
+            it.by == coordinator && is_same && it.from <= held.to
+        };
+        terms.iter().rfind(is_it).map(|it| it.to)
+    };
+    let ends: Vec<Time> = lease.coordinator_ids().filter_map(end).collect();
+    let has_majority = |end: &Time| ends.iter().filter(|it| *it >= end).count() >= lease.majority();
+    ends.iter().copied().filter(has_majority).max()
+}
+
+/// Returns the periods in which two of these holders both used the lease.
+pub(super) fn overlaps(held: &[&Term]) -> Vec<(Time, Time)> {
+    let mut found = Vec::new();
+    for (index, later) in held.iter().enumerate() {
+        let others = held[..index].iter().filter(|it| it.by != later.by);
+        let end = others.map(|it| it.end().min(later.end())).max();
+        found.extend(end.filter(|end| *end > later.from).map(|end| (later.from, end)));
+    }
+    found
+}

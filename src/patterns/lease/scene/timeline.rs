@@ -1,0 +1,247 @@
+//! The inset: the lease as its holder counts it and as the coordinator does, on one time axis.
+
+use super::labels::{bold, fitting, seconds};
+use super::terms::{self, Term};
+use super::{Set, color};
+use crate::draw::text::{MIN_SIZE, width};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use crate::patterns::kit::names::letter;
+use crate::patterns::lease::text::node;
+use crate::sim::{NodeId, Span, Time};
+
+/// Only this many terms are drawn, newest first.
+const TERMS_MAX: usize = 16;
+/// Distance from the holder's row to the coordinator's.
+const PITCH: f64 = 24.0;
+
+struct Timeline<'t> {
+    set: &'t Set<'t>,
+    terms: &'t [Term],
+    /// The terms of holders.
+    held: Vec<&'t Term>,
+    /// The holder's row.
+    row: Rect,
+    from: Time,
+    to: Time,
+}
+
+pub(super) fn item(set: &Set<'_>) -> Option<Item> {
+    let (frame, length, now) = (set.layout.timeline?, set.lease.lease.0, set.shot.now());
+    let mut terms = terms::recent(set.lease, set.shot);
+    let latest = terms.iter().map(|it| it.to.0).filter(|to| *to < u64::MAX).max().unwrap_or(length);
+    let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
+    let from = Time(to.0.saturating_sub(length * 5 / 2));
+    terms.retain(|term| term.to > from);
+    // The known start of a long term moves with the horizon, but its key has to stay.
+    terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.began = 0);
+    let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
+
+    let is_low = frame.height < 100.0;
+    let top = if is_low { 3.0 } else { frame.height / 2.0 - 22.0 };
+    let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
+    let held = terms.iter().filter(|it| it.is_a_holders()).collect();
+    let timeline = Timeline { set, terms, held, row, from, to };
+    let (result, ink) = timeline.result();
+    let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
+    let mut inset =
+        things::inset("inset", frame, "How long the lease lasts, as counted by", border);
+    if is_low {
+        inset.shapes.truncate(1);
+    }
+    let name = |words: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), words, MIN_SIZE);
+    let keepers = if set.lease.coordinators() > 1 { "Each of 3" } else { "Coordinator" };
+    inset = inset.shapes([name("Holder", 0.0), name(keepers, PITCH)]).children(timeline.bars());
+    if !is_low {
+        let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
+        inset = inset
+            .children(timeline.ticks())
+            .children(timeline.heading())
+            .child(Item::of_text("result", line.fit(frame.width - 22.0)));
+    }
+    let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, PITCH + 24.0);
+    Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
+}
+
+/// Returns an item that may lie on others, as bars on one row do.
+fn layer(key: impl Into<String>, bounds: Rect) -> Item {
+    Item::new(key, bounds).backdrop()
+}
+
+impl Timeline<'_> {
+    fn x(&self, time: Time) -> f64 {
+        let share = time.min(self.to).since(self.from).0 as f64 / self.to.since(self.from).0 as f64;
+        self.row.x + self.row.width * share
+    }
+
+    /// Returns the part of the holder's row between two times.
+    fn stretch(&self, from: Time, to: Time) -> Rect {
+        Rect { x: self.x(from), width: self.x(to.max(from)) - self.x(from), ..self.row }
+    }
+
+    fn overlaps(&self) -> Vec<(Time, Time)> {
+        terms::overlaps(&self.held).into_iter().filter(|(_, to)| *to > self.from).collect()
+    }
+
+    fn bars(&self) -> Vec<Item> {
+        let mut bars = Vec::new();
+        for held in self.held.iter().rev().take(2) {
+            let end = terms::reserved_until(self.set.lease, self.terms, held);
+            let Some(end) = end.filter(|end| *end > held.to) else { continue };
+            let rect = self.stretch(held.to, end);
+            let bar = layer(format!("margin-{}-{}", held.by.0, held.began), rect);
+            let hull = Shape::rect(rect, 4.0).tinted(Color::Warn).stroke(Color::Warn, 0.8);
+            let word = fitting(&["margin"], rect.width - 2.0);
+            let word = Shape::label(rect.center(), word, MIN_SIZE).fill(Color::Warn);
+            bars.push(bar.shapes([hull, word]));
+        }
+        let keepers = self.set.lease.coordinators();
+        for term in self.terms {
+            let mut rect = self.stretch(term.from, term.to);
+            if !term.is_a_holders() {
+                let lane = f64::from(term.by.0 - self.set.lease.nodes);
+                rect.height /= f64::from(keepers);
+                rect.y += PITCH + lane * rect.height;
+            }
+            bars.push(self.bar(term, rect));
+        }
+        for (from, to) in self.overlaps() {
+            let rect = self.stretch(from, to);
+            let hull = Shape::rect(Rect { width: rect.width.max(3.0), ..rect }, 2.0);
+            let key = format!("overlap-{}", bars.len());
+            bars.push(layer(key, rect).shape(hull.solid(Color::Bad)));
+        }
+        // A label that a later bar covers is left out.
+        for index in 0..bars.len() {
+            let (bar, above) = bars[index..].split_at_mut(1);
+            bar[0].shapes.retain(|shape| {
+                let covered = |it: Rect| above.iter().any(|other| other.bounds.overlaps(it));
+                shape.as_text().is_none_or(|it| !it.content.is_empty() && !covered(it.bounds()))
+            });
+        }
+        bars
+    }
+
+    fn bar(&self, term: &Term, rect: Rect) -> Item {
+        let ink = term.holder.map_or(Color::Warn, color);
+        let used = Rect { width: self.x(term.end()) - rect.x, ..rect };
+        let names = term.holder.map_or(["waits".to_string(), String::new()], |holder| {
+            [node(holder), letter(holder.0).to_string()]
+        });
+        // The name stands before the needle or after it, so that it is never struck through.
+        let needle = self.x(self.set.shot.now()).clamp(used.x, used.right());
+        let (before, after) = (needle - used.x, used.right() - needle);
+        let (left, room) =
+            if before >= after.min(60.0) { (used.x, before) } else { (needle, after) };
+        let name = if rect.height < 20.0 { "" } else { fitting(&names, room - 7.0) };
+        let planned = Shape::rect(rect, 4.0).hollow().stroke(ink, 1.0).dash(Dash::Dashed);
+        let bolt = term.crash.map(|_| used.at(used.width + 7.0, used.height / 2.0));
+        let bolt = bolt.map(|at| Sign::Bolt.shape(at, Color::Bad, 0.04 * rect.height));
+        layer(format!("term-{}-{}", term.by.0, term.began), rect)
+            .shapes([planned, Shape::rect(used, 4.0).tinted(ink).stroke(ink, 1.3)])
+            .shape(bold(Point::new(left + 5.0, used.y + 15.0), name, ink, Anchor::Start))
+            .shapes(bolt)
+    }
+
+    fn ticks(&self) -> Vec<Item> {
+        // Labels get longer as the run goes on.
+        let is_brief = self.to.0 < 100_000_000 && self.set.lease.lease.0 >= 3_000_000;
+        let most = if is_brief && self.row.width > 200.0 {
+            7
+        } else if is_brief {
+            6
+        } else {
+            3
+        };
+        let mut steps = (5..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+        let length = self.to.since(self.from).0;
+        let step = steps.find(|step| length / step < most).unwrap_or(length);
+        let mut ticks: Vec<Item> = Vec::new();
+        for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|count| count * step) {
+            let whole = format!("{} s", time / 1_000_000);
+            let words = if step < 1_000_000 && time % 1_000_000 > 0 {
+                format!("{}.{} s", time / 1_000_000, time / 100_000 % 10)
+            } else {
+                whole
+            };
+            let at = Point::new(self.x(Time(time)), self.row.y + PITCH + 36.0);
+            let label = Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
+            let tick = Item::of_text(format!("tick-{time}"), label);
+            let is_free = ticks.last().is_none_or(|last| !last.bounds.overlaps(tick.bounds));
+            if is_free && tick.bounds.right() < self.row.right() + 10.0 {
+                ticks.push(tick);
+            }
+        }
+        ticks
+    }
+
+    /// Returns the latest pause of a holder in view: the node, its start, and its end so far.
+    fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
+        self.held.iter().rev().find_map(|held| {
+            let (from, to) = self.set.pause(held.by)?;
+            let to = to.unwrap_or(self.set.shot.now());
+            (held.from <= from && from < held.end()).then_some((held.by, from, to, *held))
+        })
+    }
+
+    /// Returns the line above the bars: "now", and a bracket over a holder's pause.
+    fn heading(&self) -> Vec<Item> {
+        let label = |key: &str, x: f64, words: &str, ink: Color| {
+            let half = width(words, MIN_SIZE) / 2.0;
+            let x = x.min(self.row.right() + 8.0 - half);
+            Item::of_text(key, bold(Point::new(x, self.row.y - 9.0), words, ink, Anchor::Middle))
+        };
+        let now = label("now", self.x(self.set.shot.now()), "now", Color::Ink);
+        let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
+            return vec![now];
+        };
+        let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.stretch(from, to) };
+        let words = label("paused", band.center().x, &format!("{} paused", node(who)), Color::Warn);
+        let band = layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn));
+        let now = Some(now).filter(|now| !now.bounds.grown(2.0).overlaps(words.bounds));
+        [band, words].into_iter().chain(now).collect()
+    }
+
+    /// Returns the conclusion to draw from the bars.
+    fn result(&self) -> (String, Color) {
+        let (lease, now) = (self.set.lease, self.set.shot.now());
+        let said = |words: &str, color| (words.to_string(), color);
+        let reserved = |held: &Term| terms::reserved_until(lease, self.terms, held);
+        if self.set.holders.len() > 1 || !self.overlaps().is_empty() {
+            return said("Two holders at the same time", Color::Bad);
+        }
+        if let Some((_, _, to, held)) = self.pause()
+            && reserved(held).is_some_and(|end| end <= to)
+        {
+            return said("The pause outlasted the lease", Color::Bad);
+        }
+        let Some(last) = self.held.last() else {
+            return said(NO_HOLDER, Color::Soft);
+        };
+        let is_over = last.end() <= now;
+        let is_next = |it: &Term| it.holder.is_some_and(|it| it != last.by) && it.to > now;
+        let previous = self.held.iter().rfind(|it| it.by != last.by);
+        match (reserved(last), previous) {
+            _ if last.to.0 == u64::MAX && !is_over => said("The holder never stops", Color::Bad),
+            (Some(end), _) if end < last.to && !is_over => {
+                (format!("The holder would stop {} late", seconds(last.to.since(end))), Color::Bad)
+            }
+            (Some(end), _) if is_over && end > now => {
+                (format!("Still reserved for {}", node(last.by)), Color::Warn)
+            }
+            _ if is_over && self.terms.iter().any(is_next) => said(NO_OVERLAP, Color::Answer),
+            _ if is_over => said(NO_HOLDER, Color::Soft),
+            (_, Some(earlier)) if earlier.crash.is_some() => {
+                let gap = seconds(last.from.since(earlier.end()));
+                (format!("No holder for {gap} after the crash"), Color::Ink)
+            }
+            (_, Some(_)) => said(NO_OVERLAP, Color::Answer),
+            (end, None) => {
+                let margin = seconds(end.map_or(Span(0), |end| end.since(last.to)));
+                (format!("The holder would stop {margin} earlier"), Color::Answer)
+            }
+        }
+    }
+}
+
+const NO_HOLDER: &str = "No node holds the lease";
+const NO_OVERLAP: &str = "The two leases do not overlap";

@@ -1,0 +1,160 @@
+//! The traders with the last price that each was shown, their bill, and the poster.
+
+use super::Set;
+use super::labels::{Remark, amount, bold};
+use super::layout::Desk;
+use super::trades::Trade;
+use crate::draw::text::{MIN_SIZE, width};
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Anchor, Color, Geometry, Item, Point, Rect, Shape, Sign};
+use crate::lesson::Shot;
+use crate::patterns::lease::Lease;
+use crate::patterns::lease::message::{Note, SHARES};
+use crate::patterns::lease::text::{price, role};
+
+fn look(number: u16) -> (Color, Outfit) {
+    (Color::Id(number + 2), Outfit::Casual)
+}
+
+/// Returns the items of Trader 1 or 2.
+pub(super) fn items(set: &Set<'_>, number: u16) -> Vec<Item> {
+    let (id, index) = (set.lease.trader_id(number), usize::from(number - 1));
+    let (desk, trade) = (set.layout.desks[index], set.trades[index]);
+    let mood = match trade {
+        Some(trade) if trade.is_stale() => Mood::Sad,
+        Some(_) => Mood::Glad,
+        None => Mood::Plain,
+    };
+    let key = format!("trader-{number}");
+    let person = things::person(&key, desk.feet, &role::trader(number), look(number), mood);
+    let mut notes = set.current_notes();
+    let is_unanswered =
+        notes.any(|(_, by, note)| *by == id && matches!(note, Note::Unanswered { .. }));
+    let said = match (things::outage(set.shot.status(id)), trade) {
+        (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
+        _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),
+        (None, Some(trade)) => {
+            let paid = amount(trade.paid, desk.bubble.width - 8.0);
+            Some(match desk.harm {
+                None if trade.is_stale() => ("stale", paid, Color::Bad),
+                _ if trade.is_stale() => ("sees", paid, Color::Bad),
+                _ if trade.paid == set.price() => ("sees", paid, Color::Answer),
+                _ => ("saw", paid, Color::Soft),
+            })
+        }
+        (None, None) => None,
+    };
+    let bubble = said.map(|said| bubble(&format!("bubble-{number}"), desk, said).part_of(id));
+    let harm = trade.filter(|it| it.is_stale()).zip(desk.harm).and_then(|(trade, slot)| {
+        let (off, way) = trade.error();
+        let words = format!("{} {way}", amount(off, 60.0));
+        let remark = Remark::new(&[&words], Color::Bad, Sign::Cross);
+        remark.chip(&format!("harm-{number}"), slot.center(), slot.width)
+    });
+    [person.node(id)].into_iter().chain(bubble).chain(harm).collect()
+}
+
+fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color)) -> Item {
+    let frame = desk.bubble;
+    let tail = if frame.bottom() < desk.feet.y - 56.0 {
+        Shape::path(Point::new(desk.feet.x, frame.bottom() - 1.0), "M-6 0l6 10 6-10")
+    } else if frame.x > desk.feet.x {
+        Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6")
+    } else {
+        Shape::path(frame.at(frame.width - 1.0, frame.height / 2.0), "M0-6l9 6-9 6")
+    };
+    let caption = Shape::text(frame.at(frame.width / 2.0, frame.height * 0.35), caption, MIN_SIZE);
+    let center = frame.at(frame.width / 2.0, frame.height * 0.68);
+    let value = Shape::label(center, words, frame.height * 0.45).fit(frame.width - 8.0);
+    Item::new(key, frame).shapes([
+        Shape::rect(frame, 12.0).tinted(color),
+        tail.tinted(color),
+        caption.anchor(Anchor::Middle).fill(color),
+        value.fill(color).counting(),
+    ])
+}
+
+/// Returns the inset that compares what the traders paid. With leases it appears only while a
+/// trader's last price was outdated.
+pub(super) fn bill(set: &Set<'_>) -> Option<Item> {
+    let stale = set.trades.iter().flatten().find(|trade| trade.is_stale());
+    let frame = set.layout.bill.filter(|_| stale.is_some() || !set.lease.is_leased())?;
+    let border = if stale.is_some() { Color::Bad } else { Color::Edge };
+    let mut inset = things::inset("bill", frame, &format!("What {SHARES} shares cost"), border);
+    let is_low = frame.height < 100.0;
+    let (top, pitch, height) = if is_low { (29.0, 23.0, 19.0) } else { (36.0, 31.0, 24.0) };
+    let prices = set.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.due]);
+    let most =
+        prices.chain(set.lease.clients().filter_map(|id| Some(set.client(id).copied?.price)));
+    let most = most.max().unwrap_or(1);
+    for (number, trade) in (1..).zip(set.trades) {
+        let row = frame.part(12.0, top + pitch * f64::from(number - 1), frame.width - 24.0, height);
+        inset.children.push(bill_row(number, row, trade, most));
+    }
+    Some(inset.children(stale.map(|trade| {
+        let (off, way) = trade.error();
+        let words = format!("{} {way}", amount(off, 70.0));
+        if is_low {
+            let end = frame.at(frame.width - 12.0, 22.0);
+            return Item::of_text("result", bold(end, &words, Color::Bad, Anchor::End));
+        }
+        let line = frame.part(12.0, 100.0, frame.width - 24.0, 24.0);
+        Item::new("result", line).shapes([
+            Sign::Cross.shape(line.at(9.0, 12.0), Color::Bad, 1.0),
+            Shape::text(line.at(26.0, 18.0), words, 17.0).bold().fill(Color::Bad),
+        ])
+    })))
+}
+
+fn bill_row(number: u16, row: Rect, trade: Option<Trade>, most: i64) -> Item {
+    let baseline = row.height / 2.0 + 5.0;
+    let rail = row.part(66.0, 0.0, row.width - 66.0, row.height);
+    let length = |dollars: i64| rail.width * dollars as f64 / most as f64;
+    let (paid, due) = trade.map_or((0, 0), |trade| (trade.paid, trade.due));
+    let (words, color) = match trade {
+        Some(trade) if trade.is_stale() => (price(paid * SHARES), Color::Bad),
+        Some(_) => (price(paid * SHARES), Color::Answer),
+        None => ("has not bought yet".to_string(), Color::Soft),
+    };
+    let fair = length(paid.min(due));
+    Item::new(format!("trader-{number}"), row).shapes([
+        Shape::text(row.at(0.0, baseline), role::trader(number), MIN_SIZE),
+        Shape::rect(Rect { width: length(paid), ..rail }, 4.0).tinted(color),
+        Shape::rect(rail.part(fair, 0.0, length(paid) - fair, rail.height), 3.0).solid(Color::Bad),
+        bold(rail.at(8.0, baseline), &words, color, Anchor::Start),
+    ])
+}
+
+/// Draws the trader who paid an outdated price.
+pub(in crate::patterns::lease) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Item> {
+    const SIZE: f64 = 15.0;
+    const SCALE: f64 = 1.6;
+    let trade = |number| Some((number, Trade::last(shot, lease.trader_id(number))?));
+    let Some((number, trade)) = (1..=2).filter_map(trade).find(|(_, it)| it.is_stale()) else {
+        return Vec::new();
+    };
+    let feet = Point::new(62.0, 114.0);
+    let mut person = things::person("trader", feet, "", look(number), Mood::Sad);
+    person.bounds = Rect::new(26.0, 22.0, 72.0, 114.0);
+    for shape in &mut person.shapes {
+        *shape = shape.clone().scaled(SCALE);
+        if let Geometry::Rect(head, radius) = &mut shape.geometry {
+            let center = feet.toward(head.center(), SCALE);
+            *head = Rect::around(center, head.width * SCALE, head.height * SCALE);
+            *radius *= SCALE;
+        }
+    }
+    let slot = Rect::new(120.0, 36.0, 174.0, 56.0);
+    let mut bubble = things::bubble("bubble", slot, "\n", Color::Ink, Tail::Left);
+    bubble.shapes.retain(|shape| shape.as_text().is_none());
+    let (start, paid) = ("Why do I pay", format!("{}?", price(trade.paid)));
+    let split = (width(start, SIZE) - width(&paid, SIZE)) / 2.0;
+    let at = slot.center().offset(split, -10.0);
+    let others = format!("Others pay {}.", price(trade.due));
+    let bubble = bubble.shapes([
+        Shape::label(at.offset(-2.0, 0.0), start, SIZE).anchor(Anchor::End),
+        Shape::label(at.offset(2.0, 0.0), paid, SIZE).anchor(Anchor::Start).fill(Color::Bad),
+        Shape::label(slot.center().offset(0.0, 10.0), others, SIZE),
+    ]);
+    vec![person, bubble]
+}

@@ -1,0 +1,57 @@
+//! The last trade of a trader, and whether its price was outdated.
+
+use crate::lesson::Shot;
+use crate::patterns::lease::Lease;
+use crate::patterns::lease::message::{Note, SHARES};
+use crate::patterns::lease::roles::{FIRST_PRICE, Node};
+use crate::sim::NodeId;
+
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) struct Trade {
+    /// The node that showed the price.
+    pub(super) at: NodeId,
+    pub(super) paid: i64,
+    /// The price that should have been paid. It differs only if `paid` was outdated.
+    pub(super) due: i64,
+}
+
+impl Trade {
+    /// Returns the last trade of `trader`. As in the guarantee, its price is outdated if it was not
+    /// the current one at any moment since the trader asked.
+    pub(super) fn last(shot: &Shot<'_, Lease>, trader: NodeId) -> Option<Trade> {
+        let Node::Trader(state) = shot.world.node(trader) else { return None };
+        let (paid, at) = state.last?;
+        if shot.world.history().trades.of(trader).is_none() {
+            return Some(Trade { at, paid, due: paid });
+        }
+        let mut earlier = shot.notes().iter().rev();
+        let trade = earlier.find_map(|(_, by, note)| match note {
+            Note::Traded { op, .. } if *by == trader => Some(*op),
+            _ => None,
+        })?;
+        let (mut prices, mut is_before) = (Vec::new(), false);
+        let when_asked = earlier.find_map(|(.., note)| {
+            match note {
+                Note::Asked { op, .. } if *op == trade => is_before = true,
+                Note::Changed { price, .. } | Note::Accepted { price, .. } if is_before => {
+                    return Some(*price);
+                }
+                Note::Changed { price, .. } | Note::Accepted { price, .. } => prices.push(*price),
+                _ => {}
+            }
+            None
+        });
+        prices.push(when_asked.unwrap_or(FIRST_PRICE));
+        Some(Trade { at, paid, due: if prices.contains(&paid) { paid } else { prices[0] } })
+    }
+
+    pub(super) fn is_stale(self) -> bool {
+        self.paid != self.due
+    }
+
+    /// Returns how far the total was off, in dollars, and in which direction.
+    pub(super) fn error(self) -> (i64, &'static str) {
+        let way = if self.paid > self.due { "too much" } else { "too little" };
+        ((self.paid - self.due).abs() * SHARES, way)
+    }
+}

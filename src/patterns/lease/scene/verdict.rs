@@ -1,0 +1,82 @@
+//! The live verdict, and the summary for screen readers.
+
+use super::labels::{amount, seconds};
+use super::{Set, coordinator};
+use crate::draw::{Color, things};
+use crate::patterns::lease::algorithm::Line;
+use crate::patterns::lease::text::{node, price, role};
+use crate::patterns::lease::timing::margin_us;
+use crate::sim::time::TRUE_RATE_PPM;
+use crate::sim::{NodeId, Span, Status};
+
+/// Returns the harm that is in view, or else the safety margin at the current clock speeds.
+pub(super) fn verdict(set: &Set<'_>) -> (String, Color) {
+    let lease = set.lease;
+    let mut trades = (1..).zip(set.trades).filter_map(|(number, it)| Some((number, it?)));
+    if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
+        let (off, way) = trade.error();
+        return (format!("{} paid {} {way}", role::trader(number), amount(off, 50.0)), Color::Bad);
+    }
+    if !lease.is_leased() {
+        let mut copies = lease.clients().filter_map(|id| set.client(id).copied);
+        if copies.all(|copy| copy.price == set.price()) {
+            return (format!("Every copy says {}", price(set.price())), Color::Soft);
+        }
+        return ("The copies differ".to_string(), Color::Warn);
+    }
+    if let Some(late) = set.late_write {
+        return (format!("{} overwrote the price", node(late.by)), Color::Bad);
+    }
+    if set.holders.len() > 1 {
+        return (format!("{} nodes hold the lease", set.holders.len()), Color::Bad);
+    }
+    if !lease.stops() {
+        return ("The holder never stops".to_string(), Color::Bad);
+    }
+    if !lease.keeps(Line::OwnClock) || !lease.keeps(Line::CountFromRequest) {
+        return ("The holder may stop too late".to_string(), Color::Warn);
+    }
+    let rate = |id: NodeId| set.shot.world.slot(id).clock.rate_ppm();
+    let fastest = lease.coordinator_ids().map(rate).max().unwrap_or(TRUE_RATE_PPM);
+    let slowest = lease.clients().map(rate).min().unwrap_or(TRUE_RATE_PPM);
+    let margin = margin_us(lease.lease, lease.term(), fastest, slowest);
+    let length = seconds(Span(u64::try_from(margin.unsigned_abs()).unwrap_or(u64::MAX)));
+    match margin {
+        ..0 => (format!("Holder stops {length} too late"), Color::Bad),
+        0 => ("No safety margin".to_string(), Color::Warn),
+        1.. => (format!("Holder stops {length} early"), Color::Answer),
+    }
+}
+
+pub(super) fn summary(set: &Set<'_>) -> String {
+    let (lease, trace) = (set.lease, set.shot.trace);
+    let mut sentences = Vec::new();
+    for id in (0..=lease.trader_id(2).0).map(NodeId) {
+        let outage = things::outage(set.shot.status(id));
+        sentences.extend(outage.map(|(word, ..)| format!("{} has {word}.", trace.name(id))));
+    }
+    for id in lease.clients().filter(|id| set.shot.status(*id) != Status::Down) {
+        let client = set.client(id);
+        if let Some(held) = client.holding.filter(|_| set.holders.contains(&id)) {
+            sentences.push(format!("{} holds the lease with token {}.", node(id), held.token));
+        } else if let Some(copy) = client.copied.filter(|_| !lease.is_leased()) {
+            sentences.push(format!("{} shows {}.", node(id), price(copy.price)));
+        }
+    }
+    if let Some(id) = lease.coordinator_ids().next().filter(|_| set.holders.is_empty()) {
+        let record = &coordinator::record(set, id).wordings[0];
+        sentences.push(format!("No node uses the lease. {}: {record}.", trace.name(id)));
+    }
+    sentences.push(format!("The store has {}.", price(set.store().price)));
+    if let Some(late) = set.late_write {
+        let (writer, replaced) = (node(late.by), price(late.replaced));
+        sentences.push(format!("{writer} overwrote {replaced} without a valid lease."));
+    }
+    for (number, trade) in (1..).zip(set.trades) {
+        sentences.extend(trade.map(|trade| {
+            let remark = if trade.is_stale() { ", an outdated price" } else { "" };
+            format!("{} paid {}{remark}.", role::trader(number), price(trade.paid))
+        }));
+    }
+    sentences.join(" ")
+}

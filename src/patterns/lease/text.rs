@@ -740,7 +740,7 @@ pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
 /// Of few announcements: a token, a price, a few words.
 pub(super) fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Holds { token, tenure: Tenure::New, .. } => Some(card::token_name(*token)),
+        Note::Holds { token, tenure: Tenure::New, .. } => Some(card::token(*token)),
         Note::Lost { .. } => Some("stops using it".to_string()),
         Note::Rejected { token, highest, .. } => Some(comparison(*token, *highest)),
         Note::Accepted { price: to, .. }

@@ -32,7 +32,7 @@ fn two_holders(trace: &Trace) -> Option<u32> {
     all.into_iter().find(|(other, at)| holds(trace, *other, *at, *at)).map(|(_, at)| at)
 }
 
-/// The events at which a node began to hold, with who and its token.
+/// The events at which a node began to hold, with who and its token: `#33`.
 fn begun(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     let all = announced(trace, "holds").flat_map(|at| {
         let notes = trace.record(at).notes.iter().filter(|note| note.fact == "holds");
@@ -41,9 +41,9 @@ fn begun(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     all.collect()
 }
 
-/// Parses `#33` from a label or `token 33` from a flag.
+/// `#33` as a number.
 fn number(token: &str) -> Option<u32> {
-    token.strip_prefix('#').or_else(|| token.strip_prefix("token "))?.parse().ok()
+    token.strip_prefix('#')?.parse().ok()
 }
 
 /// The token on the label of a write: `WRITE $95 #33`.

@@ -53,8 +53,7 @@ impl Remark {
     pub(super) fn of_clock(clock: &Clock) -> Option<Remark> {
         let (long, short) = if clock.rate_ppm() != TRUE_RATE_PPM {
             let tenths = clock.rate_ppm().saturating_add(500) / 1_000;
-            let decimal = if tenths % 10 > 0 { format!(".{}", tenths % 10) } else { String::new() };
-            let speed = format!("{}{decimal}%", tenths / 10);
+            let speed = format!("{}.{}%", tenths / 10, tenths % 10).replace(".0%", "%");
             (format!("Clock runs at {speed}"), speed)
         } else if clock.offset_us() != 0 {
             let (way, sign) =

@@ -54,7 +54,7 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
         (None, None, Some(write)) => expired(write.token),
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
     };
-    let writing = client.writing.values().filter(|it| client.holds_with(it.token)).last();
+    let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
     // An earlier holder that still answers is at fault, unlike one whose price was overwritten.
     let holders = &set.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());

@@ -208,5 +208,5 @@ fn each_variant_shows_its_own_state() {
 #[test]
 fn the_poster_takes_its_prices_from_the_run() {
     let poster = stage::poster(&crate::lesson::Entry::<Lease>::new());
-    assert_eq!(words(&poster), "Why do I pay $100? Others pay $95.");
+    assert_eq!(words(&poster).trim(), "Why do I pay $100? Others pay $95.");
 }

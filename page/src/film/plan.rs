@@ -358,7 +358,7 @@ mod tests {
         ] {
             assert_eq!(part(&open(link)), stretch, "{link}");
         }
-        let raft = open("state-machine-replication");
+        let raft = open("state-machine-replication?seed=1");
         let is_elected = |part: &&NarratedPart| part.title == "A leader is elected";
         let elected = raft.trace.beats.iter().find(is_elected).and_then(|part| part.at);
         let elected = elected.expect("an election");

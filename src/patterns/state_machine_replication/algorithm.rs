@@ -1,4 +1,4 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! The lines of the listing that the engine runs, and which of them are rules.
 
 use super::checks::{
     DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,
@@ -12,7 +12,7 @@ use super::lease::{LATE_ANSWER, RESTARTED, SLOW_LEADER_ALLOWED};
 use super::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
 use super::{Mistake, Raft, Replication, text};
 use crate::lesson::algorithm::{Named, words};
-use crate::lesson::{Algorithm, Rule, Switch, lines};
+use crate::lesson::{Rule, Switch, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
@@ -63,86 +63,8 @@ lines! {
 const LEASED: [Line; 5] =
     [Line::WaitAfterRestart, Line::HoldLease, Line::LeaseStart, Line::LeaseMargin, Line::LeaseRead];
 
-const LISTING: &str = "\
-Every node: in every role
- 1    on a later term: enter it and follow
- 2  ● apply committed entries, in log order
- 3  ●   skip a request that was applied before
- 3a   every {snapshot} entries: keep only the state
-Follower: every node begins as one
- 4  ● no leader for {election} to {election_most}, random:
- 5  ●   send PREVOTE?; if most would: stand
- 6    on VOTE?, PREVOTE?: say yes, unless
- 7      I hear a leader,
- 7a ●   or I restarted less than {election} ago,
- 8      I voted for another node in this term,
- 9  ●   or my log is more up to date
-10  ●   save my vote to disk, then send it
-11    on APPEND(entries, the one before them):
-12  ●   if I lack the one before: send REJECT
-13  ●   cut my log only where entries conflict
-14      append the new entries
-15  ●   when they are on disk: send HAVE
-Candidate: stands for election
-16    term + 1, vote for myself, send VOTE?
-17      with the votes of a majority: lead
-Leader: at most one in a term
-18  ● append an empty entry of my term
-19    on a request: append it, send APPEND
-20    every {heartbeat}: send HEARTBEAT
-21  ● on a majority and of my term: commit it
-22      then apply it and answer the client
-22a   a majority answers HEARTBEAT: I have a lease
-22b ●   from when I sent it, not from the answers
-22c ●   for {election}, less {drift} for clock drift
-22d   on a read with a lease: answer it at once
-23  ● on a read: hear from a majority first
-24  ● no majority for {election_most}: step down
-Leader: to add or remove a node
-25  ● to add it: let it copy the log first
-26  ● wait for a commit of my own term
-27  ● wait until the last change is committed
-28    append the new set of voters: it counts now
-29    once that is committed without me: step down
-Every node: by itself
- 1    on a reading or an alert: act on it at once
- 2    on a read: say what I know";
-
-fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
+pub(super) fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
     lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
-}
-
-/// The listing under these settings.
-pub(super) fn algorithm(raft: &Raft) -> Algorithm {
-    let asides = all([
-        Line::OnAppend,
-        Line::DiskFirst,
-        Line::HoldLease,
-        Line::LeaseStart,
-        Line::LeaseMargin,
-    ]);
-    let mut algorithm = Algorithm::read::<Line>(LISTING, &ALL_RULES, switched_off(raft), asides);
-    if !raft.keeps(Line::AskFirst) {
-        let stand = "no leader for {election} to {election_most}, random: stand";
-        algorithm.reword(Line::RandomTimeout, stand);
-    }
-    if !raft.keeps(Line::QuorumCheck) {
-        algorithm.reword(Line::HearsLeader, "it is PREVOTE? and I hear a leader,");
-    }
-    if raft.force.is_none() {
-        algorithm.reword(Line::VoteOnDisk, "keep my vote, then send it");
-        algorithm.reword(Line::DiskFirst, "keep them, then send HAVE");
-    }
-    if raft.leases() {
-        algorithm.reword(Line::AskBeforeRead, "  otherwise hear from a majority first");
-    }
-    let alone = all([Line::ActAlone, Line::SayAlone]);
-    let leased = if raft.leases() { Lines::NONE } else { all(LEASED) };
-    algorithm.without(match (raft.replication, raft.snapshot) {
-        (Replication::Raft, Some(_)) => alone.with(leased),
-        (Replication::Raft, None) => alone.with(leased).with(Line::Snapshot.into()),
-        (Replication::None, _) => all(Line::ALL.iter().map(|(line, _)| *line)).without(alone),
-    })
 }
 
 /// The lines that do not run under these settings, by whatever words they are switched off.

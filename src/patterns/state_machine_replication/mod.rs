@@ -27,6 +27,7 @@
 pub mod algorithm;
 pub mod calls;
 mod cards;
+mod chapters;
 mod checks;
 mod client;
 mod corrections;
@@ -40,6 +41,7 @@ pub mod guarantees;
 pub mod history;
 mod leader;
 pub mod lease;
+mod listing;
 pub mod log;
 pub mod machine;
 pub mod measures;
@@ -49,6 +51,7 @@ pub mod paper;
 pub mod protocol;
 mod recovery;
 pub mod rules;
+mod scene;
 mod server;
 mod service;
 pub mod state;
@@ -61,13 +64,15 @@ mod text;
 mod verdicts;
 pub mod voters;
 
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
 use crate::lesson::statement::Statements;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
+    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -535,7 +540,19 @@ impl Lesson for Raft {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        listing::algorithm(self)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
@@ -662,6 +679,10 @@ impl Lesson for Raft {
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         story::caption(moment)
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::names::title(message))
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {

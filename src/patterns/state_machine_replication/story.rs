@@ -236,7 +236,13 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("alert", 2, "do=0.delay.C-S1.2.60ms&at=102"),
     when("restart", 1, "snapshot=3&at=169"),
     when("restart", 2, "do=670ms.damage.E~675ms.crash.E~680ms.restart.E&at=165"),
-    when("leader-crash", 1, "off=compare-logs&at=271"),
+    when("leader-crash", 1, "off=compare-logs&do=660ms.crash.C~660ms.clock.E.0,300%&at=166"),
+    when(
+        "leader-crash",
+        2,
+        "off=compare-logs&prevote=off&check_quorum=off&skip=all&\
+         do=100ms.crash.E~500ms.crash.C~501ms.restart.E~502ms.clock.E.0,300%&at=63",
+    ),
 ];
 
 fn name(now: &Now<'_>, id: NodeId) -> String {

@@ -17,7 +17,9 @@ pub(in super::super) fn caption(now: &Now<'_>) -> Option<String> {
     let who = name(now, who);
     let step = match &now.step.event {
         Some(Event::Fault(_)) => return Some(text::crashes_and_forgets(&who, &forgotten)),
-        Some(Event::Deliver { from, message, .. }) => arrives(message, &name(now, *from), &who),
+        Some(Event::Deliver { from, message, .. }) => {
+            arrives(&text::names::title(message), &name(now, *from), &who)
+        }
         Some(Event::Timer { timer, .. }) => goes_off(&who, timer),
         Some(Event::Forced { .. }) => is_on_disk(&who),
         _ => caption.clone()?,

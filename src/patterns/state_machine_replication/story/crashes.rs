@@ -48,7 +48,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 /// What follows when the leader crashes and a majority is left.
 pub(super) fn succession() -> [Beat<Raft>; 3] {
     [
-        part("leader-crash", leader_crash).asking(text::WHO_CAN_WIN, |_| true, who_has_won),
+        part("leader-crash", leader_crash).asking(text::WHAT_WILL_SURVIVE, |_| true, what_survives),
         part("takes-over", takes_over),
         part("goes-on", goes_on),
     ]
@@ -133,14 +133,19 @@ fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     (1..).zip(now.world.history().committed()).all(has)
 }
 
-fn who_has_won(now: &Now<'_>) -> Option<usize> {
-    const ONE_WITH_ALL_COMMITTED: usize = 0;
-    const THE_FIRST_TO_ASK: usize = 1;
+fn what_survives(now: &Now<'_>) -> Option<usize> {
+    const ALL: usize = 0;
+    const SOME: usize = 1;
+    const NONE: usize = 2;
     let (who, _) = elected(now)?;
-    match now.protocol.keeps(Line::CompareLogs) {
-        true => has_all_committed(now, who).then_some(ONE_WITH_ALL_COMMITTED),
-        false => Some(THE_FIRST_TO_ASK),
-    }
+    let log = &now.world.node(who).server()?.log;
+    let mut committed = (1..).zip(now.world.history().committed());
+    let has_any = log.base().index > 0 || committed.any(|(index, it)| log.get(index) == Some(it));
+    Some(match (has_all_committed(now, who), has_any) {
+        (true, _) => ALL,
+        (false, true) => SOME,
+        (false, false) => NONE,
+    })
 }
 
 /// Another node leads than before.

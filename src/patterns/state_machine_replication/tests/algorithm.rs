@@ -63,14 +63,16 @@ fn without_replication_no_rule_is_off() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<Raft>;
-    assert!(text("election=200ms").contains("no leader for 200ms to 400ms, random:"));
-    assert!(text("snapshot=7").contains("every 7 entries") && !text("snapshot=off").contains("3a"));
-    assert!(text("prevote=off").contains(" 5 ○   send PREVOTE?"));
-    assert!(text("mistake=truncate").contains("13 ○   cut my log only where entries conflict"));
-    assert!(text("force=off").contains("keep my vote, then send it"));
+    assert!(text("election=200ms").contains("timer = random(200ms, 400ms)"));
+    assert!(text("snapshot=7").contains("every 7 applied entries"));
+    assert!(!text("snapshot=off").to_lowercase().contains("snapshot"));
+    assert!(text("prevote=off").contains("○   send PreVote"));
+    assert!(text("mistake=truncate").contains("○   if entries conflict: log.truncate()"));
+    assert!(text("force=off").contains("keep votedFor through a crash"));
+    assert!(text("reads=lease").contains("leaseEnd") && !text("").contains("leaseEnd"));
     let alone = text("replication=none");
-    assert!(alone.contains("act on it at once") && !alone.contains("Leader"));
-    assert!(!text("").contains("say what I know"));
+    assert!(alone.contains("machine.apply(request)") && !alone.contains("Leader"));
+    assert!(!text("").contains("by itself"));
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Raft::new(&Raft::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =

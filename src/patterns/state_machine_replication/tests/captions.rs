@@ -98,7 +98,7 @@ const MORE: &[(&str, Premise)] = &[
     (text::CHANGE_IS_COMMITTED, |now| now.protocol.keeps(Line::CommittedOnly)),
     (text::RULE_IS_OFF, |now| names_left_out(now.protocol).count() == 1),
     (text::RULES_ARE_OFF, |now| names_left_out(now.protocol).count() > 1),
-    ("No other node votes, so it stands", |now| {
+    ("No other node votes, so it elects", |now| {
         let mut stand = now.notes().filter(|(_, note)| matches!(note, Note::Stands { .. }));
         stand.all(|(who, _)| {
             let server = now.world.node(who).server().expect("a node with a log");

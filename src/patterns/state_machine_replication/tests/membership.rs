@@ -376,7 +376,7 @@ fn a_missing_rule_breaks_something_in_random_runs() {
 fn the_stage_says_which_nodes_are_not_among_the_voters() {
     let trace = run(link("replace"));
     let badge = |event: u32, id: NodeId| trace.stage().card(event, id).badge;
-    assert_eq!([badge(0, A), badge(0, D)], ["T0", "standby"]);
+    assert_eq!([badge(0, A), badge(0, D)], ["term 0", "standby"]);
     assert!((0..trace.last()).any(|event| badge(event, D) == "joining"));
     assert_eq!(badge(trace.last(), D), badge(trace.last(), A));
 }

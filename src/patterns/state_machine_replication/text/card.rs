@@ -134,7 +134,7 @@ pub fn last_event(subscriber: &Subscriber) -> String {
 // Badges.
 
 pub fn term(term: u32) -> String {
-    format!("T{term}")
+    format!("term {term}")
 }
 
 /// [`seat`] in one word.
@@ -152,7 +152,7 @@ pub fn number(number: u32) -> String {
 }
 
 pub fn event(number: u32) -> String {
-    format!("e{number}")
+    format!("event {number}")
 }
 
 // Bars.
@@ -162,7 +162,7 @@ pub fn leads_term(term: u32) -> String {
 }
 
 pub fn stands_in(term: u32) -> String {
-    format!("stands, term {term}")
+    format!("candidate, term {term}")
 }
 
 // Rows.
@@ -192,7 +192,7 @@ pub fn role(is: Is) -> String {
         Is::Follower(Some(leader)) => format!("follows {}", node(leader)),
         Is::Follower(None) => "follows no node".to_string(),
         Is::Asking(term) => format!("asks whether it could win term {term}"),
-        Is::Standing(term) => format!("stands for election in term {term}"),
+        Is::Standing(term) => format!("candidate in term {term}"),
         Is::Leading(term) => leads_term(term),
         Is::Halted => "cannot read its log and waits for repair".to_string(),
     }
@@ -210,7 +210,7 @@ pub fn log(log: &Log) -> String {
 
 pub fn entry(entry: &Entry) -> String {
     match entry.what {
-        What::Noop => "first of a leader".to_string(),
+        What::Noop => "no-op".to_string(),
         What::Apply(request) => request.ask.to_string(),
         What::Voters(voters) => format!("voters {}", letters(voters)),
     }

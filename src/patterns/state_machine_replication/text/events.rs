@@ -1,6 +1,6 @@
 //! Events: what messages, timers and requests are called, and what is announced.
 
-use super::{entries, letter, letters, node, nodes};
+use super::{entries, letter, letters, names, node, nodes};
 use crate::patterns::kit::words::{listed, many};
 use crate::patterns::state_machine_replication::machine::{Ask, Sensed, Status, Turn};
 use crate::patterns::state_machine_replication::message::{
@@ -84,19 +84,19 @@ pub fn alert_answered(
         [] => "No running node has applied the alert yet".to_string(),
         all if all.len() == running => "Every running node has applied the alert".to_string(),
         some => {
-            let names: Vec<String> = some.iter().map(|id| node(*id)).collect();
-            let has = if names.len() == 1 { "has" } else { "have" };
-            let names = listed(&names);
+            let all: Vec<String> = some.iter().map(|id| node(*id)).collect();
+            let has = if all.len() == 1 { "has" } else { "have" };
+            let names = listed(&all);
             format!("Of {running} running nodes, only {names} {has} applied the alert so far")
         }
     };
-    format!("{sensor} receives {message} from {}. {applied}.", node(from))
+    format!("{sensor} receives {} from {}. {applied}.", names::title(message), node(from))
 }
 
 /// A few characters on the diagram.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Leads { term } => Some(format!("leads {term}")),
+        Note::Leads { term } => Some(format!("leads term {term}")),
         Note::StepsDown { .. } => Some("steps down".to_string()),
         Note::Machine { status, .. } => Some(status.to_string()),
         Note::Counts { voters } => Some(letters(*voters)),
@@ -104,7 +104,8 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// T2 is term 2, as on the badge of a node, and 3@T2 entry 3 of that term.
+/// The label in exports: T2 is term 2, and 3@T2 is entry 3 of that term. The page shows
+/// `names::title` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -357,7 +358,7 @@ impl Note {
                 write!(f, "It asks whether a majority would vote for it in term {term}.")
             }
             Note::Stands { term, round: Round::Real } => {
-                write!(f, "It stands for election in term {term}.")
+                write!(f, "It becomes a candidate in term {term}.")
             }
             Note::Votes { term, candidate } => {
                 write!(f, "It votes for {} in term {term}.", node(*candidate))
@@ -419,12 +420,12 @@ impl Note {
             Note::Snapshot { last } => {
                 write!(
                     f,
-                    "It keeps the state as of entry {} and drops the log up to there.",
+                    "It takes a snapshot as of entry {} and discards the log up to there.",
                     last.index
                 )
             }
             Note::Installed { last } => {
-                write!(f, "It takes over the leader's state as of entry {}.", last.index)
+                write!(f, "It installs the leader's snapshot as of entry {}.", last.index)
             }
             _ => Ok(()),
         }
@@ -450,7 +451,7 @@ impl Note {
             Note::Repaired { lost } if lost.index == 0 => f.write_str("It takes part again."),
             Note::Repaired { lost } => write!(
                 f,
-                "It takes part again, but may not stand for election until its log is as up to \
+                "It takes part again, but may not become a candidate until its log is as up to \
                  date as the lost one, which ended at entry {}.",
                 lost.index
             ),
@@ -528,7 +529,7 @@ impl Note {
                  another {left}."
             ),
             Note::Published { number, item: Item::Unreadable(who) } => {
-                write!(f, "Event {number}, for the operators: {}'s log is unreadable.", node(*who))
+                write!(f, "Event {number}, for the operator: {}'s log is unreadable.", node(*who))
             }
             Note::Published { number, item } => write!(f, "It publishes event {number}: “{item}”."),
             Note::Subscribed { next, .. } => {

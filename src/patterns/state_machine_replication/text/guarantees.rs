@@ -36,7 +36,7 @@ pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "not_deposed",
         "No single node ends the term of a leader that a majority follows",
-        "A node stands for election only if a majority would vote for it (PreVote), and nodes that \
+        "A node becomes a candidate only if a majority would vote for it (PreVote), and nodes that \
          hear a leader would not.",
     ),
     phrase(
@@ -212,7 +212,7 @@ pub mod broken {
     pub fn not_deposed(who: NodeId, term: u32, support: usize) -> String {
         let backers = if support == 1 { "no other node" } else { "too few nodes" };
         format!(
-            "{} loses term {term} to a candidate that {backers} had backed before it stood",
+            "{} loses term {term} to a candidate that {backers} had backed beforehand",
             node(who)
         )
     }
@@ -444,14 +444,14 @@ pub const CHECKS: &[Phrase] = &[
     phrase("disk-first", "Broken rule: a node answers before it has saved", ""),
     phrase("cut-on-conflict", "Broken rule: a short message cuts the log", ""),
     phrase("committed-only", "Broken rule: a node applies uncommitted entries", ""),
-    phrase("apply-once", "Broken rule: a repeated alert is not recognised", ""),
+    phrase("apply-once", "Broken rule: a repeated alert is not recognized", ""),
     phrase("ask-before-read", "Broken rule: a restarted leader reads from memory", ""),
     phrase("voters", "A node is removed at any moment: no entry is lost", ""),
     phrase("joins", "A node is added at any moment: no two nodes disagree", ""),
     phrase("commit-first", "Broken rule: two leaders change the same set of voters", ""),
     phrase("one-change", "Broken rule: two nodes are removed at once", ""),
     phrase("wait-after-restart", "Broken rule: a restarted node votes during a lease", ""),
-    phrase("disturbs", "Broken rule: a removed node stands and deposes the leader", ""),
+    phrase("disturbs", "Broken rule: a removed node deposes the leader", ""),
     phrase("sticks", "With CheckQuorum alone, a removed node deposes no leader", ""),
     phrase("undisturbed", "With PreVote too, a removed node deposes no leader", ""),
     phrase("copy-first", "Broken rule: a new node votes with an empty log", ""),

@@ -7,12 +7,13 @@
 pub mod card;
 mod events;
 mod guarantees;
+pub mod names;
 pub mod story;
 
 use super::voters::Voters;
 use crate::lesson::phrase::described_by;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
-use crate::patterns::kit::names;
+use crate::patterns::kit::names as cast;
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::{listed, many};
 use crate::sim::NodeId;
@@ -26,16 +27,16 @@ pub use guarantees::{RULES, broken, check, unless};
 
 /// The letter of a node. Nodes come first in the cast.
 pub fn letter(id: NodeId) -> char {
-    names::letter(id.0)
+    cast::letter(id.0)
 }
 
 /// The name of a node: "Node A".
 pub fn node(id: NodeId) -> String {
-    names::named("Node", id)
+    cast::named("Node", id)
 }
 
 /// The letters of these nodes: "A B D".
-fn letters(voters: Voters) -> String {
+pub fn letters(voters: Voters) -> String {
     voters.iter().map(|id| letter(id).to_string()).collect::<Vec<_>>().join(" ")
 }
 
@@ -49,7 +50,7 @@ fn nodes(voters: Voters) -> String {
 }
 
 /// "1 entry", "4 entries".
-fn entries(count: usize) -> String {
+pub fn entries(count: usize) -> String {
     match count {
         1 => "1 entry".to_string(),
         _ => format!("{count} entries"),
@@ -102,7 +103,7 @@ whether the alert survives.";
 pub const OMITTED: &str = "\
 Nodes are added and removed one at a time, never several by one entry (joint consensus). A leader \
 hands its place to no other node. A client waits for one answer before it sends its next request. \
-A snapshot is one message. The disks of the event stream, the database and the operators take no \
+A snapshot is one message. The disks of the event stream, the database and the operator take no \
 time.";
 
 pub const TRADE_OFFS: &[TradeOff] = &[
@@ -111,10 +112,10 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     good(5, "A node that was down catches up from its log by itself"),
     good(8, "A request that is sent twice takes effect once"),
     good(14, "Subscribers can follow the committed changes without slowing the nodes down"),
-    bad(12, "Every request costs a round trip to a majority and a forced write"),
+    bad(12, "Every request costs a round trip to a majority and a write to disk"),
     bad(13, "Without a majority nothing is committed"),
     bad(3, "Nothing is committed while there is no leader"),
-    bad(9, "Chance decides elections: if several nodes stand at once, there may be no winner"),
+    bad(9, "If several nodes become candidates at once, an election may have no winner"),
     bad(7, "A node that has lost its log has to be repaired by a person"),
     good(15, "Nodes can be added, removed and replaced while the cluster works"),
     good(17, "With a lease, a leader answers reads without asking the other nodes"),
@@ -148,7 +149,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("heartbeat", "Heartbeat", "How often a leader sends a message to every other node"),
     phrase(
         "force",
-        "Forced write",
+        "Disk write (fsync)",
         "How long a write to disk takes; off means memory that survives a crash",
     ),
     phrase("retry", "Retry", "How long a client waits for an answer before it asks another node"),
@@ -161,7 +162,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "prevote",
         "PreVote",
-        "Whether a node asks if it could win before it stands for election",
+        "Whether a node asks if it could win before it becomes a candidate",
     ),
     phrase(
         "check_quorum",
@@ -202,9 +203,9 @@ pub const WORKLOAD: &[(&str, &str)] = &[
 /// What the nodes do when a rule is off, by the name of its line.
 const WITHOUT: &[(&str, &str)] = &[
     ("committed-only", "a node applies entries before they are committed"),
-    ("apply-once", "a repeated request is not recognised"),
+    ("apply-once", "a repeated request is not recognized"),
     ("random-timeout", "all nodes wait equally long"),
-    ("ask-first", "a node stands for election without asking first"),
+    ("ask-first", "a node becomes a candidate without a PreVote"),
     ("compare-logs", "nodes vote without comparing logs"),
     ("vote-on-disk", "a node does not save its vote"),
     ("entry-before", "a follower appends entries whatever is before them"),
@@ -245,8 +246,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "apart",
         "Without replication, only one of two nodes shuts down",
-        "Only Node A listens to Sensor 1, so only Node A hears the alert. Watch the operators at \
-         400 ms: Node A tells them that the machine is shut down, and Node B that it is running.",
+        "Only Node A listens to Sensor 1, so only Node A hears the alert. Watch the operator at \
+         400 ms: Node A says that the machine is shut down, and Node B that it is running.",
     ),
     phrase(
         "same-order",
@@ -283,18 +284,18 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "snapshot",
         "A node that is too far behind is sent a snapshot",
         "When Node E restarts, the leader no longer has the entries that it lacks. Watch the \
-         message SNAPSHOT: it brings the state of the machine instead.",
+         message InstallSnapshot: it brings the state of the machine instead.",
     ),
     phrase(
         "lost-log",
         "A node that has lost its log waits for repair",
-        "Node E cannot read its log after its restart. Watch it tell the operators and take no \
+        "Node E cannot read its log after its restart. Watch it tell the operator and take no \
          part. At 1 s it gets a new disk and is sent everything again.",
     ),
     phrase(
         "answer-lost",
         "The answer is lost, and the alert is applied once",
-        "The sensor gets no answer, so it sends the alert again. Watch the leader: it recognises \
+        "The sensor gets no answer, so it sends the alert again. Watch the leader: it recognizes \
          the number of the request and repeats its answer.",
     ),
     phrase(
@@ -306,13 +307,13 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "narrow",
         "With similar timeouts, an election may have no winner",
-        "The first leader crashes, and the others stand within a few milliseconds of each other. \
-         Many runs shows how often nobody wins when “Election timeout to” changes.",
+        "The first leader crashes, and the others time out within a few milliseconds of each \
+         other. Many runs shows how often no node wins when “Election timeout to” changes.",
     ),
     phrase(
         "no-prevote",
         "Without PreVote, a returning node deposes the leader",
-        "While Node E is cut off it stands for election again and again, and its term grows. Watch \
+        "While Node E is cut off it becomes a candidate again and again, and its term grows. Watch \
          Node C after 1.2 s: it has to give way to the later term, although all others follow it.",
     ),
     phrase(
@@ -335,7 +336,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "cost",
-        "A commit costs a round trip and a forced write",
+        "A commit costs a round trip and a write to disk",
         "It takes 21 ms from the leader's log to the commit: 8 ms there, 5 ms for the disk and 8 \
          ms back. In Many runs, set Workload to steady and change the number of nodes.",
     ),
@@ -367,7 +368,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "own-term",
         "Broken rule: a leader counts copies of old entries",
-        "Figure 8 again. In term 4 Node A takes entry 2 for committed, because a majority has it. \
+        "Figure 8 again. In term 4 Node A considers entry 2 committed, because a majority has it. \
          Watch term 5: Node E replaces it all the same.",
     ),
     phrase(
@@ -396,7 +397,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "apply-once",
-        "Broken rule: a repeated request is not recognised",
+        "Broken rule: a repeated request is not recognized",
         "The answer is lost, so the sensor sends the alert again. Watch the log: the alert is in \
          it twice, and every node applies both entries.",
     ),
@@ -422,7 +423,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "disturbs",
         "A removed node deposes the leader",
         "Node E is removed and never hears of it, because no leader writes to it any longer. Watch \
-         it stand for election: its later term ends the term of a leader that all others follow.",
+         it become a candidate: its later term ends the term of a leader that all others follow.",
     ),
     phrase(
         "undisturbed",
@@ -433,9 +434,9 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "removed-stands",
-        "Broken rule: a removed node stands without asking",
-        "Node C is removed at 307 ms and gets no more heartbeats, so it stands for election. Watch \
-         Node A at 477 ms: with lines 5 and 24 off, one request for a vote ends its term.",
+        "Broken rule: a removed node skips the PreVote",
+        "Node C is removed at 307 ms and gets no more heartbeats, so it becomes a candidate. Watch \
+         Node A at 477 ms: without PreVote and CheckQuorum, one RequestVote ends its term.",
     ),
     phrase(
         "gap",
@@ -493,7 +494,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "slow-leader-allowed",
         "The same clock, allowed for: no stale read",
         "The lease allows for a clock that is 60% slower, so it is over in time. Watch Node C \
-         after 625 ms: it asks the others first and gets no answer, so the operators ask Node D.",
+         after 625 ms: it asks the others first and gets no answer, so the operator asks Node D.",
     ),
     phrase(
         "wait-after-restart",
@@ -517,11 +518,26 @@ pub const EXPERIMENTS: &[Phrase] = &[
 
 /// Headings among the experiments, each by the id of its first one.
 pub const TOPICS: &[Phrase] = &[
+    phrase("apart", "One order on every node", "Watch the logs, and the State column beside them."),
+    phrase("catches-up", "Repairing a log", "The leader brings every follower's log in line."),
+    phrase("answer-lost", "Retries", "A request ID keeps a retry from being applied twice."),
+    phrase("narrow", "Elections", "The ring around a node is its election timer."),
+    phrase(
+        "figure-8",
+        "Commits and their cost",
+        "The count under the logs shows how many copies the leader knows of.",
+    ),
+    phrase("vote-on-disk", "Broken rules", "Each run switches off one line of the algorithm."),
     phrase(
         "replace",
         "Membership changes",
         "To try your own, raise “Nodes” and “Nodes that stand by” in Settings. Then click \
          the leader.",
+    ),
+    phrase(
+        "removed-stands",
+        "Membership changes that go wrong",
+        "Each run switches off a rule that makes adding or removing a node safe.",
     ),
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];
@@ -578,7 +594,7 @@ pub const SWEEPS: &[Phrase] = &[
     phrase(
         "election",
         "How far apart election timeouts should be",
-        "The leader crashes, and nodes that time out before they hear of the first candidate stand \
+        "The leader crashes, and nodes that time out before they hear of the first candidate run \
          as well. A wider range has fewer elections without a winner, a narrower one has its first \
          candidate sooner. Theory assumes constant delays and no PreVote (Ongaro 2014, chapter 9).",
     ),

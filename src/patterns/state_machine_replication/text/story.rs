@@ -17,7 +17,7 @@ use crate::sim::{LocalTime, NodeId};
 
 pub const PARTS: &[Phrase] = &[
     phrase("factory", "A factory machine", ""),
-    phrase("stands", "A node asks for support", ""),
+    phrase("stands", "An election timer runs out", ""),
     phrase(
         "leads",
         "A leader is elected",
@@ -45,7 +45,7 @@ pub const PARTS: &[Phrase] = &[
     ),
     phrase("apart", "Some nodes act and others do not", ""),
     phrase("no-winner", "A candidate does not win", ""),
-    phrase("rejected", "A request for support is rejected", ""),
+    phrase("rejected", "A vote is denied", ""),
     phrase("steps-down", "A leader steps down", ""),
     phrase("deposed", "A leader that others follow is deposed", ""),
     phrase("lacks", "A follower lacks an entry", ""),
@@ -90,8 +90,8 @@ pub const PARTS: &[Phrase] = &[
     ),
     phrase(
         "read",
-        "The operators check the machine",
-        "Ask the operators to read the machine's state.",
+        "The operator checks the machine",
+        "Ask the operator to read the machine's state.",
     ),
     phrase("two-answers", "One question gets two answers", ""),
     phrase("copies", "A new node copies the log", ""),
@@ -112,12 +112,12 @@ pub const PARTS: &[Phrase] = &[
     phrase("figure-8-d", "Figure 8 (d): what becomes of the old entry", ""),
     phrase("figure-8-e", "Figure 8 (e): an entry of the leader's term", ""),
     phrase("figure-8-e-vote", "Figure 8 (e): Node E asks for votes", ""),
-    phrase("term-2", "Towards Figure 7: term 2", ""),
-    phrase("term-3", "Towards Figure 7: term 3", ""),
-    phrase("term-4", "Towards Figure 7: term 4", ""),
-    phrase("term-5", "Towards Figure 7: term 5", ""),
-    phrase("term-6", "Towards Figure 7: term 6", ""),
-    phrase("term-7", "Towards Figure 7: term 7", ""),
+    phrase("term-2", "Toward Figure 7: term 2", ""),
+    phrase("term-3", "Toward Figure 7: term 3", ""),
+    phrase("term-4", "Toward Figure 7: term 4", ""),
+    phrase("term-5", "Toward Figure 7: term 5", ""),
+    phrase("term-6", "Toward Figure 7: term 6", ""),
+    phrase("term-7", "Toward Figure 7: term 7", ""),
     phrase("figure-7", "Figure 7: six logs that differ", ""),
     phrase("figure-7-a", "Figure 7 (a): an entry is missing", ""),
     phrase("figure-7-b", "Figure 7 (b): many entries are missing", ""),
@@ -136,7 +136,7 @@ pub const COUNTED: &str = "has counted the votes of";
 /// Each of these votes was on its voter's disk before it was counted.
 pub const VOTES_ON_DISK: &str = "each saved on disk first";
 /// What a new leader appends.
-pub const EMPTY_ENTRY: &str = "begins the term with an empty log entry";
+pub const EMPTY_ENTRY: &str = "begins the term with an empty entry, a no-op";
 /// An entry has just been appended.
 pub const NOT_APPLIED: &str = "No node acts on it yet.";
 /// A leader without others has committed it.
@@ -174,7 +174,7 @@ pub const DOES_NOT_KNOW: &str = "does not know yet which entries are committed";
 pub const REPEATS: &str = "repeats the answer that it gave then";
 /// The session table is a part of a snapshot.
 pub const WITH_SESSIONS: &str = "The number of each client's last request is part of the state, so \
-                                 that a repeated request is still recognised.";
+                                 that a repeated request is still recognized.";
 /// What would have prevented it.
 pub const WITH_PREVOTE: &str = "With PreVote, a node asks the others before it begins a new term.";
 /// The algorithm does not run whole.
@@ -239,12 +239,12 @@ pub fn stands(who: NodeId, term: u32, how: Stands) -> String {
     let who = node(who);
     let waited = format!("{who} has not heard from a leader for a whole election timeout.");
     match how {
-        Stands::Alone => format!("{waited} There is no other node, so it stands by itself."),
-        Stands::OnlyVoter => format!("{waited} No other node votes, so it stands by itself."),
+        Stands::Alone => format!("{waited} There is no other node, so it elects itself."),
+        Stands::OnlyVoter => format!("{waited} No other node votes, so it elects itself."),
         Stands::AsksFirst => format!(
             "{waited} Every election begins a new term, here term {term}. Before that, {who} asks \
-             the others whether they would vote for it. This trial round (PreVote) binds no node \
-             and cannot disturb a leader that works."
+             the others whether they would vote for it. This trial round (PreVote) changes no \
+             term, so it cannot disturb a working leader."
         ),
         Stands::AtOnce => format!(
             "{waited} Every election begins a new term, so {who} enters term {term}, votes for \
@@ -431,7 +431,7 @@ pub fn reading(sensor: &str, ask: Ask, number: u32, repeats: Repeats) -> String 
     match repeats {
         Repeats::Recognised => format!(
             "{sends}. If it has to send the request again it uses the same number, so that the \
-             nodes can recognise the repeat."
+             nodes can recognize the repeat."
         ),
         Repeats::NotRecognised => {
             format!("{sends}. If it has to send the request again it uses the same number.")
@@ -519,12 +519,12 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: Commits) -> S
             cluster.subject(heard, HAS)
         ),
         Commits::Perhaps(heard) => format!(
-            "By the count of {who}, {} entry {index}, so it takes the entry for committed. Whether \
+            "By the count of {who}, {} entry {index}, so it considers the entry committed. Whether \
              that lasts depends on a rule that is off here.",
             cluster.subject(heard, HAS)
         ),
         Commits::TooEarly(have) => format!(
-            "{who} has counted a majority for entry {index} and takes it for committed. But {} the \
+            "{who} has counted a majority for entry {index} and considers it committed. But {} the \
              entry on disk, which is not a majority.",
             cluster.subject(have, HAS)
         ),
@@ -666,7 +666,7 @@ pub fn read(status: Status, by: NodeId, how: Reads) -> String {
         Reads::ForItself => " and does not know whether the other nodes agree".to_string(),
     };
     format!(
-        "{} has told the operators that the machine is {status}. It answered from its own \
+        "{} has told the operator that the machine is {status}. It answered from its own \
          copy{how}.",
         node(by)
     )
@@ -756,14 +756,14 @@ pub fn repeated(who: NodeId, ask: Ask, how: Repeated) -> String {
     let who = node(who);
     match how {
         Repeated::InLog => format!(
-            "By its number {who} recognises the request “{ask}”, which is in its log already. It \
+            "By its number {who} recognizes the request “{ask}”, which is in its log already. It \
              appends nothing."
         ),
         Repeated::Answered => {
             format!("“{ask}” has been applied before. {who} {REPEATS} and applies nothing.")
         }
         Repeated::Skipped(index) => format!(
-            "Entry {index} is “{ask}” once more. {who} recognises the number of the request and \
+            "Entry {index} is “{ask}” once more. {who} recognizes the number of the request and \
              skips the entry."
         ),
     }
@@ -789,7 +789,7 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
         (needed, count) => format!("{needed} of its {count} nodes"),
     };
     format!(
-        "{} appends the new set of voters as entry {index}, drawn round: {}. A node goes by the \
+        "{} appends the new set of voters as entry {index}: {}. A node uses the \
          last set in its log, committed or not. So this entry needs {needs} already.",
         node(leader),
         nodes(voters)
@@ -891,14 +891,14 @@ pub fn old_term(
 pub fn snapshot(who: NodeId, index: u32, keeps_sessions: bool) -> String {
     let sessions = if keeps_sessions { format!(" {WITH_SESSIONS}") } else { String::new() };
     format!(
-        "{} keeps the state as of entry {index} and deletes the entries up to there.{sessions}",
+        "{} saves a snapshot of its state and discards the log up to entry {index}.{sessions}",
         node(who)
     )
 }
 
 pub fn installed(who: NodeId, index: u32) -> String {
     format!(
-        "The leader no longer has the entries that it would send next. {} takes over the state as \
+        "The leader no longer has the entries that it would send next. {} installs its snapshot as \
          of entry {index} instead.",
         node(who)
     )
@@ -1132,7 +1132,7 @@ pub fn unreadable(who: NodeId, number: u32, replication: Replication) -> String 
 pub fn complete(who: NodeId) -> String {
     format!(
         "{} has a new disk, and its log is now as up to date as the one that it lost. The loss no \
-         longer keeps it from standing for election.",
+         longer keeps it from becoming a candidate.",
         node(who)
     )
 }
@@ -1248,8 +1248,8 @@ pub fn mended(
 // Questions. The order of the answers counts: `story.rs` knows the right one by its place.
 
 pub const WHO_WILL_LEAD: Asked = (
-    "A node asks for support. Who will become the leader?",
-    &["This node", "Another node", "Nobody in this term"],
+    "This node's timer ran out first. How will the election end?",
+    &["This node wins", "Another node wins", "A candidate times out without a majority"],
 );
 
 pub const WHEN_WILL_IT_ACT: Asked = (
@@ -1271,11 +1271,7 @@ pub const HOW_WILL_IT_CATCH_UP: Asked = (
     ],
 );
 
-pub const WHO_CAN_WIN: Asked = (
-    "The leader has crashed. Which node can win the next election?",
-    &[
-        "Only one that has all committed entries",
-        "Any that asks for votes first",
-        "Only the old leader, once it has restarted",
-    ],
+pub const WHAT_WILL_SURVIVE: Asked = (
+    "The leader has crashed. Which of the committed entries will the next leader have?",
+    &["All of them", "Only some of them", "None of them"],
 );

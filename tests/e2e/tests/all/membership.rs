@@ -6,11 +6,16 @@ use e2e::Page;
 fn they_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
     page.click_text("Experiments");
-    page.wait_count("[data-test=topic]", 2);
-    assert_eq!(page.text("[data-test=topic]"), "Membership changes");
-    let below = page.text("[data-test=topic] ~ ul");
+    page.wait_count("[data-test=topic]", 9);
+    let below = page.exec(
+        "const topics = [...document.querySelectorAll('[data-test=topic]')];
+         let next = topics.find((topic) => topic.textContent === 'Membership changes');
+         while (next.tagName !== 'UL') next = next.nextElementSibling;
+         return next.textContent",
+    );
+    let below = below.as_str().expect("the list under the heading");
     assert!(below.starts_with("A new member is added") && !below.contains("lease"), "{below}");
-    page.click_text("Broken rule: a removed node stands without asking");
+    page.click_text("Broken rule: a removed node skips the PreVote");
     page.wait_text("[data-test=watch]", "Node C is removed");
     page.assert_no_console_errors();
 }

@@ -27,7 +27,7 @@ fn part(page: &Page) -> (usize, usize) {
 /// in sight.
 #[test]
 fn next_skips_no_part_and_shows_each() {
-    let page = Page::open("#/state-machine-replication");
+    let page = Page::open("#/state-machine-replication?seed=1");
     page.wait_for("[data-test=diagram] .lane");
     let (mut now, of) = part(&page);
     assert!(of > 10, "{of} parts are a long story");
@@ -54,7 +54,7 @@ fn next_skips_no_part_and_shows_each() {
 /// On a phone the story is what one sees first, at the part that is told.
 #[test]
 fn the_room_of_the_story_opens_where_it_is_told() {
-    let page = Page::open_sized("#/state-machine-replication?at=250", 390, 844);
+    let page = Page::open_sized("#/state-machine-replication?seed=1&at=250", 390, 844);
     page.wait_for("[data-test=beat-text]");
     page.click("[data-test=tab-diagram]");
     page.wait_for("[data-test=diagram] .event");

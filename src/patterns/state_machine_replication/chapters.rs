@@ -1,0 +1,351 @@
+//! The three chapters: two nodes disagree, Raft keeps five in step, and a partition stops a leader.
+
+use super::scene::{GUIDED, OVERWRITTEN, TIMER};
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[("replication", "Replication"), ("nodes", "Nodes"), ("election", "Min. timeout")],
+    value_names: &[("raft", "Raft"), ("none", "None")],
+    words: &[
+        Word::node("Node A", Color::Ink, "A"),
+        Word::node("Node B", Color::Ink, "B"),
+        Word::node("Node C", Color::Ink, "C"),
+        Word::node("Node D", Color::Ink, "D"),
+        Word::node("Node E", Color::Ink, "E"),
+        Word::node("Sensor 1", Color::Ink, "S1"),
+        Word::node("Sensor 2", Color::Ink, "S2"),
+        Word::node("operator", Color::Id(2), "OP"),
+        Word::new("term 1", Color::Id(0)),
+        Word::new("term 2", Color::Id(1)),
+        Word::new("RequestVote", Color::Request),
+        Word::new("AppendEntries", Color::Id(0)),
+        Word::new("no-op", Color::Id(0)),
+        Word::new("running", Color::Answer),
+        Word::new("shut down", Color::Ink),
+        Word::new("overheats", Color::Bad),
+        Word::new("3 of 5", Color::Answer),
+        Word::new("2 of 5", Color::Warn),
+        Word::new("never committed", Color::Bad),
+    ],
+    suggested: &["leader-crashes", "majority", "slow-leader"],
+};
+
+const LOGS: &[&str] = &["logs"];
+const MACHINE: &[&str] = &["machine"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "replication=none&nodes=2&latency=constant&skip=all&\
+            do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP",
+    cues: &[GUIDED],
+    hidden_settings: &["replication"],
+    hides_mechanism: true,
+    parts: &[
+        Part::new(
+            "two-nodes",
+            0,
+            "Two nodes, one machine",
+            "Two nodes control a factory machine, so that one can take over if the other fails. \
+             [[Node A]] listens to [[Sensor 1]], and [[Node B]] listens to [[Sensor 2]].",
+        )
+        .about(&["node-A", "node-B"]),
+        Part::new(
+            "first-reading",
+            2,
+            "A sensor reports",
+            "[[Sensor 1]] reports 71\u{a0}°C to [[Node A]]. That is a normal temperature, so both \
+             nodes still say that the machine is [[running]].",
+        )
+        .about(&["sensor-1", "node-A"]),
+        Part::new(
+            "overheats",
+            5,
+            "The machine overheats",
+            "The machine [[overheats]], and [[Sensor 1]] sends an alert. A node that receives an \
+             alert shuts the machine down.",
+        )
+        .about(MACHINE)
+        .asking(Quiz {
+            question: "The alert is about to arrive. What will Node B say about the machine then?",
+            options: &["It is shut down", "Its state is unknown", "It is running"],
+            answer: 2,
+            reason: "Node B receives no alert, and nothing tells it that it has missed one.",
+        }),
+        Part::new(
+            "one-hears",
+            6,
+            "The alert arrives",
+            "[[Node A]] receives the alert and shuts the machine down. [[Node B]] never hears \
+             about it, so it still says [[running]].",
+        )
+        .about(LOGS),
+        Part::new(
+            "operator-asks",
+            13,
+            "The operator checks the machine",
+            "The [[operator]] asks both nodes. [[Node A]] says [[shut down]], and [[Node B]] says \
+             [[running]]. Both nodes work correctly, but they have heard different things.",
+        )
+        .about(&["operator"]),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[GUIDED],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "same-inputs",
+            0,
+            "Same inputs, same order",
+            "Five nodes run the same program. If they apply the same inputs in the same order, \
+             they reach the same state. In Raft, an elected leader writes that order into a log.",
+        )
+        .about(LOGS)
+        .cued(&[TIMER])
+        .detailed(
+            "Agreeing on one order despite failures is called consensus. There is no leader yet, \
+             so every node waits for its election timer. Each timer is random, here 150 to \
+             300\u{a0}ms, so that two nodes seldom become candidates at once.",
+        ),
+        Part::new(
+            "candidate",
+            15,
+            "A candidate asks for votes",
+            "The timer of [[Node C]] runs out first. It starts a new election period, [[term 1]], \
+             votes for itself, and sends [[RequestVote]]. Each node has one vote per term.",
+        )
+        .about(&["node-C"])
+        .cued(&[TIMER])
+        .detailed(
+            "The dots before this were a trial round called PreVote. A node first asks whether it \
+             could win, so that a node that was cut off cannot depose a working leader. A vote is \
+             written to disk before it is sent, so a crash cannot lead to a second vote.",
+        ),
+        Part::new(
+            "elected",
+            20,
+            "The votes are counted",
+            "With [[3 of 5]] votes, [[Node C]] leads [[term 1]]. No other node can also have a \
+             majority. The leader begins its term with an empty log entry, a [[no-op]].",
+        )
+        .about(&["node-C"])
+        .detailed(
+            "A leader counts copies only of entries from its own term, because an older entry can \
+             still be replaced even when a majority has it. Committing the no-op also commits \
+             every entry before it.",
+        ),
+        Part::new(
+            "through-the-log",
+            85,
+            "Every input goes through the log",
+            "[[Sensor 1]] reports 71\u{a0}°C. The leader adds the reading to its log and copies it \
+             to the followers. Between inputs, its heartbeats keep their timers from running out.",
+        )
+        .about(LOGS)
+        .detailed(
+            "Reads need no log entry, but the leader may have been replaced without knowing it. \
+             So it answers a read only after a majority has confirmed that it still leads \
+             (ReadIndex). A lease saves that round of messages, but relies on clocks.",
+        ),
+        Part::new(
+            "follower-crashes",
+            90,
+            "A follower crashes",
+            "[[Node E]] crashes. The other four nodes can still reach each other, so the cluster \
+             keeps working.",
+        )
+        .about(&["node-E"])
+        .detailed(
+            "5 nodes tolerate 2 failures. So do 6 nodes, because their majority is 4, which is why \
+             clusters usually have an odd size. More nodes make a cluster safer, not faster.",
+        ),
+        Part::new(
+            "replicates",
+            106,
+            "The leader replicates the alert",
+            "The machine [[overheats]]. The leader appends the alert as entry 3 and sends it in \
+             [[AppendEntries]]. The entry is dashed because it is not committed yet, so no node \
+             acts on it.",
+        )
+        .about(&["machine", "node-C"])
+        .asking(Quiz {
+            question: "Node E is down. How many nodes must store the alert before the leader acts \
+                       on it?",
+            options: &["Only the leader", "Three nodes", "All four that run", "All five nodes"],
+            answer: 1,
+            reason: "Three is a majority of five. Any later election also needs three nodes, so \
+                     at least one voter has the alert and rejects a candidate that lacks it.",
+        }),
+        Part::new(
+            "majority-commits",
+            127,
+            "The copies are counted",
+            "[[3 of 5]] nodes confirm that they have stored the alert. That is a majority, so the \
+             entry is committed. Only now does the leader apply it and shut the machine down.",
+        )
+        .about(&["machine", "logs"])
+        .detailed(
+            "Sensor 2 sent a reading at almost the same time. It reached the leader after the \
+             alert, so it is entry 4 in every log. A commit costs one round trip to a majority \
+             and one write to disk (fsync).",
+        ),
+        Part::new(
+            "same-state",
+            178,
+            "The followers catch up",
+            "The followers learn of the commit and apply the alert too. [[Node E]] restarts, \
+             receives the two entries it missed, and replays its log. All five nodes now say \
+             [[shut down]].",
+        )
+        .about(LOGS)
+        .detailed(
+            "Node E rejected the first message because it lacked the previous entry, so the leader \
+             resent from entry 3. A node that is too far behind gets a snapshot instead. The \
+             leader also publishes each committed change to the event stream, which delivers it \
+             to the database and the operator.",
+        ),
+        Part::new(
+            "leader-fails",
+            279,
+            "The leader crashes",
+            "[[Node C]] crashes, and the heartbeats stop. Nothing can be committed without a \
+             leader, so a new reading is lost. After 233\u{a0}ms, the timer of [[Node A]] runs \
+             out.",
+        )
+        .about(&["node-C", "node-A"])
+        .detailed(
+            "To replace a node for good, add the new one first. It copies the log without a vote, \
+             and then a log entry makes it a voter. Remove the old node only after that entry is \
+             committed: with one change at a time, old and new majorities always overlap.",
+        ),
+        Part::new(
+            "new-leader",
+            312,
+            "The next election",
+            "[[Node A]] wins [[term 2]] with [[3 of 5]] votes. Nodes reject a candidate whose log \
+             is behind theirs, so the winner has every committed entry, including the alert.",
+        )
+        .about(&["node-A"])
+        .detailed(
+            "Logs are compared by the term of their last entry, and then by length. Sensor 1 got \
+             no reply to its reading, so it sends the same request again, and the new leader \
+             commits it.",
+        ),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
+            400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~900ms.reading.S2.vibration.5~\
+            1.3s.heal",
+    cues: &[GUIDED],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "fresh-cluster",
+            0,
+            "The same cluster, from the start",
+            "Five followers start again with empty logs. This time no node will crash, but the \
+             network between them will fail.",
+        )
+        .about(LOGS),
+        Part::new(
+            "all-is-well",
+            80,
+            "A leader and two entries",
+            "[[Node C]] leads [[term 1]] and has committed two entries. [[Sensor 1]] sends its \
+             readings there.",
+        )
+        .about(&["node-C"]),
+        Part::new(
+            "partition",
+            86,
+            "The network splits",
+            "A partition separates the leader, [[Node B]] and [[Sensor 1]] from the other three \
+             nodes. Every node is still running, but no heartbeat crosses the gap.",
+        )
+        .about(&["crack"]),
+        Part::new(
+            "minority-stuck",
+            97,
+            "An alert on the smaller side",
+            "The machine [[overheats]]. [[Node C]] appends the alert, but only [[Node B]] receives \
+             it. [[2 of 5]] is not a majority, so no node acts.",
+        )
+        .about(&["machine", "logs"]),
+        Part::new(
+            "two-leaders",
+            151,
+            "An election on the larger side",
+            "The majority elects [[Node D]] for [[term 2]]. [[Node C]] still leads [[term 1]], but \
+             its alert is stuck at [[2 of 5]]. There are two leaders, and only one can commit.",
+        )
+        .about(&["node-C", "node-D"])
+        .detailed(
+            "Two leaders that both act would be a split brain. Raft prevents it because at most \
+             one side of a partition has a majority.",
+        ),
+        Part::new(
+            "gives-up",
+            210,
+            "The old leader counts its replies",
+            "No majority has answered [[Node C]] for a whole election timeout, so it steps down. \
+             The alert is still entry 3 on two nodes, and the machine keeps overheating.",
+        )
+        .about(&["node-C"])
+        .asking(Quiz {
+            question: "The network heals. What happens to the alert at index 3 on Nodes B and C?",
+            options: &["It is overwritten", "It is committed", "It moves to the end of the log"],
+            answer: 0,
+            reason: "The leader of term 2 has a different entry at index 3, and followers adopt \
+                     the leader's log. The alert reaches index 5 only because the sensor sends it \
+                     again.",
+        }),
+        Part::new(
+            "heals",
+            335,
+            "The network heals",
+            "[[Node B]] and [[Node C]] hear from the leader of [[term 2]] and overwrite their \
+             entry 3. That alert was [[never committed]], so the sensor was never told that it had \
+             succeeded.",
+        )
+        .about(LOGS)
+        .cued(&[OVERWRITTEN]),
+        Part::new(
+            "retry",
+            343,
+            "The sensor's retry",
+            "[[Sensor 1]] kept retrying. Its alert is committed as entry 5, and the machine is \
+             [[shut down]] after overheating for 945\u{a0}ms.",
+        )
+        .about(&["machine", "logs"]),
+        Part::new(
+            "consistency-first",
+            343,
+            "Living with the limit",
+            "Raft chooses consistency over availability: a minority must wait. So clients retry \
+             at other nodes until they reach the majority, and a request ID keeps a retry from \
+             being applied twice.",
+        )
+        .about(&["sensor-1"])
+        .offering(&[
+            (
+                "Let the sensor reach the majority",
+                "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
+                 400ms.split.B,C.A,D,E~420ms.alert.S1~1.3s.heal",
+            ),
+            (
+                "See a retry applied once",
+                "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
+            ),
+        ]),
+    ],
+};

@@ -1,0 +1,229 @@
+//! Positions in each room, and the tracks between them.
+
+use crate::draw::{Point, Rect, Room, Track};
+use crate::patterns::state_machine_replication::{Raft, Replication};
+use crate::sim::NodeId;
+
+/// The radius of the smallest nodes, which show only their letter.
+pub(super) const SMALL: f64 = 15.0;
+/// Offsets of the control point that are tried for a track, in order of preference.
+const BENDS: [f64; 9] = [0.0, 50.0, -50.0, 100.0, -100.0, 160.0, -160.0, 230.0, -230.0];
+
+/// The measures of the log table.
+pub(super) struct Grid {
+    pub frame: Rect,
+    /// The area of the tiles.
+    pub cells: Rect,
+    /// The height of a row.
+    pub pitch: f64,
+    /// The number of entries that a row shows in words.
+    pub columns: u32,
+}
+
+/// An end of a track: a center, and the distance from it at which the track starts.
+type Port = (Point, f64);
+
+pub(super) struct Layout {
+    pub room: Room,
+    /// The radius of a node.
+    pub radius: f64,
+    /// Whether there is a line for votes under a node's role.
+    pub has_pips: bool,
+    pub nodes: Vec<Point>,
+    /// The box around the centers of the nodes.
+    pub ring: Rect,
+    pub machine: Point,
+    pub machine_scale: f64,
+    /// The label under the machine.
+    pub plate: Rect,
+    pub sensors: Vec<Rect>,
+    pub grid: Grid,
+    /// The centers of the event stream, the database and the operator.
+    pub listeners: [Point; 3],
+}
+
+impl Layout {
+    pub fn new(raft: &Raft, room: Room) -> Option<Layout> {
+        let (radius, ring) = match (room, raft.nodes) {
+            (Room::Wide, ..=2) => (30.0, Rect::new(268.0, 100.0, 280.0, 230.0)),
+            (Room::Wide, ..=5) => (30.0, Rect::new(268.0, 56.0, 328.0, 312.0)),
+            (Room::Wide, _) => (25.0, Rect::new(240.0, 44.0, 366.0, 344.0)),
+            (Room::Presenting, ..=2) => (25.0, Rect::new(210.0, 60.0, 250.0, 210.0)),
+            (Room::Presenting, ..=5) => (25.0, Rect::new(218.0, 43.0, 286.0, 244.0)),
+            (Room::Presenting, ..=7) => (25.0, Rect::new(222.0, 44.0, 282.0, 256.0)),
+            (Room::Presenting, _) => (SMALL, Rect::new(212.0, 30.0, 294.0, 282.0)),
+            (Room::Narrow, ..=2) if raft.sensors <= 2 => {
+                (SMALL, Rect::new(122.0, 28.0, 96.0, 104.0))
+            }
+            (Room::Narrow, ..=5) if raft.sensors <= 2 => {
+                (SMALL, Rect::new(122.0, 28.0, 200.0, 118.0))
+            }
+            (Room::Narrow, _) => return None,
+        };
+        let (machine, machine_scale, plate) = match room {
+            Room::Wide => (Point::new(76.0, 220.0), 1.0, Rect::new(8.0, 264.0, 148.0, 32.0)),
+            Room::Presenting => (Point::new(62.0, 180.0), 0.75, Rect::new(4.0, 213.0, 128.0, 28.0)),
+            Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(0.0, 123.0, 85.0, 22.0)),
+        };
+        let listeners = match room {
+            Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],
+            Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 310.0)],
+            Room::Narrow => [(322.0, 247.0), (322.0, 290.0), (322.0, 201.0)],
+        };
+        Some(Layout {
+            room,
+            radius,
+            has_pips: room != Room::Narrow && raft.nodes <= 5,
+            nodes: ring_of(raft.nodes, ring),
+            ring,
+            machine,
+            machine_scale,
+            plate,
+            sensors: (0..raft.sensors).map(|at| sensor(at, raft.sensors, room)).collect(),
+            grid: grid(raft, room),
+            listeners: listeners.map(|(x, y)| Point::new(x, y)),
+        })
+    }
+
+    pub fn is_narrow(&self) -> bool {
+        self.room == Room::Narrow
+    }
+
+    /// Returns the least length of a track on which a message can be followed.
+    pub fn shortest(&self) -> f64 {
+        if self.is_narrow() { 66.0 } else { 96.0 }
+    }
+
+    /// Returns the path of a message. Both directions share one path.
+    pub fn track(&self, from: NodeId, to: NodeId) -> Track {
+        if from > to {
+            return self.track(to, from).reversed();
+        }
+        let (start, end) = (self.port(from), self.port(to));
+        let stream = self.nodes.len() + self.sensors.len();
+        if from.index() < self.nodes.len() && to.index() == stream && !self.is_narrow() {
+            // The way to the event stream leads between the table and the operator.
+            let gate = Point::new(self.grid.frame.x - 12.0, self.listeners[2].y - 43.0);
+            let bend = Point::new(end.0.x, gate.y);
+            return self.route(start, (gate, 0.0)).curve_to(bend, bend, end.0);
+        }
+        self.route(start, end)
+    }
+
+    fn port(&self, id: NodeId) -> Port {
+        let Some(client) = id.index().checked_sub(self.nodes.len()) else {
+            return (self.nodes[id.index()], self.radius + 8.0);
+        };
+        match client.checked_sub(self.sensors.len()) {
+            None => {
+                let frame = self.sensors[client];
+                (frame.at(frame.width, frame.height / 2.0), 3.0)
+            }
+            Some(listener) if self.is_narrow() => (self.listeners[listener], 12.0),
+            Some(2) => (self.listeners[2].offset(0.0, -16.0), 22.0),
+            Some(listener) => (self.listeners[listener].offset(0.0, -19.0), 0.0),
+        }
+    }
+
+    /// Returns the straightest track that is long enough and avoids the most obstacles.
+    fn route(&self, (from, from_rim): Port, (to, to_rim): Port) -> Track {
+        let (middle, length) = (from.toward(to, 0.5), from.distance(to).max(1.0));
+        let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
+        let center = self.ring.center();
+        let inward =
+            if x * (center.x - middle.x) + y * (center.y - middle.y) < 0.0 { -1.0 } else { 1.0 };
+        let bent = |bend: f64| {
+            let control = middle.offset(x * bend * inward, y * bend * inward);
+            let start = from.toward(control, from_rim / from.distance(control).max(1.0));
+            let end = to.toward(control, to_rim / to.distance(control).max(1.0));
+            if bend == 0.0 {
+                return Track::from(start).line_to(end);
+            }
+            Track::from(start).curve_to(start.toward(control, 0.67), end.toward(control, 0.67), end)
+        };
+        let mut best: Option<(usize, Track)> = None;
+        for track in BENDS.into_iter().map(bent).filter(|it| it.length() >= self.shortest()) {
+            let samples = (1..16).map(|step| track.at(f64::from(step) / 16.0));
+            let hits = samples.map(|point| self.obstacles_at(point, [from, to])).sum();
+            if hits == 0 {
+                return track;
+            }
+            if best.as_ref().is_none_or(|(fewest, _)| hits < *fewest) {
+                best = Some((hits, track));
+            }
+        }
+        best.map_or_else(|| bent(300.0), |(_, track)| track)
+    }
+
+    /// Returns the penalty for a track between `ends` that passes through `point`.
+    fn obstacles_at(&self, point: Point, ends: [Point; 2]) -> usize {
+        let dot = Rect::around(point, 0.0, 0.0);
+        let is_near = |it: &&Point| it.distance(point) < self.radius + 14.0 && !ends.contains(it);
+        let is_outside = !self.room.area().grown(-6.0).contains(dot);
+        let is_hidden = self.grid.frame.contains(dot) || point.x < self.plate.right() - 16.0;
+        2 * self.nodes.iter().filter(is_near).count()
+            + 4 * usize::from(is_outside)
+            + usize::from(is_hidden)
+    }
+}
+
+/// Spreads the nodes over an ellipse that fills `ring`. Node C, which leads first with the default
+/// seed, is nearest to the sensors.
+fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
+    match count {
+        1 => return vec![ring.center()],
+        2 => return vec![ring.at(ring.width / 2.0, 0.0), ring.at(ring.width / 2.0, ring.height)],
+        _ => {}
+    }
+    let angle = |at: u16| 270.0 + (2.0 - f64::from(at)) * 360.0 / f64::from(count);
+    let unit: Vec<Point> = (0..count).map(|at| Point::default().polar(1.0, angle(at))).collect();
+    let (right, low) = unit.iter().fold((0.0, 0.0), |(x, y), it| (it.x.max(x), it.y.max(y)));
+    let place = |it: &Point| {
+        ring.at(ring.width * (it.x + 1.0) / (right + 1.0), ring.height * (it.y / low + 1.0) / 2.0)
+    };
+    unit.iter().map(place).collect()
+}
+
+/// Returns the frame of a sensor. The first half is above the machine, and the rest below.
+fn sensor(at: u16, count: u16, room: Room) -> Rect {
+    let (x, width, height, margin) = match (room, count) {
+        (Room::Wide, ..=2) => (14.0, 128.0, 46.0, 44.0),
+        (Room::Wide, _) => (14.0, 128.0, 36.0, 3.0),
+        (Room::Presenting, ..=2) => (6.0, 124.0, 42.0, 30.0),
+        (Room::Presenting, _) => (6.0, 124.0, 32.0, 2.0),
+        (Room::Narrow, _) => (1.0, 84.0, 33.0, 2.0),
+    };
+    let floor = if room == Room::Narrow { 185.0 } else { room.area().height };
+    let y = if at < count.div_ceil(2) {
+        margin + f64::from(at) * (height + 2.0)
+    } else {
+        floor - margin - height - f64::from(count - 1 - at) * (height + 2.0)
+    };
+    Rect::new(x, y, width, height)
+}
+
+fn grid(raft: &Raft, room: Room) -> Grid {
+    // The frame, and the tiles at their greatest height.
+    let (frame, cells, columns) = match room {
+        Room::Wide => {
+            (Rect::new(658.0, 8.0, 376.0, 330.0), Rect::new(704.0, 62.0, 280.0, 212.0), 5)
+        }
+        Room::Presenting => {
+            (Rect::new(552.0, 3.0, 308.0, 260.0), Rect::new(596.0, 43.0, 220.0, 172.0), 4)
+        }
+        Room::Narrow => {
+            (Rect::new(1.0, 186.0, 281.0, 133.0), Rect::new(35.0, 204.0, 208.0, 94.0), 4)
+        }
+    };
+    let rows = f64::from(raft.nodes);
+    let pitch = cells.height / rows.max(if room == Room::Narrow { 3.0 } else { 5.0 });
+    let mut frame = Rect { height: frame.height - cells.height + rows * pitch, ..frame };
+    let mut cells = Rect { height: rows * pitch, ..cells };
+    if raft.replication == Replication::Raft {
+        return Grid { frame, cells, pitch, columns };
+    }
+    // Without replication there is nothing to count, and the states are spelled out.
+    cells.width -= 2.0 * cells.width / f64::from(columns);
+    frame.height = cells.bottom() + 8.0 - frame.y;
+    Grid { frame, cells, pitch, columns: columns - 2 }
+}

@@ -1,0 +1,166 @@
+//! The operator, the event stream and the database.
+
+use super::plant::{Condition, News};
+use super::{GUIDED, Set, factory};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::patterns::state_machine_replication::message::Item as Event;
+use crate::patterns::state_machine_replication::state::{Node, Wants};
+use crate::patterns::state_machine_replication::text::names;
+use crate::sim::NodeId;
+
+const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
+const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
+
+/// Returns whether a listener is drawn. In a chapter it appears with the first event or request.
+pub(super) fn is_shown(set: &Set<'_>, id: NodeId) -> bool {
+    let stream = set.shot.world.node(set.raft.stream());
+    let has_events = matches!(stream, Node::Stream(stream) if !stream.items.is_empty());
+    !set.shot.has_cue(GUIDED) || has_events || set.plant.asked[id.index()].is_some()
+}
+
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let raft = set.raft;
+    let all = [
+        (raft.stream(), stream(set)),
+        (raft.database(), database(set)),
+        (raft.operators(), operator(set)),
+    ];
+    let enter = |(id, item): (NodeId, Item)| {
+        if is_shown(set, id) { item } else { Item::new(item.key, item.bounds).backdrop() }.node(id)
+    };
+    all.into_iter().map(enter).chain(speech(set)).collect()
+}
+
+fn event_color(event: Event) -> Color {
+    match event {
+        Event::Transition(transition) => Condition::from(transition.status).color(),
+        Event::Unreadable(_) => Color::Bad,
+    }
+}
+
+/// Returns the name under a listener, or the word for its outage.
+fn caption(set: &Set<'_>, id: NodeId, at: Point, name: &str) -> Shape {
+    match things::outage(set.shot.status(id)) {
+        Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
+        None => Shape::text(at, name, MIN_SIZE).fill(Color::Soft),
+    }
+    .anchor(Anchor::Middle)
+}
+
+/// Returns the box of a listener at `center`, and the baseline of its name.
+fn frame(set: &Set<'_>, center: Point, width: f64) -> (Rect, Point) {
+    let (above, below) = if set.layout.is_narrow() { (13.0, 25.0) } else { (20.0, 37.0) };
+    let frame = Rect::new(center.x - width / 2.0, center.y - above, width, above + below + 4.0);
+    (frame, center.offset(0.0, below))
+}
+
+fn stream(set: &Set<'_>) -> Item {
+    let (id, center) = (set.raft.stream(), set.layout.listeners[0]);
+    let (name, width, height) =
+        if set.layout.is_narrow() { ("Stream", 74.0, 22.0) } else { ("Event stream", 86.0, 34.0) };
+    let ((frame, baseline), belt) =
+        (frame(set, center, width), Rect::around(center, width, height));
+    let rails = format!("M0 0h{0}M0 {1}h{0}", width as u32, height as u32);
+    let last = match set.shot.world.node(id) {
+        Node::Stream(stream) => stream.items.last().map(|event| (stream.items.len(), *event)),
+        _ => None,
+    };
+    let record = last.map(|(number, event)| {
+        let (tile, color) = (belt.grown(-height / 10.0), event_color(event));
+        Item::new(format!("event-{number}"), belt).shapes([
+            Shape::rect(tile, 5.0).tinted(color).stroke(color, 1.0),
+            Shape::label(center, names::event(event), MIN_SIZE).fill(color),
+        ])
+    });
+    let shapes =
+        [Shape::rect(belt, 0.0).solid(Color::METAL), Shape::path(belt.at(0.0, 0.0), rails)];
+    let item = Item::new("stream", frame).shapes(shapes);
+    item.shape(caption(set, id, baseline, name)).children(record)
+}
+
+fn database(set: &Set<'_>) -> Item {
+    let (id, center) = (set.raft.database(), set.layout.listeners[1]);
+    let (frame, baseline) = frame(set, center, 64.0);
+    let scale = if set.layout.is_narrow() { 0.6 } else { 1.0 };
+    let drum = Shape::path(center, CYLINDER).scaled(scale).fill(Color::METAL);
+    let stored = match set.shot.world.node(id).subscriber().and_then(|it| it.last) {
+        Some(Event::Transition(transition)) => Some(Condition::from(transition.status)),
+        Some(Event::Unreadable(_)) | None => None,
+    };
+    let sign = stored.map(|condition| {
+        let shapes = factory::sign(condition, center.offset(0.0, 7.0 * scale), 0.85 * scale);
+        Item::new(condition.word(), frame).shapes(shapes).backdrop()
+    });
+    Item::new("database", frame)
+        .shapes([drum, caption(set, id, baseline, "Database")])
+        .children(sign)
+}
+
+/// Returns what the operator knows: a heading, the news, and its color.
+fn knowledge(set: &Set<'_>) -> Option<(&'static str, String, Color)> {
+    let (id, node) = (set.raft.operators(), set.shot.world.node(set.raft.operators()));
+    if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
+        return Some(("", word.to_string(), color));
+    }
+    if let Some(open) = node.client()?.open {
+        return Some(("waits for", names::request(open.ask), Color::Warn));
+    }
+    let is_subscribed = node.subscriber()?.wants == Wants::Events;
+    Some(match set.plant.news? {
+        News::Told(_) if !is_subscribed => ("gets", "no events".to_string(), Color::Soft),
+        News::Told(event) => ("was told", names::event(event), event_color(event)),
+        News::Reply(status) => ("was told", status.to_string(), Condition::from(status).color()),
+        News::Stale(status) => ("stale read", status.to_string(), Color::Bad),
+        News::Contradiction(..) => ("was given", "2 answers".to_string(), Color::Bad),
+    })
+}
+
+fn operator(set: &Set<'_>) -> Item {
+    let (center, known) = (set.layout.listeners[2], knowledge(set));
+    let is_wrong = known.as_ref().is_some_and(|(.., color)| *color == Color::Bad);
+    if set.layout.is_narrow() {
+        let (frame, baseline) = frame(set, center, 74.0);
+        let (words, color) = known.map_or(("Operator".to_string(), Color::Soft), |it| (it.1, it.2));
+        let mouth =
+            if is_wrong { "M-5-1v.5M5-1v.5M-4 8q4-4 8 0" } else { "M-5-1v.5M5-1v.5M-3 7h6" };
+        return Item::new("operator", frame).shapes([
+            Shape::circle(center, 11.0).fill(Color::SKIN),
+            Shape::path(center.offset(0.0, 28.0), HELMET).scaled(0.78).fill(Color::GOLD),
+            Shape::path(center.offset(0.0, 1.0), mouth).scaled(0.8),
+            Shape::text(baseline, words, MIN_SIZE).anchor(Anchor::Middle).fill(color),
+        ]);
+    }
+    let (feet, mood) = (center.offset(0.0, 20.0), if is_wrong { Mood::Sad } else { Mood::Plain });
+    let person = things::person("operator", feet, "Operator", (Color::Id(2), Outfit::Casual), mood);
+    let mut item = person.shape(Shape::path(feet, HELMET).fill(Color::GOLD));
+    if let Some((heading, words, color)) = known {
+        let width = text::width(&words, MIN_SIZE).max(text::width(heading, MIN_SIZE)) + 12.0;
+        let card = Rect::new(center.x + 31.0, center.y - 16.0, width, 38.0);
+        let heading = Shape::text(card.at(width / 2.0, 15.0), heading, MIN_SIZE);
+        item.bounds = item.bounds.union(card);
+        item = item.child(Item::new(format!("knows-{words}"), card).shapes([
+            Shape::rect(card, 8.0).tinted(color).stroke(color, 1.0),
+            heading.anchor(Anchor::Middle).fill(color),
+            Shape::label(card.at(width / 2.0, 26.5), words, MIN_SIZE).fill(color),
+        ]));
+    }
+    item
+}
+
+/// Returns the operator's question after two different answers, if there is room below the table.
+fn speech(set: &Set<'_>) -> Option<Item> {
+    let News::Contradiction(first, second) = set.plant.news? else { return None };
+    let (table, head) = (set.layout.grid.frame, set.layout.listeners[2].offset(0.0, -50.0));
+    let slot = Rect::new(table.x, head.y - 52.0, 216.0, 52.0);
+    if set.layout.is_narrow() || slot.y < table.bottom() + 4.0 {
+        return None;
+    }
+    let words = format!("Is the machine {first},\nor is it {second}?");
+    let mut bubble = things::bubble("speech", slot, &words, Color::Bad, Tail::Down);
+    // The operator stands under the left end of the bubble.
+    let tail = Shape::path(Point::new(head.x, slot.bottom() - 1.0), "M-6 0l6 11 6-11");
+    bubble.shapes[1] = tail.tinted(Color::Bad);
+    Some(bubble)
+}

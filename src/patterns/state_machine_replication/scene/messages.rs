@@ -1,0 +1,194 @@
+//! The messages: capsules for those that carry news, and dots for routine traffic.
+
+use super::network::Crack;
+use super::tally::Count;
+use super::{GUIDED, Set, listeners, term_color};
+use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
+use crate::lesson::Sent;
+use crate::lesson::trace::RecordKind;
+use crate::patterns::state_machine_replication::Raft;
+use crate::patterns::state_machine_replication::log::Entry;
+use crate::patterns::state_machine_replication::message::Message;
+use crate::patterns::state_machine_replication::rules::{Answer, Round};
+use crate::patterns::state_machine_replication::text::{self, letter, names};
+use crate::sim::{NodeId, Span};
+
+/// Only the latest messages are drawn; a paused node can have thousands waiting.
+const DRAWN_MAX: usize = 80;
+
+pub(super) fn add_messages(
+    set: &Set<'_>,
+    counts: &[Count],
+    crack: Option<&Crack>,
+    scene: &mut Scene,
+) {
+    let flights = set.shot.flights().into_iter().rev();
+    let flights = flights.filter(|(flight, sent)| is_relevant(set, *flight, sent)).take(DRAWN_MAX);
+    let mut all: Vec<_> = flights.map(|it| (cargo(set, counts, &it.1), it.0, it.1)).collect();
+    // A chapter has one focus, so routine traffic gives way to a message that carries news.
+    let is_news = |cargo: &Cargo, flight: &Flight| {
+        !cargo.label.is_empty() && flight.progress != Progress::Arrived
+    };
+    if set.shot.has_cue(GUIDED) && all.iter().any(|(cargo, flight, _)| is_news(cargo, flight)) {
+        all.retain(|(cargo, ..)| !cargo.label.is_empty());
+    }
+    for (cargo, flight, sent) in all {
+        let is_lost = flight.progress == Progress::Lost;
+        let track = set.layout.track(sent.from, sent.to);
+        let is_internal = sent.from.max(sent.to).0 < set.raft.nodes;
+        match crack.filter(|_| is_lost && is_internal).and_then(|it| it.crossing(&track)) {
+            Some(share) => scene.send(flight, shortened(set, &track, share), cargo),
+            None if flight.progress == Progress::Arrived && is_opinion(set, &sent) => {}
+            None => scene.deliver(flight, track, cargo),
+        }
+    }
+    add_opinions(set, scene);
+}
+
+/// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
+/// lost recently and requests to a crashed node stay in view.
+fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
+    if flight.progress != Progress::Lost {
+        return sent.to != set.raft.stream() || listeners::is_shown(set, sent.to);
+    }
+    let trace = set.shot.trace;
+    let lost = trace.end_time(&trace.letters[flight.id as usize]);
+    let age = lost.map_or(Span(0), |lost| set.shot.now().since(lost));
+    match sent.message {
+        Message::Append { entries, .. } if !entries.is_empty() => age <= set.raft.delay.times(2),
+        Message::Request { .. } if set.is_down(sent.to) => age <= set.raft.retry,
+        _ => age == Span(0),
+    }
+}
+
+/// Returns the start of a track, up to `share` but no shorter than any track.
+fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
+    let share = share.max(set.layout.shortest() / track.length());
+    let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
+    points.fold(Track::from(track.at(0.0)), Track::line_to)
+}
+
+/// Returns whether this is one of the separate answers that the operator gets without replication.
+fn is_opinion(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
+    let is_reply = matches!(sent.message, Message::Reply { .. });
+    is_reply && !set.is_replicated() && sent.to == set.raft.operators()
+}
+
+/// Keeps the answers that reach the operator at this instant in view, side by side.
+fn add_opinions(set: &Set<'_>, scene: &mut Scene) {
+    if set.is_replicated() {
+        return;
+    }
+    let record = |event: u32| set.shot.trace.record(event);
+    let recent = set.shot.deliveries().rev().take_while(|it| record(it.0).time == set.shot.now());
+    for (event, sent) in recent.filter(|(_, sent)| is_opinion(set, sent)) {
+        let Some(id) = record(event).message else { continue };
+        let flight = Flight { id, is_reply: true, progress: Progress::Arrived };
+        let track = set.layout.track(sent.from, sent.to);
+        let rest = 0.42 * track.length();
+        scene.send(flight, track.resting_before_end(rest), cargo(set, &[], &sent));
+    }
+}
+
+fn plain(label: impl Into<String>) -> Cargo {
+    let label = label.into();
+    Cargo::new(label.clone(), label)
+}
+
+fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
+    let kind = names::kind(sent.message);
+    match sent.message {
+        Message::Vote { round: Round::Pre, .. }
+        | Message::Voted { round: Round::Pre, .. }
+        | Message::Rejected { .. }
+        | Message::Redirect { .. }
+        | Message::Publish { .. }
+        | Message::Event { .. }
+            if set.shot.has_cue(GUIDED) =>
+        {
+            Cargo::default()
+        }
+        Message::Vote { round: Round::Pre, .. } => plain(kind),
+        Message::Vote { round: Round::Real, .. } => Cargo::new(kind, "Vote?"),
+        Message::Voted { answer: Answer::No, .. } => Cargo::new(kind, "No").colored(Color::Bad),
+        Message::Voted { round: Round::Pre, .. } => Cargo::new(kind, "Yes"),
+        Message::Voted { .. } => Cargo::new(format!("Vote for {}", letter(sent.to)), "Vote"),
+        Message::Append { prev, entries, .. } => append(set, counts, sent, prev.index, entries),
+        Message::Accepted { matched, .. } => stored(set, counts, sent, *matched),
+        // Only the rejection of an earlier term carries no round.
+        Message::Rejected { term, round: 0, .. } if is_newer(set, *term, sent.to) => {
+            Cargo::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
+        }
+        Message::Rejected { .. } => Cargo::new("Log mismatch", "No").colored(Color::Warn),
+        Message::Install { .. } => Cargo::new(kind, "Snapshot"),
+        Message::Request { ask, .. } => plain(names::request(*ask)),
+        Message::Reply { view, .. } => plain(view.status.to_string()),
+        Message::Redirect { leader: Some(leader), .. } => plain(format!("Ask {}", letter(*leader))),
+        Message::Publish { transitions, .. } => {
+            transitions.last().map(|last| plain(last.status.to_string())).unwrap_or_default()
+        }
+        Message::Event { item, .. } => plain(names::event(*item)),
+        Message::Redirect { leader: None, .. }
+        | Message::Report { .. }
+        | Message::Subscribe { .. }
+        | Message::Unsubscribe
+        | Message::Reconfigure { .. } => plain(kind),
+        Message::Published { .. }
+        | Message::Reported { .. }
+        | Message::Taken { .. }
+        | Message::Noted { .. } => Cargo::default(),
+    }
+}
+
+fn is_newer(set: &Set<'_>, term: u32, than: NodeId) -> bool {
+    set.shot.world.node(than).server().is_some_and(|server| server.term < term)
+}
+
+/// AppendEntries carries the tile of its entry. Only the longest track of a broadcast names it.
+fn append(
+    set: &Set<'_>,
+    counts: &[Count],
+    sent: &Sent<'_, Raft>,
+    previous: u32,
+    entries: &[Entry],
+) -> Cargo {
+    let Some(last) = entries.last() else { return Cargo::default() };
+    let record = set.shot.trace.record(sent.sent_by);
+    let is_unreachable = set.is_down(sent.to) || set.shot.is_cut(sent.from, sent.to);
+    let is_ahead = counts.iter().any(|it| it.leader == sent.from && it.index <= previous);
+    if (record.kind == RecordKind::Timer && is_unreachable)
+        || (is_ahead && set.shot.has_cue(GUIDED))
+    {
+        return Cargo::default();
+    }
+    let tile = match entries.len() {
+        1 => names::entry(last),
+        count => text::entries(count),
+    };
+    let nodes = &set.layout.nodes;
+    let reach = |to: NodeId| {
+        let distance =
+            nodes.get(to.index()).map_or(0.0, |it| it.distance(nodes[sent.from.index()]));
+        (distance as u32, to)
+    };
+    let mut receivers = record.sent.iter().map(|id| set.shot.trace.letters[*id as usize].name.to);
+    let color = term_color(last.term);
+    if receivers.any(|other| reach(other) > reach(sent.to)) {
+        return plain(tile).colored(color);
+    }
+    let cells = vec![(tile.clone(), color)];
+    Cargo { cells, ..Cargo::new(names::kind(sent.message), tile).colored(color) }
+}
+
+/// Only a reply that adds to the leader's current count has a label.
+fn stored(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
+    let record = set.shot.trace.record(sent.sent_by);
+    let has_written =
+        record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");
+    let is_counted = counts.iter().any(|it| it.leader == sent.to && it.index == matched);
+    let entry = set.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
+    match entry.filter(|_| has_written && is_counted) {
+        Some(entry) => Cargo::new(format!("{} stored", names::entry(entry)), "stored"),
+        None => Cargo::default(),
+    }
+}

@@ -1,0 +1,149 @@
+//! The scene: the machine with its sensors, the ring of nodes, and all logs in one table.
+
+mod factory;
+mod layout;
+mod listeners;
+mod messages;
+mod network;
+mod node;
+mod plant;
+mod row;
+mod table;
+mod tally;
+#[cfg(test)]
+mod tests;
+
+use super::log::Log;
+use super::state::{Role, Server};
+use super::text;
+use super::voters::Voters;
+use super::{Raft, Replication};
+use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, text::MIN_SIZE};
+use crate::lesson::Shot;
+use crate::patterns::kit::words::many;
+use crate::sim::{NodeId, Status};
+use layout::Layout;
+use plant::{Condition, Plant};
+
+/// Cue: messages that a chapter does not explain are dots, and listeners wait for their entrance.
+pub(super) const GUIDED: &str = "guided";
+/// Cue: label one of the election timers.
+pub(super) const TIMER: &str = "timer";
+/// Cue: show the entries that were just removed instead of those that replace them.
+pub(super) const OVERWRITTEN: &str = "overwritten";
+
+/// The background of the stage.
+const GROUND: Color = Color::Material("--bg");
+
+/// Returns the color of a term. Term 0 has none.
+fn term_color(term: u32) -> Color {
+    term.checked_sub(1).map_or(Color::Ink, |term| Color::Id((term % 5) as u16))
+}
+
+/// A moment of the pattern, with its layout and the state of the physical machine.
+struct Set<'s> {
+    raft: &'s Raft,
+    shot: &'s Shot<'s, Raft>,
+    layout: Layout,
+    plant: Plant,
+    /// The voters according to the log that is most up to date.
+    voters: Voters,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many nodes or sensors.
+pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Scene> {
+    let layout = Layout::new(raft, room)?;
+    let (plant, voters) = (Plant::of(raft, shot), raft.electorate(shot.world));
+    let set = Set { raft, shot, layout, plant, voters };
+    let counts = tally::counts(&set);
+    let mut scene = Scene::new(room);
+    scene.items.extend(factory::items(&set));
+    scene.items.extend(set.servers().map(|(id, server)| node::node(&set, id, server)));
+    scene.items.extend(node::timer_label(&set));
+    scene.add(table::table(&set, &counts));
+    scene.items.extend(listeners::items(&set));
+    let crack = network::Crack::of(&set);
+    network::add_tracks(&set, &counts, crack.as_ref(), &mut scene);
+    messages::add_messages(&set, &counts, crack.as_ref(), &mut scene);
+    scene.summary = set.summary();
+    scene.verdict = set.is_replicated().then(|| set.verdict());
+    Some(scene)
+}
+
+/// Draws the machine beside the answers of the first two nodes.
+pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
+    let mut items = vec![factory::body(Point::new(78.0, 90.0), 0.86, &Plant::of(raft, shot))];
+    for (id, y) in raft.servers().zip([30.0, 86.0]) {
+        let Some(server) = shot.world.node(id).server() else { continue };
+        let says = Shape::text(Point::new(170.0, y), format!("{} says", text::node(id)), MIN_SIZE);
+        items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::Soft)));
+        let frame = Rect::new(170.0, y + 8.0, 118.0, 28.0);
+        let condition = Condition::from(server.machine.view.status);
+        items.push(factory::plate(&format!("answer-{}", id.0), frame, condition));
+    }
+    items
+}
+
+impl<'s> Set<'s> {
+    fn is_replicated(&self) -> bool {
+        self.raft.replication == Replication::Raft
+    }
+
+    fn is_down(&self, id: NodeId) -> bool {
+        self.shot.status(id) == Status::Down
+    }
+
+    fn servers(&self) -> impl Iterator<Item = (NodeId, &'s Server)> + use<'s> {
+        let world = self.shot.world;
+        self.raft.servers().filter_map(move |id| Some((id, world.node(id).server()?)))
+    }
+
+    /// Returns the nodes that have not crashed and consider themselves leaders.
+    fn leaders(&self) -> impl Iterator<Item = (NodeId, &'s Server)> {
+        self.servers().filter(|(id, server)| server.lead().is_some() && !self.is_down(*id))
+    }
+
+    /// Returns the log of a node. A crashed node has only the one on its disk.
+    fn log(&self, id: NodeId, server: &'s Server) -> &'s Log {
+        if self.is_down(id) { &server.disk.log } else { &server.log }
+    }
+
+    /// Returns whether a node is running and takes part.
+    fn works(&self, id: NodeId) -> bool {
+        let server = self.shot.world.node(id).server();
+        self.shot.status(id) == Status::Up && server.is_some_and(|it| it.role != Role::Halted)
+    }
+
+    /// Returns whether `id` is connected to a working majority of `voters`.
+    fn reaches_majority(&self, id: NodeId, voters: Voters) -> bool {
+        let is_reached = |it: &NodeId| self.works(*it) && (*it == id || !self.shot.is_cut(id, *it));
+        voters.iter().filter(is_reached).count() >= voters.majority()
+    }
+
+    fn verdict(&self) -> (String, Color) {
+        let (all, majority) = (self.voters.count(), self.voters.majority());
+        if !self.voters.iter().any(|id| self.works(id) && self.reaches_majority(id, self.voters)) {
+            return ("No majority: cannot commit".to_string(), Color::Bad);
+        }
+        let failures = many((all - majority) as u64, "failure");
+        (format!("Majority: {majority} of {all}, tolerates {failures}"), Color::Answer)
+    }
+
+    fn summary(&self) -> String {
+        let mut summary = format!("The machine is {}.", self.plant.condition().word());
+        for (id, server) in self.servers() {
+            let (role, _) = node::role(self, id, server);
+            let log = self.log(id, server);
+            summary += &format!(" {}: {role}", text::node(id));
+            if self.is_replicated() {
+                summary += &format!(", term {}", node::term(self, id, server));
+            }
+            summary += &format!(", {}.", text::entries(log.last().index as usize));
+        }
+        if self.is_replicated() {
+            let committed = self.shot.world.history().committed().len();
+            summary += &format!(" Committed: {}.", text::entries(committed));
+        }
+        summary
+    }
+}

@@ -1,0 +1,181 @@
+//! The connections: tracks that are in use, cuts, and the crack of a partition.
+
+use super::tally::Count;
+use super::{GROUND, Set, listeners};
+use crate::draw::{Color, Item, Point, Rect, Scene, Shape, Sign, Track, things};
+use crate::patterns::kit::words::many;
+use crate::patterns::state_machine_replication::state::Role;
+use crate::sim::NodeId;
+
+/// A line across the ring that separates the two sides of a partition.
+pub(super) struct Crack {
+    ends: [Point; 2],
+}
+
+impl Crack {
+    /// Returns the crack, if the cuts between the nodes are exactly those that one line makes.
+    pub fn of(set: &Set<'_>) -> Option<Crack> {
+        let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
+        let is_far = |id: NodeId| id.0 > 0 && set.shot.is_cut(NodeId(0), id);
+        let is_split = raft
+            .servers()
+            .all(|a| raft.others(a).all(|b| world.reaches(a, b) == (is_far(a) == is_far(b))));
+        let gaps = raft.servers().filter_map(|id| {
+            let next = NodeId((id.0 + 1) % raft.nodes);
+            (is_far(id) != is_far(next)).then(|| nodes[id.index()].toward(nodes[next.index()], 0.5))
+        });
+        let ends: [Point; 2] = gaps.collect::<Vec<_>>().try_into().ok()?;
+        (is_split && raft.nodes > 2).then_some(Crack { ends })
+    }
+
+    fn is_left(&self, point: Point) -> bool {
+        let [a, b] = self.ends;
+        (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
+    }
+
+    /// Returns the share of a track's length at which it meets the crack.
+    pub fn crossing(&self, track: &Track) -> Option<f64> {
+        let side = self.is_left(track.at(0.0));
+        let mut shares = (1..=48).map(|step| f64::from(step) / 48.0);
+        shares.find(|share| self.is_left(track.at(*share)) != side)
+    }
+
+    fn item(&self, set: &Set<'_>) -> Item {
+        let ([a, b], ring) = (self.ends, set.layout.ring);
+        let reach = 2.6 * set.layout.radius;
+        let outward = |end: Point| {
+            let far = end.toward(ring.center(), -reach / end.distance(ring.center()).max(1.0));
+            let floor = if set.layout.is_narrow() { 182.0 } else { ring.bottom() + 50.0 };
+            let right = (ring.right() + 36.0).min(set.layout.room.area().right() - 4.0);
+            Point::new(far.x.clamp(ring.x - 36.0, right), far.y.clamp(4.0, floor))
+        };
+        let mut points = vec![outward(a)];
+        for (from, to) in [(outward(a), a), (a, b), (b, outward(b))] {
+            let length = from.distance(to).max(1.0);
+            let steps = (length / 24.0) as u32 + 1;
+            for step in 1..steps {
+                let jag = [5.0, -4.0, 2.0, -6.0][step as usize % 4] / length;
+                let point = from.toward(to, f64::from(step) / f64::from(steps));
+                points.push(point.offset((to.y - from.y) * jag, (from.x - to.x) * jag));
+            }
+            points.push(to);
+        }
+        Item::new("crack", ring).shape(Shape::line(&points).stroke(Color::Bad, 3.0)).backdrop()
+    }
+
+    /// Labels each side in the nearest free corner of the ring.
+    fn add_labels(&self, set: &Set<'_>, scene: &mut Scene) {
+        let (ring, floor) = (set.layout.ring, set.layout.room.area().bottom() - 16.0);
+        let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
+        let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
+        for side in [true, false] {
+            let is_here = |id: &NodeId| self.is_left(set.layout.nodes[id.index()]) == side;
+            let count = set.voters.iter().filter(is_here).count();
+            let (name, color) = match 2 * count {
+                _ if count >= set.voters.majority() => ("majority", Color::Answer),
+                double if double == set.voters.count() => ("half", Color::Warn),
+                _ => ("minority", Color::Warn),
+            };
+            let is_partial = set.voters.count() < set.layout.nodes.len();
+            let words = format!(
+                "{name}: {}",
+                many(count as u64, if is_partial { "voter" } else { "node" })
+            );
+            let chip = |at: Point| things::chip(&format!("side-{side}"), at, &words, color, None);
+            let is_free = |chip: &Item| {
+                let mut solid = scene.items.iter().filter(|it| !it.is_backdrop);
+                !solid.any(|it| it.bounds.overlaps(chip.bounds))
+            };
+            let places = corners.into_iter().map(|(x, y)| Point::new(x, y));
+            let found = places.filter(|at| self.is_left(*at) == side).map(chip).find(is_free);
+            scene.items.extend(found);
+        }
+    }
+}
+
+pub(super) fn add_tracks(
+    set: &Set<'_>,
+    counts: &[Count],
+    crack: Option<&Crack>,
+    scene: &mut Scene,
+) {
+    for (a, b) in pairs(set, crack) {
+        let (key, track) = (format!("{}-{}", a.0, b.0), set.layout.track(a, b));
+        let is_confirmed = counts.iter().filter(|count| count.is_current).any(|count| {
+            [(a, b), (b, a)]
+                .iter()
+                .any(|(from, to)| count.leader == *to && count.stored.contains(from))
+        });
+        if set.shot.is_cut(a, b) {
+            let crossing =
+                crack.filter(|_| b.0 < set.raft.nodes).and_then(|it| it.crossing(&track));
+            match crossing.map(|share| track.at(share)) {
+                Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
+                    Shape::circle(at, 8.0).solid(GROUND),
+                    Sign::Cross.shape(at, Color::Bad, 0.9),
+                ])),
+                None => scene.add_cut(&key, &track),
+            }
+        } else if is_confirmed {
+            let at = track.at(0.5);
+            let badge = Rect::around(at, 20.0, 20.0);
+            scene.add(track.used(format!("stored-{key}"), Color::Answer).shapes([
+                Shape::rect(badge, 10.0).solid(Color::Answer),
+                Sign::Check.shape(at, Color::On, 0.8),
+            ]));
+        } else {
+            scene.add(track.idle(format!("track-{key}")));
+        }
+    }
+    if let Some(crack) = crack {
+        // The crosses on the tracks lie on top of it.
+        scene.items.insert(0, crack.item(set));
+        if !set.layout.is_narrow() {
+            crack.add_labels(set, scene);
+        }
+    }
+}
+
+/// Returns the connections to draw, each with the lower id first.
+fn pairs(set: &Set<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
+    let (raft, mut pairs) = (set.raft, Vec::new());
+    for (id, server) in set.servers() {
+        match &server.role {
+            _ if set.is_down(id) => {}
+            Role::Leader(lead) => pairs.extend(lead.peers.keys().map(|peer| (id, *peer))),
+            Role::Candidate(_) | Role::PreCandidate(_) => {
+                pairs.extend(raft.electors(server, id).map(|voter| (id, voter)));
+            }
+            Role::Follower(_) | Role::Halted => {}
+        }
+        let is_cut = |other: &NodeId| crack.is_none() && set.shot.is_cut(id, *other);
+        pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
+    }
+    let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
+    for id in clients {
+        let Some(client) = set.shot.world.node(id).client() else { continue };
+        let has_asked = set.plant.asked[id.index()].is_some();
+        if !set.is_replicated() {
+            let is_wired = id != raft.operators() || has_asked;
+            pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));
+        } else if has_asked || (set.shot.is_cut(client.leader, id) && crack.is_none()) {
+            pairs.push((client.leader, id));
+        }
+    }
+    let stream = raft.stream();
+    if listeners::is_shown(set, stream) {
+        let cut_off = set.leaders().filter(|(id, _)| set.shot.is_cut(*id, stream));
+        pairs.extend(cut_off.map(|(id, _)| (id, stream)));
+        for id in [raft.database(), raft.operators()] {
+            let is_drawn = !set.layout.is_narrow() || set.shot.is_cut(stream, id);
+            pairs.extend((is_drawn && listeners::is_shown(set, id)).then_some((stream, id)));
+        }
+    }
+    let mut unique = Vec::new();
+    for pair in pairs.into_iter().map(|(a, b)| (a.min(b), a.max(b))) {
+        if !unique.contains(&pair) {
+            unique.push(pair);
+        }
+    }
+    unique
+}

@@ -1,0 +1,176 @@
+//! A node: its letter, term and role, its election timer, its votes and its lease.
+
+use super::layout::SMALL;
+use super::plant::Condition;
+use super::{GROUND, Set, TIMER, tally, term_color};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use crate::patterns::state_machine_replication::lease::lasts;
+use crate::patterns::state_machine_replication::state::{Health, Role, Server};
+use crate::patterns::state_machine_replication::text::letter;
+use crate::patterns::state_machine_replication::voters::{Seat, Voters};
+use crate::sim::NodeId;
+use crate::sim::time::TRUE_RATE_PPM;
+
+pub(super) const CROWN: &str = "M-11 7l-2-13 7 5 6-8 6 8 7-5-2 13z";
+const FOLLOWER: &str = "follower";
+
+/// Returns the word under a node, and its color.
+pub(super) fn role(set: &Set<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
+    if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
+        return (word, color);
+    }
+    let condition = Condition::from(server.machine.view.status);
+    match &server.role {
+        Role::Halted => ("log lost", Color::Bad),
+        _ if !set.is_replicated() => (condition.word(), condition.color()),
+        Role::Leader(_) => ("leader", Color::Ink),
+        Role::Candidate(_) => ("candidate", Color::Ink),
+        Role::PreCandidate(_) if set.voters.has(id) => ("timed out", Color::Warn),
+        Role::PreCandidate(_) | Role::Follower(_) => match set.raft.seat(set.shot.world, id) {
+            Seat::Votes => (FOLLOWER, Color::Soft),
+            Seat::Copies => ("joining", Color::Request),
+            Seat::StandsBy => ("standby", Color::Soft),
+            Seat::Removed => ("removed", Color::Warn),
+        },
+    }
+}
+
+/// Returns the term of a node. A crashed node has only the one on its disk.
+pub(super) fn term(set: &Set<'_>, id: NodeId, server: &Server) -> u32 {
+    if set.is_down(id) { server.disk.term } else { server.term }
+}
+
+pub(super) fn node(set: &Set<'_>, id: NodeId, server: &Server) -> Item {
+    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
+    let (term, outage) = (term(set, id, server), things::outage(set.shot.status(id)));
+    let color = outage.map_or(term_color(term), |(_, color, _)| color);
+    let leads = server.lead().is_some() && !set.is_down(id);
+    let mut disc = Shape::circle(center, radius).stroke(color, if leads { 3.5 } else { 1.8 });
+    if leads || outage.is_some() {
+        disc = disc.fill(color.tint());
+    }
+    if outage.is_some() || !set.voters.has(id) {
+        disc = disc.dash(Dash::Dashed);
+    }
+    let has_term = radius > SMALL && term > 0;
+    let name = center.offset(0.0, if has_term { -10.0 } else { 0.0 });
+    let name = Shape::label(name, letter(id), 11.0 + 0.3 * radius);
+    let frame = Rect::around(center, 2.0 * radius + 12.0, 2.0 * radius + 12.0);
+    let mut item = Item::new(format!("node-{}", letter(id)), frame).node(id);
+    item = item.shapes([disc, name.fill(if outage.is_some() { color } else { Color::Ink })]);
+    if has_term {
+        let wordings = [format!("term {term}"), term.to_string()];
+        let words = text::first_fitting(&wordings, MIN_SIZE, 2.0 * radius + 4.0);
+        let label = Shape::label(center.offset(0.0, radius / 4.0), words, MIN_SIZE).fill(color);
+        item = item.child(Item::of_text(format!("term-{term}"), label));
+    }
+    let corner = |side: f64| center.offset(side * 0.85 * radius, -0.75 * radius);
+    let marked = |key: &str, shape: Shape| Item::new(key, frame).shape(shape).backdrop();
+    let is_damaged = server.disk.health == Health::Damaged;
+    let size = 0.6 + radius / 40.0;
+    let disk = Sign::Disk.shape(corner(-1.0), Color::Bad, 1.0).fill(Color::Bad.tint());
+    item = item
+        .children(ring(set, id, server).map(|(key, arc)| marked(key, arc)))
+        .children(crown(set, id, server))
+        .children(outage.map(|(word, _, sign)| marked(word, sign.shape(corner(1.0), color, size))))
+        .children(is_damaged.then(|| marked("damaged", disk)))
+        .children(label(set, id, server))
+        .children(second_line(set, id, server));
+    item.bounds = item.children.iter().fold(frame, |all, child| all.union(child.bounds));
+    item
+}
+
+/// Returns what remains of a node's election timeout, or of a leader's lease.
+fn ring(set: &Set<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
+    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
+    let arc = |left: f64, color: Color| {
+        let width = if radius > SMALL { 4.0 } else { 3.0 };
+        Shape::arc(center, radius + width + 1.0, (0.0, 360.0 * left)).stroke(color, width)
+    };
+    match server.role {
+        _ if set.is_down(id) || !set.is_replicated() => None,
+        Role::Halted => None,
+        Role::Leader(_) => {
+            let whole = lasts(set.raft.election, set.raft.drift).as_ms();
+            let left = tally::lease_left(set, id, server)?.as_ms() / whole;
+            Some(("lease", arc(left.min(1.0), Color::Answer)))
+        }
+        Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
+            let left = set.shot.trace.wait(id, set.shot.event)?.left(set.shot.now());
+            Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
+        }
+    }
+}
+
+fn crown(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
+    let scale = 0.25 + radius / 26.0;
+    let at = center.offset(0.0, -radius - 5.0 * scale);
+    let outline = Shape::path(at, CROWN).scaled(scale);
+    let shape = match server.role {
+        _ if set.is_down(id) => return None,
+        Role::Leader(_) => outline.fill(Color::GOLD),
+        Role::Candidate(_) => {
+            outline.fill(Color::Panel).stroke(Color::Warn, 1.3).dash(Dash::Dashed)
+        }
+        Role::Follower(_) | Role::PreCandidate(_) | Role::Halted => return None,
+    };
+    Some(Item::new("crown", Rect::around(at, 26.0 * scale, 18.0 * scale)).shape(shape).backdrop())
+}
+
+/// Returns the role on a plate that hides the tracks behind it.
+fn label(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    let (word, color) = role(set, id, server);
+    if word == FOLLOWER && set.layout.is_narrow() {
+        return None;
+    }
+    let center = set.layout.nodes[id.index()].offset(0.0, set.layout.radius + 16.0);
+    let size = if set.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
+    let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
+    let words = if color == Color::Soft {
+        Shape::text(center.offset(0.0, 0.36 * size), word, size).anchor(Anchor::Middle)
+    } else {
+        Shape::label(center, word, size)
+    };
+    let plate = Shape::rect(frame, 6.0).solid(GROUND);
+    Some(Item::new(format!("role-{word}"), frame).shapes([plate, words.fill(color)]))
+}
+
+/// Returns the votes of a candidate or a new leader, or else the rate of a clock that drifts.
+fn second_line(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    if !set.layout.has_pips || set.is_down(id) {
+        return None;
+    }
+    let center = set.layout.nodes[id.index()].offset(0.0, set.layout.radius + 32.5);
+    if let Some(votes) = tally::votes(set, server) {
+        return Some(pips(center, votes, set.raft.voters(server)));
+    }
+    let rate = set.shot.world.slot(id).clock.rate_ppm();
+    let words = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
+    (rate != TRUE_RATE_PPM).then(|| Item::of_text("clock", words.fill(Color::Warn)))
+}
+
+/// Returns one pip for each voter, with a bar after the majority.
+fn pips(center: Point, votes: usize, voters: Voters) -> Item {
+    let (count, majority) = (voters.count(), voters.majority());
+    let frame = Rect::around(center, 14.0 * count as f64 + 8.0, 15.0);
+    let pip = |at: usize| {
+        let x = 7.0 + 14.0 * at as f64 + if at < majority { 0.0 } else { 8.0 };
+        let edge = if at < majority { Color::Answer } else { Color::Soft };
+        let fill = if at < votes { Color::Answer } else { Color::Panel };
+        Shape::circle(frame.at(x, 7.5), 5.2).fill(fill).stroke(edge, 1.3)
+    };
+    let bar = Shape::path(frame.at(14.0 * majority as f64 + 4.0, 0.0), "M0 0v15");
+    Item::new("votes", frame).shapes((0..count).map(pip)).shape(bar)
+}
+
+/// Returns the label that explains the ring of the lowest node.
+pub(super) fn timer_label(set: &Set<'_>) -> Option<Item> {
+    let lowest = set.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
+    let center = lowest.filter(|_| set.shot.has_cue(TIMER))?;
+    let start = center.polar(set.layout.radius + 8.0, 110.0);
+    let words = Shape::text(start.offset(24.0, 19.0), "election timer", MIN_SIZE).bold();
+    let line = Shape::path(start, "M0 0l14 14h6").stroke(Color::Soft, 1.2);
+    Some(Item::of_text("timer-label", words.fill(Color::Soft)).shape(line))
+}

@@ -1,0 +1,134 @@
+//! The physical machine, which the engine does not model, and what its clients have experienced.
+//!
+//! A request takes effect on the machine when the first node applies it. The machine overheats
+//! from the moment a sensor sends an alert until then.
+
+use crate::draw::Color;
+use crate::lesson::Shot;
+use crate::patterns::state_machine_replication::Raft;
+use crate::patterns::state_machine_replication::machine::{Ask, Status, Turn, View};
+use crate::patterns::state_machine_replication::message::{Item, Note};
+use crate::sim::Time;
+
+/// The visible state of the machine, or of a node's copy of it.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    Running,
+    Slowed,
+    Overheating,
+    ShutDown,
+}
+
+impl From<Status> for Condition {
+    fn from(status: Status) -> Condition {
+        match status {
+            Status::Running => Condition::Running,
+            Status::Slowed => Condition::Slowed,
+            Status::ShutDown => Condition::ShutDown,
+        }
+    }
+}
+
+impl Condition {
+    pub fn word(self) -> &'static str {
+        match self {
+            Condition::Running => "running",
+            Condition::Slowed => "slowed",
+            Condition::Overheating => "overheating",
+            Condition::ShutDown => "shut down",
+        }
+    }
+
+    pub fn color(self) -> Color {
+        match self {
+            Condition::Running => Color::Answer,
+            Condition::Slowed => Color::Warn,
+            Condition::Overheating => Color::Bad,
+            Condition::ShutDown => Color::Ink,
+        }
+    }
+}
+
+/// The operator's latest news.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum News {
+    /// An event of the stream.
+    Told(Item),
+    /// A reply to a read, with a state that the machine did not have while the read was open.
+    Stale(Status),
+    /// Two replies to one request that name different states.
+    Contradiction(Status, Status),
+    /// A reply.
+    Reply(Status),
+}
+
+pub(super) struct Plant {
+    view: View,
+    is_hot: bool,
+    /// The angle of the large gear, in degrees.
+    pub angle: f64,
+    /// The last request of each node, by its id.
+    pub asked: Vec<Option<Ask>>,
+    pub news: Option<News>,
+}
+
+impl Plant {
+    pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> Plant {
+        let (cast, operator) = (shot.world.slots().len(), raft.operators());
+        let (view, asked) = (View::default(), vec![None; cast]);
+        let mut plant = Plant { view, is_hot: false, angle: 0.0, asked, news: None };
+        let (mut applied, mut since) = (vec![0; cast], Time(0));
+        // The states that the machine has had since the operator's last request.
+        let mut had = [false; 3];
+        for (event, who, note) in shot.notes() {
+            match note {
+                Note::Asked { ask, .. } => {
+                    plant.asked[who.index()] = Some(*ask);
+                    plant.is_hot |= *ask == Ask::Alert;
+                    if *who == operator {
+                        (had, plant.news) = ([false; 3], None);
+                        had[plant.view.status as usize] = true;
+                    }
+                }
+                Note::Applied { request, turn: Turn::First, .. }
+                    if request.sequence > applied[request.client.index()] =>
+                {
+                    applied[request.client.index()] = request.sequence;
+                    let time = shot.trace.record(*event).time;
+                    plant.turn(time.since(std::mem::replace(&mut since, time)).as_ms());
+                    plant.view = plant.view.after(request.ask);
+                    plant.is_hot &= request.ask != Ask::Alert;
+                    had[plant.view.status as usize] = true;
+                }
+                Note::Answered { ask, view: View { status, .. }, .. } if *who == operator => {
+                    let is_stale = *ask == Ask::Read && !had[*status as usize];
+                    plant.news = Some(if is_stale { News::Stale } else { News::Reply }(*status));
+                }
+                Note::Contradicted { first, view, .. }
+                    if *who == operator && first.status != view.status =>
+                {
+                    plant.news = Some(News::Contradiction(first.status, view.status));
+                }
+                Note::Took { item, .. } if *who == operator => plant.news = Some(News::Told(*item)),
+                _ => {}
+            }
+        }
+        plant.turn(shot.now().since(since).as_ms());
+        plant
+    }
+
+    pub fn condition(&self) -> Condition {
+        match self.view.status {
+            Status::Running | Status::Slowed if self.is_hot => Condition::Overheating,
+            status => status.into(),
+        }
+    }
+
+    fn turn(&mut self, ms: f64) {
+        self.angle += match self.view.status {
+            Status::Running => ms,
+            Status::Slowed => ms / 4.0,
+            Status::ShutDown => 0.0,
+        };
+    }
+}

@@ -1,0 +1,228 @@
+//! One row of the log table: a node's entries, its snapshot, and its copy of the machine.
+
+use super::node::CROWN;
+use super::plant::Condition;
+use super::tally::Count;
+use super::{OVERWRITTEN, Set, factory, term_color};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use crate::patterns::state_machine_replication::log::{Entry, Log, What};
+use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::state::{Role, Server};
+use crate::patterns::state_machine_replication::text::{letter, letters, names};
+use crate::sim::NodeId;
+use std::ops::Range;
+
+/// The least width of a column that shows only a term.
+const DENSE: f64 = 22.0;
+
+/// The indexes that the table shows: the last ones of the longest log.
+pub(super) struct Window {
+    pub first: u32,
+    pub columns: u32,
+    /// The width of a column.
+    pub cell: f64,
+    /// Whether tiles show only their term, as in the Raft paper, so that a conflict far from the
+    /// end stays in view.
+    pub is_dense: bool,
+    left: f64,
+}
+
+impl Window {
+    pub fn of(set: &Set<'_>) -> Window {
+        let grid = &set.layout.grid;
+        let logs: Vec<&Log> = set.servers().map(|(id, server)| set.log(id, server)).collect();
+        let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
+        let hidden = longest.saturating_sub(grid.columns);
+        let conflict = |a: &Log, b: &Log| {
+            let index = hidden.min(a.last().index).min(b.last().index);
+            a.term(index).zip(b.term(index)).is_some_and(|(a, b)| a != b)
+        };
+        let is_dense = logs.iter().any(|a| logs.iter().any(|b| conflict(a, b)));
+        let columns = if is_dense { (grid.cells.width / DENSE) as u32 } else { grid.columns };
+        let (first, cell) =
+            (longest.saturating_sub(columns) + 1, grid.cells.width / f64::from(columns));
+        Window { first, columns, cell, is_dense, left: grid.cells.x }
+    }
+
+    pub fn indexes(&self) -> Range<u32> {
+        self.first..self.first + self.columns
+    }
+
+    /// Returns the right edge of the column of this index.
+    pub fn edge(&self, index: u32) -> f64 {
+        self.left + (f64::from(index + 1) - f64::from(self.first)) * self.cell
+    }
+}
+
+/// How far an entry has come.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Standing {
+    Open,
+    Committed,
+    Removed,
+}
+
+/// Returns the row of a node. `removed` has the entries that it has just removed, from an index on.
+pub(super) fn row(
+    set: &Set<'_>,
+    window: &Window,
+    (id, server): (NodeId, &Server),
+    removed: Option<(u32, &[Entry])>,
+    counts: &[Count],
+) -> Item {
+    let grid = &set.layout.grid;
+    let y = grid.cells.y + f64::from(id.0) * grid.pitch;
+    let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.pitch);
+    let (is_down, middle) = (set.is_down(id), frame.center().y);
+    let name = Shape::label(Point::new(grid.cells.x - 9.0, middle), letter(id), 15.0);
+    let mut row = Item::new(format!("row-{}", letter(id)), frame).part_of(id);
+    row = row.shape(name.fill(if is_down { Color::Bad } else { Color::Ink }));
+    if server.lead().is_some() && !is_down {
+        let at = Point::new((frame.x + grid.cells.x - 15.0) / 2.0, middle);
+        let crown = Shape::path(at, CROWN).scaled(0.62).fill(Color::GOLD).stroke(Color::Ink, 1.1);
+        row = row.child(Item::new("crown", frame).shape(crown).backdrop());
+    }
+    let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
+    let struck = removed.filter(|_| set.shot.has_cue(OVERWRITTEN));
+    let tiles = tiles(set, window, cells, (id, server), struck);
+    let opacity = if is_down { 0.5 } else { 1.0 };
+    row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
+    let checked = counts.iter().filter(|it| it.is_current && it.stored.contains(&id));
+    for count in checked.filter(|it| window.indexes().contains(&it.index)) {
+        let radius = (grid.pitch / 6.4).max(4.5);
+        let at = Point::new(window.edge(count.index) - 4.0, y + 2.5);
+        let check =
+            Item::new(format!("stored-{}-{}", count.leader.0, count.index), frame).shapes([
+                Shape::circle(at, radius).fill(Color::Answer).stroke(Color::Panel, 1.0),
+                Sign::Check.shape(at, Color::On, radius / 12.0),
+            ]);
+        row = row.child(check.backdrop());
+    }
+    let rest = Rect { x: cells.right(), width: frame.right() - cells.right(), ..frame };
+    row.child(state(set, rest, (id, server)))
+}
+
+fn tiles(
+    set: &Set<'_>,
+    window: &Window,
+    cells: Rect,
+    (id, server): (NodeId, &Server),
+    struck: Option<(u32, &[Entry])>,
+) -> Vec<Item> {
+    let (log, committed) = (set.log(id, server), set.shot.world.history().committed());
+    let span = |from: u32, to: u32| Rect {
+        x: window.edge(from - 1),
+        width: window.edge(to) - window.edge(from - 1),
+        ..cells
+    };
+    let (base, last) = (log.base().index, log.last().index);
+    if last < window.first {
+        let wordings = match last {
+            _ if server.role == Role::Halted => ["log is unreadable".into(), "unreadable".into()],
+            0 if !set.is_replicated() => ["nothing".to_string(), String::new()],
+            0 if window.first == 1 => return Vec::new(),
+            0 => ["log is empty".to_string(), String::new()],
+            _ => [format!("ends at entry {last}"), format!("ends at {last}")],
+        };
+        return vec![remark(cells, &wordings, Color::Soft)];
+    }
+    let mut tiles = Vec::new();
+    if base >= window.first {
+        tiles.push(snapshot(span(window.first, base), base));
+    }
+    for index in window.indexes() {
+        let (entry, standing) = match struck.filter(|(from, _)| index >= *from) {
+            Some((from, entries)) => (entries.get((index - from) as usize), Standing::Removed),
+            None if !set.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
+                (log.get(index), Standing::Committed)
+            }
+            None => (log.get(index), Standing::Open),
+        };
+        let Some(entry) = entry else { continue };
+        let key = format!("entry-{index}-{}", entry.term);
+        tiles.push(tile(key, span(index, index), entry, standing));
+    }
+    if let Some((from, entries)) = struck {
+        let (next, end) = (from + entries.len() as u32, window.indexes().end - 1);
+        let wordings = ["overwritten".to_string(), String::new()];
+        let is_visible = window.indexes().contains(&next);
+        tiles.extend(is_visible.then(|| remark(span(next, end), &wordings, Color::Bad)));
+    }
+    tiles
+}
+
+fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
+    let words = text::first_fitting(wordings, MIN_SIZE, frame.width - 8.0);
+    let words = Shape::label(frame.at(6.0, frame.height / 2.0), words, MIN_SIZE);
+    let words = words.anchor(Anchor::Start).fill(color);
+    Item::new("remark", frame)
+        .shapes([Shape::rect(frame.grown(-1.0), 0.0).solid(Color::Panel), words])
+}
+
+fn inner(cell: Rect) -> Rect {
+    let margin = if cell.height > 30.0 { 2.5 } else { 1.2 };
+    cell.part(2.0, margin, cell.width - 4.0, cell.height - 2.0 * margin)
+}
+
+fn snapshot(frame: Rect, last: u32) -> Item {
+    let long = format!("snapshot up to {last}");
+    let wordings = [long.as_str(), "snapshot", "saved", ""];
+    let words = text::first_fitting(&wordings, MIN_SIZE, frame.width - 6.0);
+    Item::new("snapshot", frame).shapes([
+        Shape::rect(inner(frame), 5.0).fill(Color::METAL).stroke(Color::Ink, 1.3),
+        Shape::label(frame.center(), words, MIN_SIZE),
+    ])
+}
+
+/// Returns an entry in the color of its term. It is dashed until it is committed.
+fn tile(key: String, cell: Rect, entry: &Entry, standing: Standing) -> Item {
+    let color = if standing == Standing::Removed { Color::Bad } else { term_color(entry.term) };
+    let outline = Shape::rect(inner(cell), 5.0).stroke(color, 1.3);
+    let outline = match standing {
+        Standing::Open => outline.dash(Dash::Dashed),
+        Standing::Committed if entry.term == 0 => outline.fill(Color::WALL),
+        Standing::Committed => outline.fill(color.tint()),
+        Standing::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
+    };
+    let is_dense = cell.width < 2.0 * DENSE;
+    let name = if is_dense { entry.term.to_string() } else { names::entry(entry) };
+    // A reading that is too long loses its space, and then its unit.
+    let tight = name.replace(' ', "");
+    let wordings = [name.as_str(), &tight, name.split(' ').next().unwrap_or_default(), ""];
+    let room = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
+    let first = text::first_fitting(&wordings, MIN_SIZE, room);
+    let second = match entry.what {
+        _ if is_dense || cell.height < 32.0 || entry.term == 0 => String::new(),
+        What::Voters(voters) => letters(voters).replace(' ', ""),
+        What::Noop | What::Apply(_) => format!("term {}", entry.term),
+    };
+    let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;
+    let line = |words: &str, shift: f64| {
+        let at = cell.center().offset(0.0, 4.8 + shift);
+        Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+    };
+    let first = line(first, if has_second { -7.0 } else { 0.0 });
+    let is_alert = matches!(entry.what, What::Apply(request) if request.ask == Ask::Alert);
+    let stroke = [cell.at(5.0, cell.height - 5.0), cell.at(cell.width - 5.0, 5.0)];
+    Item::new(key, cell)
+        .shapes([outline, if is_alert { first.bold() } else { first }])
+        .shapes(has_second.then(|| line(&second, 6.6)))
+        .shapes((standing == Standing::Removed).then(|| Shape::line(&stroke).stroke(color, 1.6)))
+}
+
+/// Returns the state of the node's own copy of the machine.
+fn state(set: &Set<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
+    let at = if set.is_replicated() { frame.center() } else { frame.at(30.0, frame.height / 2.0) };
+    let scale = (frame.height / 24.0).min(1.1);
+    let condition = Condition::from(server.machine.view.status);
+    let (word, color, shapes) = if set.is_down(id) {
+        ("crashed", Color::Bad, vec![Sign::Bolt.shape(at, Color::Bad, 0.9 * scale)])
+    } else if server.role == Role::Halted {
+        ("unknown", Color::Bad, vec![Sign::Cross.shape(at, Color::Bad, scale)])
+    } else {
+        (condition.word(), condition.color(), factory::sign(condition, at, scale).to_vec())
+    };
+    let words = Shape::label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
+    Item::new(word, frame).shapes(shapes).shapes((!set.is_replicated()).then_some(words))
+}

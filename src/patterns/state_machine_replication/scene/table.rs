@@ -1,0 +1,157 @@
+//! The table of all logs, with the commit line and the counts below it.
+
+use super::plant::News;
+use super::row::{self, Window};
+use super::tally::{self, Count, Line};
+use super::{GROUND, OVERWRITTEN, Set};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
+
+pub(super) fn table(set: &Set<'_>, counts: &[Count]) -> Item {
+    let (frame, window) = (set.layout.grid.frame, Window::of(set));
+    let title = match (set.is_replicated(), window.is_dense) {
+        _ if set.layout.is_narrow() => "",
+        (false, _) => "What each node has heard",
+        (true, false) => "Logs",
+        (true, true) => "Log terms",
+    };
+    let is_contradicted = matches!(set.plant.news, Some(News::Contradiction(..)));
+    let border = if is_contradicted { Color::Bad } else { Color::Edge };
+    let mut table = things::inset("logs", frame, title, border);
+    table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));
+    if set.is_replicated() {
+        table = table.child(slots(set, &window)).children(column(set, &window, counts));
+    }
+    table = table.children(headings(set, &window));
+    let removed = tally::removed(set);
+    let rows = set.servers().map(|(id, server)| {
+        let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
+        row::row(set, &window, (id, server), removed, counts)
+    });
+    table = table.children(rows);
+    if !set.is_replicated() {
+        return table;
+    }
+    table.children(commit_line(set, &window, title)).children(footer(set, counts))
+}
+
+/// Returns the tint behind the entry that a leader is counting.
+fn column(set: &Set<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
+    let count = counts.iter().find(|it| it.is_current && window.indexes().contains(&it.index))?;
+    let cells = set.layout.grid.cells;
+    let x = window.edge(count.index - 1);
+    let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
+    let color = if count.is_committed { Color::Answer } else { Color::Warn };
+    let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).solid(color));
+    Some(Item { opacity: 0.17, ..tint.backdrop() })
+}
+
+/// Returns the empty places of all logs as one shape.
+fn slots(set: &Set<'_>, window: &Window) -> Item {
+    let grid = &set.layout.grid;
+    let (width, height) = (window.cell as i32 - 10, grid.pitch as i32 - 10);
+    let mut d = String::new();
+    for row in 0..set.raft.nodes {
+        let y = (f64::from(row) * grid.pitch) as i32 + 5;
+        for column in 0..window.columns {
+            let x = (f64::from(column) * window.cell) as i32 + 5;
+            d += &format!("M{x} {y}h{width}v{height}h-{width}z");
+        }
+    }
+    let shape = Shape::path(grid.cells.at(0.0, 0.0), d).fill(GROUND).stroke(GROUND, 5.0);
+    Item::new("slots", grid.cells).shape(shape).backdrop()
+}
+
+fn headings(set: &Set<'_>, window: &Window) -> Vec<Item> {
+    let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
+    let heading = |words: String, x: f64| {
+        let text = Shape::text(Point::new(x, cells.y - 4.0), words.clone(), MIN_SIZE);
+        Item::of_text(format!("heading-{words}"), text.anchor(Anchor::Middle).fill(Color::Soft))
+    };
+    let state = heading("State".to_string(), (cells.right() + frame.right()) / 2.0);
+    if !set.is_replicated() {
+        return vec![state, heading("Inputs".to_string(), cells.x + 24.0)];
+    }
+    let mut headings = vec![state];
+    if !(window.is_dense && set.layout.is_narrow()) {
+        headings.push(heading("Index".to_string(), (frame.x + cells.x) / 2.0 + 4.0));
+    }
+    // Narrow columns have room for three digits only if most of them go without.
+    let is_crowded = window.is_dense && window.indexes().end > 100;
+    let labeled = window.indexes().filter(|index| !is_crowded || (index - window.first) % 3 == 1);
+    let middle = |index: u32| window.edge(index) - window.cell / 2.0;
+    headings.extend(labeled.map(|index| heading(index.to_string(), middle(index))));
+    headings
+}
+
+/// Returns the line after the last committed entry. It steps back around a conflicting entry.
+fn commit_line(set: &Set<'_>, window: &Window, title: &str) -> Option<Item> {
+    let (grid, committed) = (&set.layout.grid, set.shot.world.history().committed());
+    let last = (committed.len() as u32).min(window.indexes().end - 1);
+    if last == 0 || last + 1 < window.first {
+        return None;
+    }
+    let removed = tally::removed(set);
+    let mut item = Item::new("commit-line", grid.frame).backdrop();
+    let (mut previous, mut y) = (window.edge(last), grid.cells.y);
+    let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
+    let mut top = y - 14.0;
+    if !title.is_empty() {
+        let earliest = grid.frame.x + text::width(title, MIN_SIZE) + 96.0;
+        let end = (previous - 7.0).max(earliest);
+        top = if end < previous { grid.frame.y + 9.0 } else { top };
+        let label = Shape::text(Point::new(end, grid.frame.y + 22.0), "committed", MIN_SIZE);
+        item = item.shape(label.bold().anchor(Anchor::End));
+    }
+    item = item.shape(bar(Rect::new(previous, top, 0.0, y - top)));
+    for (id, server) in set.servers() {
+        let log = set.log(id, server);
+        let conflicts = |index: &u32| {
+            let is_struck = removed.iter().any(|it| it.0 == id && it.1 == *index);
+            let differs = log.get(*index).is_some_and(|it| *it != committed[*index as usize - 1]);
+            differs || (is_struck && set.shot.has_cue(OVERWRITTEN))
+        };
+        let x = window.edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
+        item = item.shapes([
+            bar(Rect::new(x.min(previous), y, (x - previous).abs(), 0.0)),
+            bar(Rect::new(x, y, 0.0, grid.pitch)),
+        ]);
+        (previous, y) = (x, y + grid.pitch);
+    }
+    Some(item)
+}
+
+/// Returns up to two counts. A phone has one line, which two leaders share.
+fn footer(set: &Set<'_>, counts: &[Count]) -> Vec<Item> {
+    let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
+    let (height, gap, margin) = match set.layout.room {
+        Room::Wide => (25.0, 4.0, 46.0),
+        Room::Presenting => (20.0, 2.5, 12.0),
+        Room::Narrow => (18.0, 1.5, 8.0),
+    };
+    let whole = frame.width - margin - 6.0;
+    let (shown, width, step) = match (set.layout.is_narrow(), counts.len()) {
+        (false, _) => (2, whole, Point::new(0.0, height + gap)),
+        (true, 2..) => (2, whole / 2.0, Point::new(whole / 2.0, 0.0)),
+        (true, _) => (1, whole, Point::default()),
+    };
+    let slot = |at: f64| {
+        Rect::new(frame.x + margin + at * step.x, cells.bottom() + gap + at * step.y, width, height)
+    };
+    let lines = tally::lines(set, counts).into_iter().take(shown);
+    lines.zip([0.0, 1.0]).map(|(line, at)| footer_line(&line, slot(at))).collect()
+}
+
+fn footer_line(line: &Line, slot: Rect) -> Item {
+    let pill = Rect { width: things::chip_width(&line.figure, Some(line.sign)), ..slot };
+    let wordings = [line.words[0].as_str(), line.words[1].as_str(), ""];
+    let words = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
+    let words = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), words, MIN_SIZE);
+    let figure = Shape::label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_SIZE);
+    Item::new(line.key.clone(), slot).shapes([
+        Shape::rect(pill, 7.0).tinted(line.color).stroke(line.color, 1.0),
+        line.sign.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
+        figure.fill(line.color).counting(),
+        words.anchor(Anchor::Start).fill(line.color),
+    ])
+}

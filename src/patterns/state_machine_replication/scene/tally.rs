@@ -1,0 +1,207 @@
+//! The counts under the logs: votes, copies of an entry, confirmations of a read, and leases.
+
+use super::Set;
+use crate::draw::{Color, Sign};
+use crate::patterns::kit::words::listed;
+use crate::patterns::state_machine_replication::log::Entry;
+use crate::patterns::state_machine_replication::message::Note;
+use crate::patterns::state_machine_replication::rules::Answer;
+use crate::patterns::state_machine_replication::state::{Role, Server};
+use crate::patterns::state_machine_replication::text::{self, letter, names};
+use crate::patterns::state_machine_replication::voters::Voters;
+use crate::sim::{NodeId, Span};
+
+/// A leader's count of the copies of one entry.
+pub(super) struct Count {
+    pub leader: NodeId,
+    pub index: u32,
+    /// The voters that the leader knows to have the entry on disk.
+    pub stored: Vec<NodeId>,
+    pub is_committed: bool,
+    /// Whether the entry is still open, or was committed by the current event.
+    pub is_current: bool,
+}
+
+/// One line under the logs.
+pub(super) struct Line {
+    pub key: String,
+    pub figure: String,
+    /// Its explanation, in a long and a short wording.
+    pub words: [String; 2],
+    pub color: Color,
+    pub sign: Sign,
+}
+
+fn line(key: &str, figure: String, words: [&str; 2], (color, sign): (Color, Sign)) -> Line {
+    Line { key: key.to_string(), figure, words: words.map(String::from), color, sign }
+}
+
+const GOOD: (Color, Sign) = (Color::Answer, Sign::Check);
+const OPEN: (Color, Sign) = (Color::Warn, Sign::Wait);
+const BAD: (Color, Sign) = (Color::Bad, Sign::Cross);
+
+fn share(count: usize, voters: Voters) -> String {
+    format!("{count} of {}", voters.count())
+}
+
+/// Returns each leader's count of the entry that it has just committed, or else of the next one to
+/// commit, or else of its last.
+pub(super) fn counts(set: &Set<'_>) -> Vec<Count> {
+    let count = |(leader, server): (NodeId, &Server)| {
+        let before = set.shot.before.node(leader).server()?.commit;
+        let is_fresh = before < server.commit;
+        let is_committed = is_fresh || server.commit >= server.log.last().index;
+        let index = server.commit + u32::from(!is_committed);
+        let peers = &server.lead()?.peers;
+        let has_it = |id: &NodeId| match peers.get(id) {
+            Some(peer) => peer.matched >= Some(index),
+            None => *id == leader && server.saved >= index,
+        };
+        let stored = set.raft.voters(server).iter().filter(has_it).collect();
+        let is_current = is_fresh || !is_committed;
+        (index > 0).then_some(Count { leader, index, stored, is_committed, is_current })
+    };
+    set.leaders().filter_map(count).collect()
+}
+
+/// Returns the votes that a candidate has counted. A leader keeps its majority until it appends
+/// anything after its no-op or commits an entry of its term.
+pub(super) fn votes(set: &Set<'_>, server: &Server) -> Option<usize> {
+    let voters = set.raft.voters(server);
+    match &server.role {
+        Role::Candidate(votes) => {
+            Some(voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count())
+        }
+        Role::Leader(_) => {
+            let previous = server.log.term(server.log.last().index.saturating_sub(1));
+            let is_new = server.read_index().is_none() && previous != Some(server.term);
+            is_new.then_some(voters.majority())
+        }
+        Role::Follower(_) | Role::PreCandidate(_) | Role::Halted => None,
+    }
+}
+
+/// Returns what remains of a leader's lease by its own clock.
+pub(super) fn lease_left(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Span> {
+    server.lead()?.lease.0.left(set.shot.world.slot(id).clock.stopwatch(set.shot.now()))
+}
+
+/// Returns the entries that nodes have removed at the current instant, each with the first index.
+pub(super) fn removed<'s>(set: &Set<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
+    let recent = set.shot.notes().iter().rev();
+    let recent = recent.take_while(|it| set.shot.trace.record(it.0).time == set.shot.now());
+    let cuts = recent.filter_map(|(_, who, note)| match note {
+        Note::Cut { from, entries } => Some((*who, *from, entries.as_slice())),
+        _ => None,
+    });
+    cuts.collect()
+}
+
+/// Returns the lines to show, the most important first.
+pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
+    let copies = counts.iter().filter_map(|count| Some((count, copies(set, count, counts.len())?)));
+    let (mut lines, mut settled) = (Vec::from_iter(overwritten(set)), Vec::new());
+    if counts.len() < 2 {
+        lines.extend(elections(set));
+    }
+    for (count, line) in copies {
+        if count.is_current || counts.len() > 1 { &mut lines } else { &mut settled }.push(line);
+    }
+    for (id, server) in set.leaders() {
+        lines.extend(read(set, id, server).or_else(|| lease(set, id, server)));
+    }
+    if lines.is_empty() && set.leaders().next().is_none() {
+        let words = ["nothing can be committed", "no commits"];
+        lines.push(line("no-leader", "no leader".to_string(), words, OPEN));
+    }
+    lines.extend(membership(set));
+    lines.extend(failures(set));
+    lines.extend(settled);
+    lines
+}
+
+fn overwritten(set: &Set<'_>) -> Option<Line> {
+    let removed = removed(set);
+    let (_, index, entries) = removed.first()?;
+    let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
+    let nodes: Vec<String> =
+        removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
+    let words = format!("removed from {}", listed(&nodes));
+    Some(line("removed", names::entry(entries.first()?), [&words, "removed"], BAD))
+}
+
+fn elections(set: &Set<'_>) -> Vec<Line> {
+    let election = |(id, server): (NodeId, &Server)| {
+        let figure = share(votes(set, server)?, set.raft.voters(server));
+        let (words, look) = if server.lead().is_some() {
+            (format!("votes: {} leads term {}", letter(id), server.term), GOOD)
+        } else {
+            (format!("votes for {} in term {}", letter(id), server.term), OPEN)
+        };
+        Some(line(&format!("votes-{}", id.0), figure, [&words, "votes"], look))
+    };
+    set.servers().filter(|(id, _)| !set.is_down(*id)).filter_map(election).collect()
+}
+
+fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
+    let server = set.shot.world.node(count.leader).server()?;
+    let (voters, entry) = (set.raft.voters(server), server.log.get(count.index));
+    let is_old = entry.is_some_and(|entry| entry.term < server.term);
+    let (state, look) = match count.stored.len() {
+        _ if count.is_committed => ("committed", GOOD),
+        stored if stored >= voters.majority() && is_old => ("from an older term", OPEN),
+        _ if !set.reaches_majority(count.leader, voters) => ("stuck", OPEN),
+        _ => ("not committed", OPEN),
+    };
+    let name = entry.map_or_else(|| format!("entry {}", count.index), names::entry);
+    let mut figure = share(count.stored.len(), voters);
+    if leaders > 1 {
+        // A phone has no room for a longer term.
+        figure = match server.term {
+            term @ ..10 => format!("term {term}: {figure}"),
+            _ => format!("{}: {figure}", letter(count.leader)),
+        };
+    }
+    let key = format!("copies-{}-{}", count.leader.0, count.index);
+    Some(line(&key, figure, [&format!("{name} is {state}"), state], look))
+}
+
+fn read(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
+    let (lead, voters) = (server.lead()?, set.raft.voters(server));
+    let round = lead.reads.first()?.round;
+    let confirms = |it: &NodeId| lead.peers.get(it).map_or(*it == id, |peer| peer.round >= round);
+    let figure = share(voters.iter().filter(confirms).count(), voters);
+    let words = format!("confirm {} for a read", letter(id));
+    Some(line(&format!("read-{}", id.0), figure, [&words, "for a read"], OPEN))
+}
+
+fn lease(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
+    server.lead()?.lease.0.until?;
+    let (key, owner) = (format!("lease-{}", id.0), text::node(id));
+    Some(match lease_left(set, id, server) {
+        Some(left) => {
+            let figure = format!("{} ms", left.0.div_ceil(1_000));
+            line(&key, figure, [&format!("left of {owner}'s lease"), "lease"], GOOD)
+        }
+        None => line(&key, "expired".to_string(), [&format!("{owner}'s lease"), "lease"], OPEN),
+    })
+}
+
+fn membership(set: &Set<'_>) -> Option<Line> {
+    let count = set.voters.count();
+    let figure = format!("{count} {}", if count == 1 { "voter" } else { "voters" });
+    let look = (Color::Ink, Sign::Check);
+    let is_partial = count < usize::from(set.raft.nodes);
+    is_partial.then(|| line("voters", figure, [&text::letters(set.voters), ""], look))
+}
+
+fn failures(set: &Set<'_>) -> Option<Line> {
+    let working = set.voters.iter().filter(|id| set.works(*id)).count();
+    let (words, look) = if working >= set.voters.majority() {
+        ("running: a majority", GOOD)
+    } else {
+        ("running: no majority", BAD)
+    };
+    let figure = share(working, set.voters);
+    (working < set.voters.count()).then(|| line("running", figure, [words, "running"], look))
+}

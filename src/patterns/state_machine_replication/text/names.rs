@@ -1,0 +1,102 @@
+//! The names of messages and entries, as the scene, the diagram and the captions show them.
+
+use super::{letter, node};
+use crate::patterns::state_machine_replication::log::{Entry, What};
+use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::message::{Item, Message};
+use crate::patterns::state_machine_replication::rules::{Answer, Round};
+use crate::patterns::state_machine_replication::state::Wants;
+use crate::patterns::state_machine_replication::voters::Change;
+
+/// Returns the short name of a request: "71 °C", "ALERT".
+pub fn request(ask: Ask) -> String {
+    match ask {
+        Ask::Reading(sensed, value) => format!("{value} {}", sensed.unit()).replace('-', "−"),
+        Ask::Alert => "ALERT".to_string(),
+        Ask::Reset => "reset".to_string(),
+        Ask::Read => "read".to_string(),
+    }
+}
+
+/// Returns the short name of a log entry.
+pub fn entry(entry: &Entry) -> String {
+    match entry.what {
+        What::Noop => "no-op".to_string(),
+        What::Apply(it) => request(it.ask),
+        What::Voters(_) => "voters".to_string(),
+    }
+}
+
+/// Returns the short name of an event of the stream.
+pub fn event(item: Item) -> String {
+    match item {
+        Item::Transition(transition) => transition.status.to_string(),
+        Item::Unreadable(id) => format!("{} lost log", letter(id)),
+    }
+}
+
+/// Returns the name of a message without its content.
+pub fn kind(message: &Message) -> &'static str {
+    match message {
+        Message::Vote { round: Round::Pre, .. } => "PreVote",
+        Message::Vote { round: Round::Real, .. } => "RequestVote",
+        Message::Voted { round: Round::Pre, answer: Answer::Yes, .. } => "PreVote granted",
+        Message::Voted { round: Round::Pre, answer: Answer::No, .. } => "PreVote denied",
+        Message::Voted { round: Round::Real, answer: Answer::Yes, .. } => "Vote granted",
+        Message::Voted { round: Round::Real, answer: Answer::No, .. } => "Vote denied",
+        Message::Append { entries, .. } if entries.is_empty() => "Heartbeat",
+        Message::Append { .. } => "AppendEntries",
+        Message::Accepted { .. } => "Stored",
+        Message::Rejected { .. } => "Rejected",
+        Message::Install { .. } => "InstallSnapshot",
+        Message::Request { .. } => "Request",
+        Message::Reply { .. } => "Reply",
+        Message::Redirect { leader: Some(_), .. } => "Redirect",
+        Message::Redirect { leader: None, .. } => "No leader",
+        Message::Publish { .. } => "Publish",
+        Message::Published { .. } | Message::Taken { .. } | Message::Reported { .. } => "Ack",
+        Message::Report { .. } => "Log unreadable",
+        Message::Subscribe { .. } => "Subscribe",
+        Message::Unsubscribe => "Unsubscribe",
+        Message::Event { .. } => "Event",
+        Message::Noted { wants: Wants::Events } => "Subscribed",
+        Message::Noted { wants: Wants::Nothing } => "Unsubscribed",
+        Message::Reconfigure { change: Change::Add(_) } => "Add voter",
+        Message::Reconfigure { change: Change::Remove(_) } => "Remove voter",
+    }
+}
+
+/// Returns the title of a message: its kind, and its main content in parentheses.
+pub fn title(message: &Message) -> String {
+    let content = match message {
+        Message::Append { prev, entries, .. } if !entries.is_empty() => match entries.as_slice() {
+            [only] => format!("entry {}: {}", prev.index + 1, entry(only)),
+            all => format!("entries {}–{}", prev.index + 1, prev.index + all.len() as u32),
+        },
+        Message::Vote { term, .. }
+        | Message::Voted { term, .. }
+        | Message::Append { term, .. }
+        | Message::Rejected { term, .. } => format!("term {term}"),
+        Message::Accepted { matched: 0, .. } => "no entries".to_string(),
+        Message::Accepted { matched, .. } => format!("up to entry {matched}"),
+        Message::Install { snapshot, .. } => format!("up to entry {}", snapshot.last.index),
+        Message::Request { ask, .. } => request(*ask),
+        Message::Reply { view, .. } => view.status.to_string(),
+        Message::Redirect { leader: Some(leader), .. } => format!("to {}", node(*leader)),
+        Message::Publish { transitions, .. } => match transitions.last() {
+            Some(last) => last.status.to_string(),
+            None => "no events".to_string(),
+        },
+        Message::Event { item, .. } => item.to_string(),
+        Message::Reconfigure { change: Change::Add(id) | Change::Remove(id) } => node(*id),
+        Message::Redirect { leader: None, .. }
+        | Message::Published { .. }
+        | Message::Taken { .. }
+        | Message::Report { .. }
+        | Message::Reported { .. }
+        | Message::Subscribe { .. }
+        | Message::Unsubscribe
+        | Message::Noted { .. } => return kind(message).to_string(),
+    };
+    format!("{} ({content})", kind(message))
+}

@@ -39,8 +39,8 @@ on election timeout:
 
 on RequestVote(m) or PreVote(m):            # on-vote
   if m.term < currentTerm: reject
-  if a leader is alive: refuse              # hears-leader
-  if uptime < {election}: refuse            # wait-after-restart
+  if a leader is alive: deny it             # hears-leader
+  if uptime < {election}: deny it           # wait-after-restart
   if votedFor is another node: reject       # one-vote
   // by term first, then by index           # ~compare-logs
   if m.lastEntry < log.last: reject         # compare-logs

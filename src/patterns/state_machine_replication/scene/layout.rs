@@ -27,8 +27,8 @@ pub(super) struct Layout {
     pub room: Room,
     /// The radius of a node.
     pub radius: f64,
-    /// Whether there is a line for votes under a node's role.
-    pub has_pips: bool,
+    /// Whether there is a second line under a node's role.
+    pub has_second_line: bool,
     pub nodes: Vec<Point>,
     /// The box around the centers of the nodes.
     pub ring: Rect,
@@ -49,14 +49,14 @@ impl Layout {
             (Room::Wide, ..=5) => (30.0, Rect::new(268.0, 56.0, 328.0, 312.0)),
             (Room::Wide, _) => (25.0, Rect::new(240.0, 44.0, 366.0, 344.0)),
             (Room::Presenting, ..=2) => (25.0, Rect::new(210.0, 60.0, 250.0, 210.0)),
-            (Room::Presenting, ..=5) => (25.0, Rect::new(218.0, 43.0, 286.0, 244.0)),
+            (Room::Presenting, ..=5) => (25.0, Rect::new(210.0, 42.0, 294.0, 260.0)),
             (Room::Presenting, ..=7) => (25.0, Rect::new(222.0, 44.0, 282.0, 256.0)),
             (Room::Presenting, _) => (SMALL, Rect::new(212.0, 30.0, 294.0, 282.0)),
             (Room::Narrow, ..=2) if raft.sensors <= 2 => {
                 (SMALL, Rect::new(122.0, 28.0, 96.0, 104.0))
             }
             (Room::Narrow, ..=5) if raft.sensors <= 2 => {
-                (SMALL, Rect::new(122.0, 28.0, 200.0, 118.0))
+                (SMALL, Rect::new(123.5, 28.0, 198.5, 118.0))
             }
             (Room::Narrow, _) => return None,
         };
@@ -73,7 +73,7 @@ impl Layout {
         Some(Layout {
             room,
             radius,
-            has_pips: room != Room::Narrow && raft.nodes <= 5,
+            has_second_line: room != Room::Narrow && raft.nodes <= 5,
             nodes: ring_of(raft.nodes, ring),
             ring,
             machine,

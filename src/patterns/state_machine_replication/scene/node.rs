@@ -4,7 +4,7 @@ use super::layout::SMALL;
 use super::plant::Condition;
 use super::{GROUND, Set, TIMER, tally, term_color};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::state_machine_replication::lease::lasts;
 use crate::patterns::state_machine_replication::state::{Health, Role, Server};
 use crate::patterns::state_machine_replication::text::letter;
@@ -62,7 +62,9 @@ pub(super) fn node(set: &Set<'_>, id: NodeId, server: &Server) -> Item {
     if has_term {
         let wordings = [format!("term {term}"), term.to_string()];
         let words = text::first_fitting(&wordings, MIN_SIZE, 2.0 * radius + 4.0);
-        let label = Shape::label(center.offset(0.0, radius / 4.0), words, MIN_SIZE).fill(color);
+        let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), words, MIN_SIZE);
+        let label = if radius < 30.0 { label } else { label.bold() };
+        let label = label.anchor(Anchor::Middle).fill(color);
         item = item.child(Item::of_text(format!("term-{term}"), label));
     }
     let corner = |side: f64| center.offset(side * 0.85 * radius, -0.75 * radius);
@@ -139,16 +141,17 @@ fn label(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
 
 /// Returns the votes of a candidate or a new leader, or else the rate of a clock that drifts.
 fn second_line(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
-    if !set.layout.has_pips || set.is_down(id) {
+    if !set.layout.has_second_line || set.is_down(id) {
         return None;
     }
     let center = set.layout.nodes[id.index()].offset(0.0, set.layout.radius + 32.5);
-    if let Some(votes) = tally::votes(set, server) {
+    if let Some(votes) = tally::votes(set, server).filter(|_| set.layout.room == Room::Wide) {
         return Some(pips(center, votes, set.raft.voters(server)));
     }
     let rate = set.shot.world.slot(id).clock.rate_ppm();
     let words = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
-    (rate != TRUE_RATE_PPM).then(|| Item::of_text("clock", words.fill(Color::Warn)))
+    let clock = Item::of_text("clock", words.fill(Color::Warn));
+    (rate != TRUE_RATE_PPM && set.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
 /// Returns one pip for each voter, with a bar after the majority.
@@ -162,7 +165,10 @@ fn pips(center: Point, votes: usize, voters: Voters) -> Item {
         Shape::circle(frame.at(x, 7.5), 5.2).fill(fill).stroke(edge, 1.3)
     };
     let bar = Shape::path(frame.at(14.0 * majority as f64 + 4.0, 0.0), "M0 0v15");
-    Item::new("votes", frame).shapes((0..count).map(pip)).shape(bar)
+    Item::new("votes", frame)
+        .shape(Shape::rect(frame, 6.0).solid(GROUND))
+        .shapes((0..count).map(pip))
+        .shape(bar)
 }
 
 /// Returns the label that explains the ring of the lowest node.

@@ -43,7 +43,7 @@ fn column(set: &Set<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
     let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
     let color = if count.is_committed { Color::Answer } else { Color::Warn };
     let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).solid(color));
-    Some(Item { opacity: 0.17, ..tint.backdrop() })
+    Some(Item { opacity: 0.12, ..tint.backdrop() })
 }
 
 /// Returns the empty places of all logs as one shape.

@@ -3,7 +3,7 @@
 use super::Set;
 use crate::draw::{Color, Sign};
 use crate::patterns::kit::words::listed;
-use crate::patterns::state_machine_replication::log::Entry;
+use crate::patterns::state_machine_replication::log::{Entry, What};
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::rules::Answer;
 use crate::patterns::state_machine_replication::state::{Role, Server};
@@ -99,14 +99,14 @@ pub(super) fn removed<'s>(set: &Set<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
 
 /// Returns the lines to show, the most important first.
 pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
-    let copies = counts.iter().filter_map(|count| Some((count, copies(set, count, counts.len())?)));
+    let copies = counts.iter().filter_map(|count| copies(set, count, counts.len()));
     let (mut lines, mut settled) = (Vec::from_iter(overwritten(set)), Vec::new());
     if counts.len() < 2 {
         lines.extend(elections(set));
     }
-    for (count, line) in copies {
-        if count.is_current || counts.len() > 1 { &mut lines } else { &mut settled }.push(line);
-    }
+    // While one leader counts, a rival's count stands next to it.
+    let is_current = counts.iter().any(|count| count.is_current);
+    if is_current { &mut lines } else { &mut settled }.extend(copies);
     for (id, server) in set.leaders() {
         lines.extend(read(set, id, server).or_else(|| lease(set, id, server)));
     }
@@ -153,7 +153,8 @@ fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
         _ if !set.reaches_majority(count.leader, voters) => ("stuck", OPEN),
         _ => ("not committed", OPEN),
     };
-    let name = entry.map_or_else(|| format!("entry {}", count.index), names::entry);
+    let named = entry.filter(|entry| !matches!(entry.what, What::Voters(_)));
+    let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
     if leaders > 1 {
         // A phone has no room for a longer term.

@@ -340,7 +340,7 @@ const LIMIT: Chapter = Chapter {
             (
                 "Let the sensor reach the majority",
                 "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
-                 400ms.split.B,C.A,D,E~420ms.alert.S1~1.3s.heal",
+                 400ms.split.B,C.A,D,E,S1,S2,ES,DB,OP~420ms.alert.S1~1.3s.heal",
             ),
             (
                 "See a retry applied once",

@@ -7,12 +7,12 @@ use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONF
 use super::text;
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors};
 use crate::lesson::algorithm::words;
-use crate::lesson::{Algorithm, Bounds, Rule, lines};
+use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, TWICE, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         OnMovement = "on-movement",
         CheckStock = "check-stock",
@@ -45,64 +45,6 @@ lines! {
     }
 }
 
-const LISTING: &str = "\
-Write: pieces arrive or leave
- 1    on receive or ship:
- 2  ●   reject a shipment above the stock here
- 3  ●   vector ← the versions read, merged
- 4      vector[me] ← my number of writes + 1
- 4      stamp it with the time on my clock
- 5  ●   save that number, never use it twice
- 6  ●   keep every other entry as it is
- 7  ●   replace only what the vector includes
-Sync: between warehouses
- 8    on sync: send RECORD to all others
- 9  ● every {sync}: again to those without it
-10    on RECORD or MERGED:
-11  ●   compare the vectors entry by entry
-11      keep the larger of each entry
-11      keep the version with the later time
-12      one includes the other: keep the newer
-12      drop versions that one side replaced
-12      same time: the later letter wins
-13  ●   neither does: keep both, a conflict
-14      if the sender lacks something: MERGED
-15      otherwise send ACK
-Stock: what the record shows
-16  ● in conflict: count each movement once
-16    in conflict: show A's version before B's
-16    in conflict: show the highest stock
-16    in conflict: show all, a person decides
-17  ● look at the versions, not at who asks
-Clerk: works through a warehouse
-18    on look: remember the stock and its vector
-19    on receive or ship: send BOOK with both
-20  ● a BOOK that arrives twice counts once";
-
-/// The listing under these settings.
-pub(super) fn algorithm(lesson: &VersionVectors) -> Algorithm {
-    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(lesson), ASIDES);
-    match lesson.scheme {
-        Scheme::VersionVector => {}
-        Scheme::Dotted => {
-            listing.reword(Line::SayWhatYouRead, "read ← the vector of what was read");
-            listing.reword(Line::CountWrite, "name it by a dot: my letter, my number");
-            listing.reword(Line::ReplaceWhatWasRead, "replace only versions counted in read");
-            listing.reword(Line::KeepBoth, "several are left: a conflict, keep all");
-        }
-        Scheme::LastWriterWins => {
-            listing.reword(Line::SayWhatYouRead, "build on the stock that was read");
-            listing.reword(Line::KeepBoth, "in conflict: keep both versions");
-            listing.reword(Line::OnLook, "on look: remember the stock");
-            listing.reword(Line::OnBook, "on receive or ship: send BOOK with it");
-        }
-    }
-    if lesson.sync.is_none() {
-        listing.reword(Line::SendAgain, "again and again to those without it");
-    }
-    listing.without(absent(lesson, asked(lesson)))
-}
-
 /// These lines together.
 const fn all<const N: usize>(lines: [Line; N]) -> Lines {
     let (mut all, mut at) = (Lines::NONE, 0);
@@ -113,7 +55,8 @@ const fn all<const N: usize>(lines: [Line; N]) -> Lines {
     all
 }
 
-const ASIDES: Lines = {
+/// The lines that only accompany others.
+pub(super) const ASIDES: Lines = {
     use Line::{BookOnce, SameForAll, SendAck, SendMerged};
     all([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
 };

@@ -20,16 +20,19 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 pub mod clerk;
 mod counts;
 pub mod dvvset;
 pub mod guarantees;
 pub mod history;
 mod laws;
+mod listing;
 mod measures;
 pub mod message;
 pub mod record;
 pub mod resolve;
+mod scene;
 #[doc(hidden)]
 pub mod story;
 #[cfg(test)]
@@ -41,13 +44,15 @@ pub mod version;
 pub mod warehouse;
 mod writes;
 
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::said_of;
 use crate::lesson::statement::Statements;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrases, Preset, Run,
-    Study, Sweep, Theory, Tone, Value, Values, choice,
+    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
+    Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -318,10 +323,26 @@ const ABOUT: About = About {
     ],
 };
 
-const PIECES: ArgSpec = ArgSpec { label: text::PIECES, kind: ArgKind::Number(1, 1_000, 20) };
+/// Returns the amount of a movement, with the value that its form suggests.
+const fn items(usual: i64) -> ArgSpec {
+    ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, usual) }
+}
+
 const THROUGH: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
 const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
-const STOCK: ArgSpec = ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, 90) };
+
+/// Returns the result of a stock count, with the value that its form suggests.
+const fn counted(usual: i64) -> ArgSpec {
+    ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, usual) }
+}
+
+/// The arguments of a clerk's movement and of a count, by the least opening stock that they suit.
+static AMOUNTS: [(i64, [ArgSpec; 2], ArgSpec); 4] = [
+    (90, [THROUGH, items(20)], counted(90)),
+    (20, [THROUGH, items(5)], counted(20)),
+    (5, [THROUGH, items(1)], counted(5)),
+    (0, [THROUGH, items(1)], counted(1)),
+];
 
 impl Lesson for VersionVectors {
     fn about() -> About {
@@ -346,6 +367,10 @@ impl Lesson for VersionVectors {
 
     fn presets() -> &'static [Preset] {
         PRESETS
+    }
+
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
     }
 
     fn study() -> Study {
@@ -384,7 +409,7 @@ impl Lesson for VersionVectors {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        listing::listing(self)
     }
 
     /// Clerks talk to warehouses, not to each other.
@@ -403,20 +428,23 @@ impl Lesson for VersionVectors {
     fn commands(&self) -> Vec<CommandSpec> {
         let here = |verb, label, args| CommandSpec { verb, label, to: "warehouse", args };
         let clerk = |verb, label, args| CommandSpec { verb, label, to: "clerk", args };
+        let suits = AMOUNTS.iter().find(|(least, ..)| self.opening >= *least);
+        let (_, through, stock) = suits.unwrap_or(&AMOUNTS[0]);
+        let amount = &through[1..];
         let mut all = vec![
-            here("receive", text::RECEIVE, &[PIECES]),
-            here("ship", text::SHIP, &[PIECES]),
+            here("receive", text::RECEIVE, amount),
+            here("ship", text::SHIP, amount),
             here("read", text::READ, &[]),
             here("sync", text::SYNC, &[]),
             here("pick", text::PICK, &[VERSION]),
             here("merge", text::MERGE, &[]),
-            here("count", text::COUNT, &[STOCK]),
+            here("count", text::COUNT, std::slice::from_ref(stock)),
         ];
         if self.clerks > 0 {
             all.extend([
                 clerk("look", text::LOOK, &[THROUGH][..]),
-                clerk("in", text::RECEIVE, &[THROUGH, PIECES]),
-                clerk("out", text::SHIP, &[THROUGH, PIECES]),
+                clerk("in", text::RECEIVE, through),
+                clerk("out", text::SHIP, through),
                 clerk("forget", text::FORGET, &[]),
             ]);
         }
@@ -462,6 +490,10 @@ impl Lesson for VersionVectors {
         story::tell(moment)
     }
 
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::message_title(message))
+    }
+
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
         writes::delivers_into_deficit(moment) && self.keeps(Line::CheckStock)
     }
@@ -496,6 +528,18 @@ impl Lesson for VersionVectors {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         cards::card(self, world, node)
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(self, shot)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {

@@ -60,7 +60,7 @@ const GUARANTEES: &[Statement] = &[
 ];
 
 const METRICS: &[Quantity] = &[
-    quantity("stock_least", Count("piece", "pieces"), "the lowest stock shown at the end is {}")
+    quantity("stock_least", Count("item", "items"), "the lowest stock shown at the end is {}")
         .if_unmeasured("no warehouse shows a stock at the end"),
     quantity("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
         .if_zero("no sync has found a conflict yet"),

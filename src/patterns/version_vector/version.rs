@@ -1,6 +1,6 @@
 //! A version of the record: the stock, the movements it is made of, and who wrote it.
 //!
-//! Every write is named by a dot: `A.2` is the second that Node A coordinated. The movement
+//! Every write is named by a dot: `A.2` is the second that Warehouse A coordinated. The movement
 //! that a write records has the same name, so that two versions that hold it hold it once.
 
 use crate::patterns::kit::names;
@@ -108,12 +108,12 @@ pub fn letter(id: NodeId) -> char {
     names::letter(id.0)
 }
 
-/// "Node A".
+/// "Warehouse A".
 pub fn warehouse(id: NodeId) -> String {
-    names::named("Node", id)
+    names::named("Warehouse", id)
 }
 
-/// "A.2": the second write that Node A coordinated.
+/// "A.2": the second write that Warehouse A coordinated.
 pub fn dotted(dot: Dot) -> String {
     format!("{}.{}", letter(dot.who), dot.count)
 }
@@ -150,7 +150,7 @@ pub fn signed(delta: i64) -> String {
 }
 
 impl fmt::Display for Writer {
-    /// "Node A", "Clerk 2".
+    /// "Warehouse A", "Clerk 2".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Writer::Warehouse(id) => f.write_str(&warehouse(*id)),

@@ -296,7 +296,7 @@ fn what_stands_side_by_side_is_a_fork_of_the_lane() {
     let link = crate::lesson::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
     let fork = trace.bars.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
-    assert_eq!(fork.what.strands[0], "130 by Node A: A.2 [2, 0, 0]");
+    assert_eq!(fork.what.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");
     let end = fork.to.expect("a later write ends it");
     for (cursor, paths) in [(fork.from, 2), (end - 1, 4), (end, 2), (trace.last(), 2)] {
         let options = SpacetimeOptions { lane_height: 80.0, ..SpacetimeOptions::default() };
@@ -307,7 +307,7 @@ fn what_stands_side_by_side_is_a_fork_of_the_lane() {
         });
         let drawn = drawn.expect("it is drawn");
         let label = drawn.label.as_deref().expect("it is told");
-        assert!(label.contains("2 versions (130 by Node A: A.2 [2, 0, 0]; 60 by"), "{label}");
+        assert!(label.contains("2 versions (130 by Warehouse A: A.2 [2, 0, 0]; 60 by"), "{label}");
         let strands = drawn.shapes.iter().filter(|shape| class_of(shape).contains("strand"));
         assert_eq!(strands.count(), paths, "at {cursor}: past and future are two paths");
     }

@@ -89,20 +89,48 @@ fn the_listing_follows_the_settings() {
             assert!(listing.contains(line), "{query} has no “{line}”:\n{listing}");
         }
     };
-    has("sync=200ms", &["every 200ms: again", "compare the vectors entry by entry"]);
-    has("sync=off", &["9 ○ again and again"]);
-    has("", &["3 ●   vector ← the versions read", "16 ● in conflict: count each movement once"]);
-    has("scheme=dotted", &["name it by a dot", "keep the larger of each entry"]);
-    has("scheme=last-writer-wins", &["stamp it", "same time", "13 ○   in conflict: keep both"]);
-    has("resolve=priority", &["show A's version before B's"]);
+    has("sync=200ms", &["about every 200ms:", "compare vectors entry by entry"]);
+    has("sync=off", &["○ periodically:"]);
+    has("", &["●   seen = max(vectors of versions)", "●   return opening + sum(moves)"]);
+    has("scheme=dotted", &["dot = (me, vector[me])", "vector = max(vector, theirs.vector)"]);
+    has("scheme=last-writer-wins", &["now()", "if equal:", "○   if concurrent: keep both"]);
+    has("resolve=priority", &["the first warehouse's stock"]);
     has("resolve=keep-siblings", &["a person decides"]);
-    has("clerks=1", &["Clerk: works through a warehouse", "20 ● a BOOK that arrives twice"]);
-    assert!(!text("").contains("Clerk") && !text("").contains("stamp it"));
-    assert!(!text("resolve=priority").contains("each movement once"));
-    assert!(!text("scheme=last-writer-wins").contains("in conflict: count"));
+    has("clerks=1", &["Clerk: works through a warehouse", "●   if id is not done yet:"]);
+    assert!(!text("").contains("Clerk") && !text("").contains("now()"));
+    assert!(!text("resolve=priority").contains("sum(moves)"));
+    assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
     // Whatever rule is set, stocks are added: the line that is missing is the one that is listed.
-    has("resolve=priority&off=movements-once", &["16 ○ in conflict: count each movement once"]);
-    assert!(!text("resolve=priority&mistake=sum-stocks").contains("before B's"));
+    has("resolve=priority&off=movements-once", &["○   return opening + sum", "return sum(stocks)"]);
+    assert!(!text("resolve=priority&mistake=sum-stocks").contains("first warehouse"));
+}
+
+#[test]
+fn every_variant_lists_its_own_lines_and_fits_the_column() {
+    let lists = rules::lists::<VersionVectors>;
+    let start = "on-movement check-stock say-what-you-read";
+    let (write, sync) = ("keep-entries replace-what-was-read", "on-sync send-again on-record");
+    let end = "keep-both send-merged send-ack";
+    let vectors =
+        format!("{start} count-write number-once {write} {sync} by-entry keep-newer {end}");
+    let all_off = RULES.iter().map(|rule| rule.line).filter(|line| *line != "keep-both");
+    let all_off = format!("off={}", all_off.collect::<Vec<_>>().join("~"));
+    for (query, rule) in [
+        ("", "movements-once"),
+        (all_off.as_str(), "movements-once"),
+        ("resolve=priority", "first-warehouse"),
+        ("resolve=keep-highest", "highest-stock"),
+        ("resolve=keep-siblings", "show-all"),
+    ] {
+        lists(query, &format!("{vectors} {rule} same-for-all"));
+    }
+    let dots = format!("{start} count-write {write} {sync} larger-entries drop-replaced {end}");
+    lists(
+        "scheme=dotted&clerks=1",
+        &format!("{dots} movements-once same-for-all on-look on-book book-once"),
+    );
+    let times = format!("{start} stamp-write {sync} later-time break-ties {end}");
+    lists("scheme=last-writer-wins&context=omit", &times);
 }
 
 /// A line that is not in the listing cannot be switched off.

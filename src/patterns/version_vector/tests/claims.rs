@@ -44,7 +44,7 @@ fn claim_2_what_descends_from_both_is_no_conflict() {
         (mine.as_str(), theirs.as_str(), *found) == ("[2, 0, 0]", "[2, 1, 0]", After)
     });
     let nodes: Vec<_> = news.map(|(who, ..)| who).collect();
-    assert_eq!(nodes, [A, C], "Node A takes it over, and Node C");
+    assert_eq!(nodes, [A, C], "Warehouse A takes it over, and Warehouse C");
     assert_eq!(metric(&trace, "conflicts"), Some(3.0), "the two versions are in conflict still");
     assert_eq!(badges(&trace), ["[2, 1, 0]", "[2, 1, 0]", "[2, 1, 1]"]);
     keeps_its_promises(&trace);

@@ -15,7 +15,7 @@ use crate::sim::NodeId;
 
 #[test]
 fn the_default_story_is_the_scenario() {
-    let trace = run("");
+    let trace = run("seed=1");
     assert!(trace.records.len() <= 30, "{} events", trace.records.len());
     assert!(trace.record(trace.last()).time.0 < 250_000, "nothing is left for a later round");
     let came = trace.beats.iter().filter(|part| part.at.is_some());
@@ -55,7 +55,7 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// A version that is replaced takes no pieces with it, and the story says so.
+/// A version that is replaced takes no items with it, and the story says so.
 #[test]
 fn a_write_on_top_of_another_keeps_its_movement() {
     for scheme in ["version-vector", "dotted", "last-writer-wins"] {
@@ -166,7 +166,7 @@ fn a_card_shows_versions_as_tables() {
     let dotted = run("scheme=dotted&skip=6~7~8");
     let card = &dotted.stage().cards(dotted.last())[1];
     let row = card.rows.iter().find(|row| row.name == "version B.1").expect("a row");
-    assert_eq!(row.value, "60, by Node B");
+    assert_eq!(row.value, "60, by Warehouse B");
 }
 
 #[test]
@@ -251,9 +251,9 @@ fn what_is_rejected_is_not_told_as_done() {
         trace.record(1).text.clone()
     };
     let ships = text("skip=all&do=10ms.ship.A.40");
-    assert_eq!(ships, "Node A ships 40 pieces.");
+    assert_eq!(ships, "Warehouse A ships 40 items.");
     for query in ["skip=all&do=10ms.ship.A.400", "skip=all&do=10ms.merge.A"] {
-        assert!(text(query).starts_with("Node A is asked"), "{query}: {}", text(query));
+        assert!(text(query).starts_with("Warehouse A is asked"), "{query}: {}", text(query));
     }
     // A stock below zero rejects every shipment.
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\
@@ -323,5 +323,5 @@ fn no_text_is_too_long() {
 fn clerks_and_warehouses_have_their_names() {
     let lesson = VersionVectors::new(&VersionVectors::params().resolve(&[]).0);
     let names = [A, C, NodeId(3), NodeId(4)].map(|id| lesson.writer(id).to_string());
-    assert_eq!(names, ["Node A", "Node C", "Clerk 1", "Clerk 2"]);
+    assert_eq!(names, ["Warehouse A", "Warehouse C", "Clerk 1", "Clerk 2"]);
 }

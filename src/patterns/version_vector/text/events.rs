@@ -1,30 +1,30 @@
 //! What happens in a run, in words: messages, commands, announcements, and flags on the diagram.
 
 use super::card::stocks;
-use super::{at, few, letters, moved, pieces, shipment, tagged, warehouses};
+use super::{at, few, items, letters, moved, shipment, tagged, warehouses};
 use crate::patterns::version_vector::message::{
     Booking, By, Command, Comparison, Message, Note, Read, Timer, What,
 };
 use crate::patterns::version_vector::record::{Kind, Record, Tag};
 use crate::patterns::version_vector::vectors::Occurred;
 use crate::patterns::version_vector::version::{
-    Writer, dots, dotted, number, signed, versions, warehouse,
+    Version, Writer, dots, dotted, listed, number, signed, versions, warehouse,
 };
 use std::fmt;
 
 /// What `who` does when it is asked for this.
 pub fn asked(who: Writer, command: &Command) -> String {
     match command {
-        Command::Receive(pieces) => format!("{who} {}.", moved(*pieces)),
-        Command::Ship(pieces) => format!("{who} {}.", moved(-pieces)),
+        Command::Receive(items) => format!("{who} {}.", moved(*items)),
+        Command::Ship(items) => format!("{who} {}.", moved(-items)),
         Command::Read => format!("A person reads the record at {who}."),
         Command::Sync => format!("{who} syncs with the other warehouses."),
         Command::Pick(version) => format!("A person at {who} keeps {}.", dotted(*version)),
         Command::Merge => format!("A person at {who} merges the versions."),
         Command::Count(stock) => {
-            format!("A person at {who} counts {} on the shelves.", pieces(*stock))
+            format!("A person at {who} counts {} on the shelves.", items(*stock))
         }
-        Command::Look(at) => format!("{who} looks at the record of {}.", warehouse(*at)),
+        Command::Look(at) => format!("{who} reads the record of {}.", warehouse(*at)),
         Command::Book(at, delta) => format!("{who} {} through {}.", moved(*delta), warehouse(*at)),
         Command::Forget => format!("{who} forgets what it has read."),
     }
@@ -111,6 +111,46 @@ impl fmt::Display for Message {
     }
 }
 
+/// Returns the name of a message, as in the pseudocode.
+pub fn message_name(message: &Message) -> &'static str {
+    match message {
+        Message::Sync { .. } => "Sync",
+        Message::Back { .. } => "SyncReply",
+        Message::Have { .. } => "ACK",
+        Message::Look { .. } => "Get",
+        Message::Stock { .. } => "GetReply",
+        Message::Book { .. } => "Put",
+        Message::Booked { .. } => "PutReply",
+    }
+}
+
+/// Returns the name of a message with its content: "Sync 130 at [2, 0, 0]".
+pub fn message_title(message: &Message) -> String {
+    let siblings = |versions: &[&Version]| match versions.len() {
+        0 => " with the opening stock".to_string(),
+        1..=3 => {
+            let stocks: Vec<String> = versions.iter().map(|it| number(it.value.stock)).collect();
+            format!(" {}", listed(&stocks))
+        }
+        count => format!(" with {count} siblings"),
+    };
+    let content = match message {
+        Message::Sync { record, .. } | Message::Back { record, .. } => {
+            let tag = record.newness().map_or(String::new(), |tag| format!(" at {tag}"));
+            format!("{}{tag}", siblings(&record.versions()))
+        }
+        Message::Stock { versions, context, .. } => {
+            format!("{}{}", siblings(&versions.iter().collect::<Vec<_>>()), at(context))
+        }
+        Message::Book { delta, context: Some(context), .. } => {
+            format!(" {}{}", signed(*delta), at(context))
+        }
+        Message::Book { delta, .. } => format!(" {} without a vector", signed(*delta)),
+        Message::Have { .. } | Message::Look { .. } | Message::Booked { .. } => String::new(),
+    };
+    format!("{}{content}", message_name(message))
+}
+
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("time to sync")
@@ -119,18 +159,18 @@ impl fmt::Display for Timer {
 
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let many = |count: i64| pieces(count.abs());
+        let many = |count: i64| items(count.abs());
         match self {
-            Command::Receive(pieces) => write!(f, "take in {}", many(*pieces)),
-            Command::Ship(pieces) => write!(f, "ship {}", many(*pieces)),
+            Command::Receive(items) => write!(f, "receive {}", many(*items)),
+            Command::Ship(items) => write!(f, "ship {}", many(*items)),
             Command::Read => f.write_str("read the record"),
             Command::Sync => f.write_str("sync with the other warehouses"),
             Command::Pick(version) => write!(f, "keep {} of the versions", dotted(*version)),
             Command::Merge => f.write_str("merge the versions"),
             Command::Count(stock) => write!(f, "enter a count of {}", many(*stock)),
-            Command::Look(at) => write!(f, "look at the record of {}", warehouse(*at)),
+            Command::Look(at) => write!(f, "read the record of {}", warehouse(*at)),
             Command::Book(at, delta) => {
-                let what = if *delta < 0 { "ship" } else { "take in" };
+                let what = if *delta < 0 { "ship" } else { "receive" };
                 write!(f, "{what} {} through {}", many(*delta), warehouse(*at))
             }
             Command::Forget => f.write_str("forget what was read"),
@@ -151,7 +191,7 @@ fn found(comparison: &Comparison) -> String {
             }
         },
         (By::Time, _) => match came.is_empty() {
-            true => "Nothing was written there".to_string(),
+            true => "The sender has no writes".to_string(),
             false => format!("{} counts as earlier, at {theirs}", dots(came)),
         },
         (_, Occurred::Same) if mine == theirs => format!("Both records are at {mine}"),
@@ -172,8 +212,7 @@ impl fmt::Display for Comparison {
             (false, _) => f.write_str(", so nothing changes."),
             (true, 1) => write!(f, ". The stock is now {}.", held.shows),
             (true, _) => {
-                let (all, vector) = (few(&held.dots), at(&held.vector));
-                write!(f, ". It keeps {all}{vector} and shows {}.", held.shows)
+                write!(f, ". It keeps {} siblings and shows {}.", held.dots.len(), held.shows)
             }
         }
     }
@@ -199,7 +238,7 @@ impl fmt::Display for Booking {
         match (read, gone.as_slice()) {
             (_, []) => {}
             (Read::Nothing, gone) => {
-                write!(f, " and replaces {}, but does not say that this was read", few(gone))?;
+                write!(f, " and replaces {}, although it was sent without a context", few(gone))?;
             }
             (_, gone) => write!(f, " and replaces {}", few(gone))?,
         }
@@ -225,9 +264,9 @@ impl fmt::Display for Note {
             }
             Note::TooFew { asked, known } => write!(
                 f,
-                "It rejects {}, because it knows of {}.",
+                "It rejects {}, because its record shows {}.",
                 shipment(*asked),
-                pieces(*known)
+                items(*known)
             ),
             Note::NoConflict { has } => {
                 write!(f, "There is nothing to decide, because the record has {}.", versions(*has))
@@ -241,7 +280,8 @@ impl fmt::Display for Note {
             },
             Note::Pushed { to, held } => match held.dots.len() {
                 0 => write!(f, "It sends the opening stock to {}.", warehouses(to)),
-                _ => write!(f, "It sends {} to {}.", few(&held.dots), warehouses(to)),
+                1 => write!(f, "It sends its stock of {} to {}.", held.shows, warehouses(to)),
+                count => write!(f, "It sends its {count} siblings to {}.", warehouses(to)),
             },
             Note::Compared(comparison) => comparison.fmt(f),
             Note::Pruned { gone, vector } => {

@@ -9,8 +9,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "conflict",
         "Two warehouses write separately, and their records conflict",
-        "Watch Node B compare [2, 0, 0] with its own [0, 1, 0]. Each counts a write that the other \
-         lacks, so Node B keeps both versions.",
+        "Watch Warehouse B compare [2, 0, 0] with its own [0, 1, 0]. Each counts a write that the \
+         other lacks, so Warehouse B keeps both versions.",
     ),
     phrase(
         "conflict-dotted",
@@ -20,76 +20,77 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "parker",
-        "A network splits twice, and one conflict comes of it",
-        "The example of Parker and others (1983). Node C takes A's record without a conflict, \
+        "Two network partitions lead to one conflict",
+        "The example of Parker and others (1983). Warehouse C takes A's record without a conflict, \
          because it had written nothing. Watch 140 ms, when all have written: [3, 0, 0, 0] and \
          [2, 0, 1, 0] are in conflict.",
     ),
     phrase(
         "newer",
         "A record that includes the other one replaces it",
-        "Node C has [2, 0, 0] when [2, 1, 0] arrives. It is larger in one entry and smaller in \
-         none, so there is no conflict between the two. Node C then writes at [2, 1, 1].",
+        "Warehouse C has [2, 0, 0] when [2, 1, 0] arrives. It is larger in one entry and smaller \
+         in none, so there is no conflict between the two. Warehouse C then writes at [2, 1, 1].",
     ),
     phrase(
         "dynamo",
         "The example of the Dynamo paper ends with one version",
-        "Nodes B and C both write on top of what Node A wrote: [2, 1, 0] and [2, 0, 1] are in \
-         conflict. Node A has read both when it writes again, at [3, 1, 1].",
+        "Warehouses B and C both write on top of what Warehouse A wrote: [2, 1, 0] and [2, 0, 1] \
+         are in conflict. Warehouse A has read both when it writes again, at [3, 1, 1].",
     ),
     phrase(
         "merge",
         "Merging keeps every movement",
         "Neither 130 nor 60 is right, nor is their sum. The opening stock of 100 and all three \
-         movements make 90. After Node C has shipped 25, the stock is 65.",
+         movements make 90. After Warehouse C has shipped 25, the stock is 65.",
     ),
     phrase(
         "merge-by-hand",
         "A person merges two versions",
-        "No rule decides here, so the record shows 130 or 60. Watch Node C at 100 ms: a person \
-         merges the movements, and the new version replaces both.",
+        "No rule decides here, so the record shows 130 or 60. Watch Warehouse C at 100 ms: a \
+         person merges the movements, and the new version replaces both.",
     ),
     phrase(
         "count-shelves",
         "A person counts the shelves and corrects the stock",
-        "The movements make 90, but there are 88 pieces on the shelves. The difference is recorded \
+        "The movements make 90, but there are 88 items on the shelves. The difference is recorded \
          as one more movement, so later movements still add up.",
     ),
     phrase(
         "priority",
-        "If Node A has priority, Node B's shipment is ignored",
-        "All warehouses show 130, the version of Node A. The 40 pieces that Node B has shipped \
-         stay in the record, also when Node C writes on top of 130.",
+        "If Warehouse A has priority, a shipment is ignored",
+        "All warehouses show 130, the version of Warehouse A. The 40 items that Warehouse B has \
+         shipped are still counted, even after Warehouse C writes on top of 130.",
     ),
     phrase(
         "highest",
         "If the highest stock wins, a shipment is ignored",
-        "130 is higher than 60, so the shipment of 40 does not count. The record shows pieces that \
+        "130 is higher than 60, so the shipment of 40 does not count. The record shows items that \
          have left the warehouse.",
     ),
     phrase(
         "keep-one",
         "A person keeps one version and gives up the other",
-        "Watch Node B at 100 ms. A person keeps B.1 with 60 pieces, and the 30 pieces that Node A \
-         took in no longer count.",
+        "Watch Warehouse B at 100 ms. A person keeps B.1 with 60 items, and the 30 items that \
+         Warehouse A received no longer count.",
     ),
     phrase(
         "clock-ahead",
-        "If the last writer wins, a wrong clock loses writes",
-        "The clock of Node B is an hour ahead, so its shipment beats the later delivery at Node A. \
-         Watch Node C ship 25 pieces: its write looks older and is dropped at once.",
+        "With last write wins, a wrong clock loses writes",
+        "The clock of Warehouse B is an hour ahead, so its shipment beats the later delivery at \
+         Warehouse A. Watch Warehouse C ship 25 items: its write looks older and is dropped at \
+         once.",
     ),
     phrase(
         "clocks-right",
-        "If the last writer wins, right clocks lose a write, too",
-        "Node A's second delivery came 4 ms after Node B's shipment and knew nothing of it. Watch \
-         the records meet: the later time wins, and the shipment is gone.",
+        "With last write wins, accurate clocks lose a write, too",
+        "Warehouse A's second delivery came 4 ms after Warehouse B's shipment and knew nothing of \
+         it. Watch the records meet: the later time wins, and the shipment is gone.",
     ),
     phrase(
         "split",
-        "Both sides of a split go on recording movements",
-        "Nodes A and B cannot reach Nodes C and D. Watch the records after 600 ms, when all \
-         connections work again: first they are in conflict, then all four show 95.",
+        "Both sides of a partition keep accepting writes",
+        "Warehouses A and B cannot reach Warehouses C and D. Watch the records after 600 ms, when \
+         all connections work again: first they are in conflict, then all four show 95.",
     ),
     phrase(
         "clerks",
@@ -105,13 +106,13 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "blind",
-        "Writes without reading add versions until a clerk reads",
+        "Blind writes add siblings until a clerk reads",
         "Clerk 1 writes three times without reading the record, which leaves three versions. Then \
          it reads them, and its next write replaces all three.",
     ),
     phrase(
         "no-context",
-        "If no write says what was read, versions pile up",
+        "If writes carry no context, siblings pile up",
         "No write replaces another one, so the story ends with four versions of the record.",
     ),
     phrase(
@@ -122,9 +123,9 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "pruned",
-        "A shortened vector reports a conflict that is none",
-        "Node C wrote on top of B's version, but its vector keeps two entries and has dropped A's. \
-         Watch Node B compare [0, 1, 1] with its own [1, 1, 0].",
+        "A pruned vector reports a false conflict",
+        "Warehouse C wrote on top of B's version, but its vector keeps two entries and has dropped \
+         A's. Watch Warehouse B compare [0, 1, 1] with its own [1, 1, 0].",
     ),
     phrase(
         "often",
@@ -134,33 +135,56 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "last-piece",
-        "Two warehouses ship the same last piece",
-        "One piece is left, and the network is split. Both warehouses see the piece in their own \
+        "Two warehouses ship the same last item",
+        "One item is left, and the network is split. Both warehouses see the item in their own \
          record and ship it. Afterwards the stock is −1: no vector can prevent that.",
     ),
     phrase(
         "movements-once",
         "Broken rule: the stocks of both versions are added",
-        "130 and 60 both include the opening stock of 100. Watch Node B show 190, which counts it \
-         twice.",
+        "130 and 60 both include the opening stock of 100. Watch Warehouse B show 190, which \
+         counts it twice.",
     ),
     phrase(
         "replace-what-was-read",
         "Broken rule: a write replaces what was not read",
-        "Clerk 2 had not read Clerk 1's write. Watch Clerk 2's write arrive at Node A: it replaces \
-         the other one all the same, even with dots.",
+        "Clerk 2 had not read Clerk 1's write. Watch Clerk 2's write arrive at Warehouse A: it \
+         replaces the other one all the same, even with dots.",
     ),
     phrase(
         "same-for-all",
         "Broken rule: each warehouse prefers its own version",
-        "Nodes A and B hold the same two versions. Watch them show different stocks: 130 and 60.",
+        "Warehouses A and B hold the same two versions. Watch them show different stocks: 130 and \
+         60.",
     ),
     phrase(
         "by-entry",
         "Broken rule: vectors are compared by their sums",
-        "[2, 0, 0] has a larger sum than [0, 1, 0], so it counts as newer. Watch Node B drop its \
-         own shipment.",
+        "[2, 0, 0] has a larger sum than [0, 1, 0], so it counts as newer. Watch Warehouse B drop \
+         its own shipment.",
     ),
+];
+
+/// Headings for the experiments. Each has the id of its first experiment.
+pub const TOPICS: &[Phrase] = &[
+    phrase("conflict", "Detecting a conflict", "When is one version newer, and when is neither?"),
+    phrase("merge", "Resolving a conflict", "A rule or a person turns siblings into one stock."),
+    phrase(
+        "clock-ahead",
+        "Wrong clocks and partitions",
+        "Timestamps lose writes, while vectors keep them even across a partition.",
+    ),
+    phrase(
+        "clerks",
+        "Several clerks at one warehouse",
+        "One entry per warehouse cannot tell two clerks apart, but a dot can.",
+    ),
+    phrase(
+        "seven-warehouses",
+        "Costs and limits",
+        "Vectors grow, syncs take messages, and neither prevents overselling.",
+    ),
+    phrase("movements-once", "Broken rules", "Each run leaves out one rule of the algorithm."),
 ];
 
 // Checks: what is to be seen in every order.
@@ -174,12 +198,12 @@ pub const CHECKS: &[Phrase] = &[
     phrase("grows", "A crash in between forgets no write", ""),
     phrase("clerks-dotted", "With dots, two clerks at one warehouse lose nothing", ""),
     phrase("blind-dotted", "With dots, writes without reading bring nothing back", ""),
-    phrase("last-writer-wins", "If the last writer wins, a write is lost", ""),
+    phrase("last-writer-wins", "With last write wins, a write is lost", ""),
     phrase("clerks", "Without dots, two clerks at one warehouse lose a write", ""),
     phrase("blind", "Without dots, a write without reading replaces another", ""),
-    phrase("pruned", "A shortened vector reports a conflict that is none", ""),
+    phrase("pruned", "A pruned vector reports a false conflict", ""),
     phrase("priority", "Priority ignores a movement that all have heard of", ""),
-    phrase("last-piece", "Two warehouses ship the same last piece", ""),
+    phrase("last-piece", "Two warehouses ship the same last item", ""),
     phrase("movements-once", "Broken rule: added stocks count the opening stock twice", ""),
     phrase("replace-what-was-read", "Broken rule: a write replaces what was not read", ""),
     phrase("same-for-all", "Broken rule: each warehouse prefers its own version", ""),
@@ -200,7 +224,7 @@ pub const FIGURES: &[(&str, &str)] = &[
     ("stock_due", "Right stock, by movements and counts"),
     ("stock_least", "Stock shown, least"),
     ("stock_most", "Stock shown, most"),
-    ("stock_off", "Largest error of a stock shown, pieces"),
+    ("stock_off", "Largest error of a stock shown, items"),
     ("writes_lost", "Writes lost unread"),
     ("conflicts", "Conflicts found by a sync"),
     ("false_conflicts", "Pairs of versions in a false conflict"),

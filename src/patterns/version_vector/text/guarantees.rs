@@ -9,8 +9,8 @@ pub const GUARANTEES: &[Phrase] = &[
         "keeps",
         "A write is replaced only by one whose author had read it",
         "Whatever a warehouse has written or heard of is in its record, or was read by the author \
-         of something that is. Vectors are not asked: what each author had read is remembered \
-         apart.",
+         of something that is. This is judged from what each author had really read, not from \
+         the vectors.",
     ),
     phrase(
         "true_conflicts",
@@ -93,7 +93,7 @@ two clerks may write at one warehouse, and the later vector includes the earlier
     pub const ONE_VERSION: &str =
         "the rule shows one version, and movements that are only in others do not count";
     pub const UNDECIDED: &str = "versions in conflict wait for a person";
-    pub const LAST_PIECE: &str = "two warehouses may ship the same last piece before they sync";
+    pub const LAST_PIECE: &str = "two warehouses may ship the same last item before they sync";
     pub const NOT_SENT_AGAIN: &str = "without periodic syncs, nothing that was lost is sent again";
     pub const GIVEN_UP: &str = "a person kept one version and gave up the movements of others";
     pub const CONCURRENT_COUNT: &str = "\
@@ -207,7 +207,7 @@ pub const RULES: &[(&str, &str)] = &[
     (
         "check-stock",
         "It stops a warehouse from shipping what it knows is gone. Two warehouses can still ship \
-         the same last piece; only reserved shares prevent that (O'Neil 1986).",
+         the same last item; only reserved shares prevent that (O'Neil 1986).",
     ),
     (
         "say-what-you-read",
@@ -222,7 +222,7 @@ pub const RULES: &[(&str, &str)] = &[
     (
         "keep-entries",
         "Without its entry, a vector no longer includes the older version. Dynamo drops the oldest \
-         entries and accepts conflicts that are none (DeCandia and others 2007).",
+         entries and accepts false conflicts (DeCandia and others 2007).",
     ),
     (
         "replace-what-was-read",
@@ -246,7 +246,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "movements-once",
-        "Totals cannot be merged, but movements with a unique name can, like cheques with a number \
+        "Totals cannot be merged, but movements with a unique name can, like checks with a number \
          (Helland and Campbell 2009).",
     ),
     (

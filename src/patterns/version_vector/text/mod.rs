@@ -3,7 +3,7 @@
 //! What has an id is said in a table: the id never changes, the words may. What depends on a run is
 //! a function of facts, so nothing here decides when something is said.
 //!
-//! A *write* makes a new version of the record; a *movement* is a write by which pieces came in or
+//! A *write* makes a new version of the record; a *movement* is a write by which items came in or
 //! went out. Whoever wrote a version is its author.
 
 pub mod card;
@@ -22,8 +22,10 @@ use crate::patterns::kit::words::{listed, many};
 use crate::sim::{Dot, NodeId};
 use std::fmt;
 
-pub use events::{asked, flag};
-pub use experiments::{CHECKS, EXPERIMENTS, FIGURES, ONE_ENTRY_EACH, ONE_TIME, SWEEPS, check};
+pub use events::{asked, flag, message_name, message_title};
+pub use experiments::{
+    CHECKS, EXPERIMENTS, FIGURES, ONE_ENTRY_EACH, ONE_TIME, SWEEPS, TOPICS, check,
+};
 pub use guarantees::{EXPORTED, GUARANTEES, RULES, broken, unless};
 
 // The pattern.
@@ -37,7 +39,7 @@ delivery.";
 pub const OMITTED: &str = "\
 There is one item, and the set of warehouses is fixed. People at a warehouse have always read all \
 that its record holds; only clerks may write without that. A record is on disk as soon as it \
-changes, and no disk is lost. Movements are kept for ever and never folded into the opening stock. \
+changes, and no disk is lost. Movements are kept forever and never folded into the opening stock. \
 A clerk whose write is lost does not send it again.";
 
 pub const TRADE_OFFS: &[TradeOff] = &[
@@ -45,40 +47,40 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     good(2, "A write on top of an earlier one is no conflict"),
     good(3, "Merging movements loses none of them"),
     good(6, "Every warehouse can write while it is cut off"),
-    good(7, "Dots keep apart what two clerks write at one warehouse"),
+    good(7, "With dots, two clerks can write through one warehouse"),
     bad(4, "A rule that prefers one version drops the others"),
     bad(5, "With clocks instead, confirmed writes are lost"),
-    bad(8, "Writes that do not say what was read add more and more versions"),
-    bad(9, "Vectors grow with the warehouses, and shortened ones report false conflicts"),
+    bad(8, "Writes without the vector that was read pile up as siblings"),
+    bad(9, "Vectors grow with the warehouses, and pruned ones report false conflicts"),
     bad(10, "Records are sent again and again"),
-    bad(11, "No vector prevents that the last piece is shipped twice"),
+    bad(11, "Vectors cannot stop two warehouses from selling the last item"),
 ];
 
 // Settings: what the form calls them, and what they control.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("warehouses", "Warehouses", "How many warehouses keep a record of the item's stock"),
-    phrase("scheme", "Scheme", "How a warehouse tells which version of the record is newer"),
-    phrase("resolve", "Resolution", "Which stock is shown while versions are in conflict"),
+    phrase("scheme", "Versions by", "How a warehouse tells which version of the record is newer"),
+    phrase("resolve", "On conflict", "Which stock is shown while versions are in conflict"),
     phrase("sync", "Sync", "How often a warehouse sends its record to those that lack it"),
     phrase("context", "Context", "Whether a write says what its author had read"),
     phrase("prune", "Entries kept", "How many entries a vector keeps; the oldest are dropped"),
     phrase("clerks", "Clerks", "How many clerks read and write the record through a warehouse"),
-    phrase("opening", "Opening stock", "How many pieces there are at the start"),
+    phrase("opening", "Opening stock", "How many items there are at the start"),
     phrase("workload", "Workload", "What happens by itself"),
 ];
 
 pub const SCHEME: &[(&str, &str)] = &[
-    ("last-writer-wins", "by the time of writing, on the clock of the warehouse"),
+    ("last-writer-wins", "by timestamp: the last write wins (LWW)"),
     ("version-vector", "by vectors: each version has one, with an entry for each warehouse"),
     ("dotted", "by one vector for all versions, and a dot that names each of them (DVVSet)"),
 ];
 
 pub const RESOLVE: &[(&str, &str)] = &[
     ("merge-movements", "the opening stock with every movement of every version"),
-    ("priority", "that of the first warehouse: A before B before C"),
-    ("keep-highest", "the highest one"),
-    ("keep-siblings", "none: all versions are shown until a person decides"),
+    ("priority", "the version of the first warehouse: A before B before C"),
+    ("keep-highest", "the highest stock"),
+    ("keep-siblings", "all siblings are shown until a person decides"),
 ];
 
 pub const CONTEXT: &[(&str, &str)] = &[
@@ -102,7 +104,7 @@ pub const MISTAKE: &[(&str, &str)] = &[
 
 // What people may ask for.
 
-pub const PIECES: &str = "pieces";
+pub const ITEMS: &str = "items";
 pub const WAREHOUSE: &str = "warehouse";
 pub const VERSION: &str = "version";
 pub const COUNTED: &str = "stock";
@@ -110,8 +112,8 @@ pub const RECEIVE: &str = "Receive";
 pub const SHIP: &str = "Ship";
 pub const READ: &str = "Read the record";
 pub const SYNC: &str = "Sync";
-pub const PICK: &str = "Keep one version";
-pub const MERGE: &str = "Merge the versions";
+pub const PICK: &str = "Keep one sibling";
+pub const MERGE: &str = "Merge the siblings";
 pub const COUNT: &str = "Enter a count";
 pub const LOOK: &str = "Read the record";
 pub const FORGET: &str = "Forget what was read";
@@ -124,21 +126,21 @@ pub fn no_command(verb: &str) -> String {
 
 // Amounts and names.
 
-/// "1 piece", "−2 pieces".
-fn pieces(count: i64) -> String {
+/// "1 item", "−2 items".
+fn items(count: i64) -> String {
     let sign = if count < 0 { "−" } else { "" };
-    format!("{sign}{}", many(count.unsigned_abs(), "piece"))
+    format!("{sign}{}", many(count.unsigned_abs(), "item"))
 }
 
-/// "takes in 20 pieces", "ships 40 pieces".
+/// "receives 20 items", "ships 40 items".
 fn moved(delta: i64) -> String {
-    let what = if delta < 0 { "ships" } else { "takes in" };
-    format!("{what} {}", many(delta.unsigned_abs(), "piece"))
+    let what = if delta < 0 { "ships" } else { "receives" };
+    format!("{what} {}", many(delta.unsigned_abs(), "item"))
 }
 
-/// "a shipment of 40 pieces".
+/// "a shipment of 40 items".
 fn shipment(asked: i64) -> String {
-    format!("a shipment of {}", pieces(asked))
+    format!("a shipment of {}", items(asked))
 }
 
 /// "the movements make 90", "the latest count found 77".
@@ -183,9 +185,12 @@ fn tagged(tag: Option<&Tag>) -> String {
     tag.map_or_else(|| "the opening stock".to_string(), Tag::to_string)
 }
 
-/// "Node B and Node C".
+/// "Warehouses B and C".
 fn warehouses(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| warehouse(*id)).collect::<Vec<String>>())
+    match ids {
+        [only] => warehouse(*only),
+        _ => format!("Warehouses {}", letters(ids)),
+    }
 }
 
 /// "A and B".

@@ -1,7 +1,7 @@
 //! The story in words: its parts and its questions.
 
 use super::{
-    at, counted_twice, few, letters, moved, pieces, right_stock, shipment, tagged, warehouses,
+    at, counted_twice, few, items, letters, moved, right_stock, shipment, tagged, warehouses,
 };
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::story::Asked;
@@ -20,7 +20,7 @@ use crate::sim::{Dot, NodeId, Span};
 
 pub const PARTS: &[Phrase] = &[
     phrase("record", "Every warehouse has the same record", ""),
-    phrase("write", "A warehouse changes the stock", "Ask a warehouse to receive or ship pieces."),
+    phrase("write", "A warehouse changes the stock", "Ask a warehouse to receive or ship items."),
     phrase(
         "builds-on",
         "A write builds on an earlier one",
@@ -37,8 +37,8 @@ pub const PARTS: &[Phrase] = &[
         "Two records are compared",
         "It takes two records that each count a write the other lacks.",
     ),
-    phrase("beside", "A write meets another version", ""),
-    phrase("blind", "A write does not say what was read", ""),
+    phrase("beside", "A write becomes a sibling", ""),
+    phrase("blind", "A write without a context", ""),
     phrase(
         "stock",
         "The stock is worked out",
@@ -66,19 +66,19 @@ pub const PARTS: &[Phrase] = &[
         "The next write",
         "It takes a write that replaces several versions at once.",
     ),
-    phrase("known", "A record arrives once more", ""),
+    phrase("known", "A record arrives again", ""),
     phrase("clerk-reads", "A clerk reads the record", ""),
     phrase("two-clerks", "Two clerks read the same record", ""),
-    phrase("split", "The network is split", "Draw a line across the stage to split the network."),
+    phrase("split", "A network partition", "Draw a line across the stage to split the network."),
     phrase("restart", "A warehouse restarts", "Crash a warehouse and restart it."),
     phrase(
         "rejected",
         "A shipment is rejected",
-        "Ask a warehouse to ship more pieces than it knows of.",
+        "Ask a warehouse to ship more items than it knows of.",
     ),
     phrase("oversold", "More is shipped than there was", ""),
-    phrase("pruned", "A vector loses an entry", ""),
-    phrase("false-conflict", "A conflict that is none", ""),
+    phrase("pruned", "A vector is pruned", ""),
+    phrase("false-conflict", "A false conflict", ""),
 ];
 
 /// "+20, +10 and −40"; of many movements only how many.
@@ -89,12 +89,12 @@ fn sums(movements: &[i64]) -> String {
     }
 }
 
-/// "130 by Node A ([2, 0, 0]) and 60 by Node B ([0, 1, 0])"; of many versions only how many.
+/// "130 at [2, 0, 0] and 60 at [0, 1, 0]"; of many versions only how many.
 fn sides(record: &Record) -> String {
     let all = record.versions();
     let one = |version: &&Version| {
-        let (stock, by) = (number(version.value.stock), version.by);
-        format!("{stock} by {by} ({})", tagged(record.tag(version.dot).as_ref()))
+        let stock = number(version.value.stock);
+        format!("{stock} at {}", tagged(record.tag(version.dot).as_ref()))
     };
     match all.len() {
         0 => "the opening stock".to_string(),
@@ -105,7 +105,7 @@ fn sides(record: &Record) -> String {
 
 pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
     let VersionVectors { warehouses, opening, scheme, .. } = lesson;
-    let (last, stock) = (warehouse(NodeId(warehouses - 1)), pieces(*opening));
+    let (last, stock) = (letters(&[NodeId(warehouses - 1)]), items(*opening));
     let to = if *warehouses == 2 { "and" } else { "to" };
     let how = match scheme {
         Scheme::VersionVector => format!(
@@ -121,8 +121,8 @@ pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
             .to_string(),
     };
     format!(
-        "{warehouses} warehouses, Node A {to} {last}, share one stock: {stock} in all. Each keeps \
-         a record of the whole stock. {how}"
+        "Warehouses A {to} {last} share a stock of {stock}, and each keeps a record of that total. \
+         {how}"
     )
 }
 
@@ -141,8 +141,8 @@ pub fn write(at: NodeId, booking: &Booking, delta: i64) -> String {
         None => "The record already has a later time, so the write is dropped at once".to_string(),
     };
     format!(
-        "{by} {moved}{through} without asking the other warehouses. This movement is write {}, \
-         named after the warehouse and its number of writes. {how}, and the stock there is {}.",
+        "{by} {moved}{through} without asking the other warehouses. This write is called {}. \
+         {how}, and the stock there is {}.",
         dotted(*dot),
         held.shows
     )
@@ -208,12 +208,12 @@ pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String
     let (who, mine, theirs) = (warehouse(who), tagged(mine.as_ref()), tagged(theirs.as_ref()));
     let stays = match held.dots.len() {
         1 => "is left with one version",
-        2 => "keeps both versions",
-        _ => "keeps all versions",
+        2 => "keeps both as siblings",
+        _ => "keeps all as siblings",
     };
     format!(
         "{theirs} arrives at {who}, which has {mine}. Each counts a write that the other lacks, so \
-         neither is newer: this is a conflict. {who} {stays}, {}.",
+         neither is newer: this is a conflict. It {stays}: {}.",
         sides(record)
     )
 }
@@ -377,8 +377,8 @@ pub fn newer(who: NodeId, comparison: &Comparison) -> String {
              record, and there is no conflict between the two."
         ),
         By::Time if theirs == mine => format!(
-            "Both records were written at {mine}, so the later letter wins. {who} takes the new \
-             record."
+            "Both records were written at {mine}, so the later letter in the alphabet wins. {who} \
+             takes the new record."
         ),
         By::Time => format!(
             "The record that arrives was written at {theirs}, and that of {who} at {mine}. The \
@@ -511,16 +511,16 @@ pub fn restart(who: NodeId, shows: &Shows, period: Option<Span>) -> String {
         " It has forgotten which warehouses have this record, so it has to send it to them again."
     });
     format!(
-        "{} is back with the record on its disk, a stock of {shows}.{forgotten}",
+        "{} restarts with the record on its disk, a stock of {shows}.{forgotten}",
         warehouse(who)
     )
 }
 
 pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
     format!(
-        "{who} knows of {}, so it rejects {}. It cannot take into account what it has not heard \
-         of.",
-        pieces(known),
+        "{who} sees a stock of {}, so it rejects {}. It cannot count deliveries that it has not \
+         heard of.",
+        items(known),
         shipment(asked)
     )
 }
@@ -529,7 +529,7 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
 pub fn oversold(who: NodeId, shows: &Shows, has_looked: bool) -> String {
     let looked = match has_looked {
         true => {
-            " Each warehouse shipped only pieces that it saw in its own record. A version vector \
+            " Each warehouse shipped only items that it saw in its own record. A version vector \
              makes this visible afterwards, but it cannot prevent it."
         }
         false => "",
@@ -541,7 +541,7 @@ pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
     let plural = if gone.len() == 1 { "entry" } else { "entries" };
     format!(
         "{} keeps only some entries of a vector and drops the oldest {plural}, {}. What is left, \
-         {vector}, no longer tells that it has heard of those writes.",
+         {vector}, no longer shows that the record includes those writes.",
         warehouse(who),
         letters(gone)
     )
@@ -549,7 +549,7 @@ pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
 
 /// `is_pruned` tells whether dropped entries are the only possible cause.
 pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> String {
-    let why = if is_pruned { ": the vector that could tell has lost that entry" } else { "" };
+    let why = if is_pruned { ", and the entry that proved it was pruned" } else { "" };
     let (old, new) = (dotted(old), dotted(new));
     format!(
         "{} holds {old} and {new} as if they were in conflict. But the author of {new} had read \

@@ -1,0 +1,53 @@
+//! The content of messages in the scene.
+
+use super::figures::amount;
+use super::{Set, color};
+use crate::draw::{Cargo, Color, Room};
+use crate::patterns::version_vector::message::Message;
+use crate::patterns::version_vector::record::Tag;
+use crate::patterns::version_vector::text::message_name;
+use crate::patterns::version_vector::version::{Value, Vector, signed};
+use crate::sim::NodeId;
+
+pub(super) fn cargo(set: &Set<'_>, from: NodeId, message: &Message) -> Cargo {
+    let name = message_name(message);
+    let stock = |value: Option<&Value>, versions: usize| {
+        value.map_or_else(|| format!("{versions} siblings"), |it| amount(it.stock, 48.0))
+    };
+    match message {
+        Message::Sync { record, .. } | Message::Back { record, .. } => {
+            let versions = record.versions();
+            let value = set.lesson.value(from, &versions);
+            let figure = stock(value.as_ref(), versions.len());
+            // A single digit would look like one more entry of the vector.
+            let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
+            let short = if is_digit { format!("stock {figure}") } else { figure.clone() };
+            let has_room = set.layout.room == Room::Wide && set.layout.is_large();
+            let is_named = has_room && matches!(message, Message::Sync { .. });
+            let label = if is_named { format!("{name} {figure}") } else { short.clone() };
+            match record.newness() {
+                Some(Tag::Vector(vector)) => with_vector(Cargo::new(label, short), &vector),
+                Some(time) => Cargo::new(format!("{label}, {time}"), short),
+                None => Cargo::new(label, short),
+            }
+        }
+        Message::Have { .. } => Cargo::default().colored(Color::Soft),
+        Message::Look { .. } | Message::Booked { .. } => Cargo::new(name, name),
+        Message::Stock { versions, value, context, .. } => {
+            let short = stock(value.as_ref(), versions.len());
+            with_vector(Cargo::new(format!("{name} {short}"), short), context)
+        }
+        Message::Book { delta, context, .. } => {
+            let cargo = Cargo::new(format!("{name} {}", signed(*delta)), signed(*delta));
+            match context {
+                Some(context) => with_vector(cargo, context),
+                None => Cargo { label: format!("{}, no vector", cargo.label), ..cargo },
+            }
+        }
+    }
+}
+
+fn with_vector(cargo: Cargo, vector: &Vector) -> Cargo {
+    let entries = (0..).map(NodeId).zip(vector.entries());
+    Cargo { cells: entries.map(|(id, count)| (count.to_string(), color(id))).collect(), ..cargo }
+}

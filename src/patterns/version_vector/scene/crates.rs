@@ -1,0 +1,79 @@
+//! Crates, in proportion to the number of items that they stand for.
+
+use super::Set;
+use super::figures::caption;
+use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
+use crate::patterns::kit::words::many;
+
+/// The most crates in one pile.
+const CAPACITY: u64 = 20;
+
+/// Returns the number of items per crate: a round number that leaves room above the opening stock,
+/// and that grows only if one of the `amounts` would not fit.
+pub(super) fn unit(opening: i64, amounts: impl Iterator<Item = i64>) -> i64 {
+    let most = amounts.chain([opening * 3 / 2]).map(i64::unsigned_abs).max().unwrap_or(0);
+    let mut units = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
+    units.find(|unit| unit.unsigned_abs() >= most.div_ceil(CAPACITY)).unwrap_or(i64::MAX)
+}
+
+/// A pile of crates that fills its rows from the bottom left.
+pub(super) struct Pile {
+    /// The bottom left corner.
+    pub corner: Point,
+    /// The distance from one crate to the next.
+    pub pitch: f64,
+    pub columns: u32,
+    /// Number of items per crate.
+    pub unit: i64,
+}
+
+impl Pile {
+    /// Returns crates for `items`, of which those beyond `existing` are red outlines. A crate that
+    /// is partly full is lower.
+    pub fn item(&self, items: i64, existing: i64) -> Item {
+        let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
+        let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));
+        let mut pile = Item::new("crates", Rect::around(self.corner, 0.0, 0.0)).backdrop();
+        for index in (0_u32..).take_while(|index| f64::from(*index) < all) {
+            let (column, row) = (f64::from(index % self.columns), f64::from(index / self.columns));
+            let foot = self.corner.offset(column * self.pitch, -row * self.pitch);
+            let size = self.pitch - 1.5;
+            let frame = |level: f64| {
+                let height = ((level - f64::from(index)).min(1.0) * size).max(2.0);
+                Rect::new(foot.x, foot.y - height, size, height)
+            };
+            if real < all && real < f64::from(index + 1) {
+                let outline = Shape::rect(frame(all), 2.0).tinted(Color::Bad);
+                let outline = outline.stroke(Color::Bad, 1.3).dash(Dash::Dashed);
+                let missing = Item::new(format!("missing-{index}"), frame(all));
+                pile = pile.child(missing.shape(outline).backdrop());
+            }
+            if real > f64::from(index) {
+                let item = Item::new(format!("crate-{index}"), frame(real));
+                pile = pile.child(item.shapes(wooden(frame(real))).backdrop());
+            }
+        }
+        pile
+    }
+}
+
+/// Returns one crate with its tape.
+pub(super) fn wooden(frame: Rect) -> [Shape; 2] {
+    let tape = frame.part(frame.width / 2.0 - 1.1, 0.0, 2.2, frame.height * 0.4);
+    [
+        Shape::rect(frame, 2.0).fill(Color::WOOD).stroke(Color::Ink, 1.1),
+        Shape::rect(tape, 0.0).solid(Color::Ink),
+    ]
+}
+
+/// Returns the scale of the crates, where warehouses show any.
+pub(super) fn legend(set: &Set<'_>) -> Option<Item> {
+    let stage = set.layout.stage;
+    let words = format!("= {}", many(set.unit.unsigned_abs(), "item"));
+    let words = if words.len() > 16 { "= many items" } else { &words };
+    let text = caption(stage.at(stage.width / 2.0 + 10.0, 10.0), words);
+    let bounds = text.as_text()?.bounds();
+    let icon = Rect::new(bounds.x - 20.0, stage.y + 3.0, 14.0, 14.0);
+    let legend = Item::new("legend", bounds.union(icon)).shapes(wooden(icon)).shape(text);
+    set.layout.is_large().then_some(legend)
+}

@@ -1,0 +1,91 @@
+//! Numbers, vectors and colored lines of text that fit into a given width.
+
+use super::color;
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use crate::patterns::version_vector::version::{Vector, letter, number};
+use crate::sim::NodeId;
+
+/// Pieces of one line of text, each in its color.
+pub(super) type Words = Vec<(String, Color)>;
+
+/// Returns `value` in full if it fits into `room`, and otherwise in thousands, millions and so on.
+pub(super) fn amount(mut value: i64, room: f64) -> String {
+    let mut words = number(value);
+    for suffix in ["k", "M", "B", "T", "P", "E"] {
+        if text::width(&words, MIN_SIZE) <= room || value.unsigned_abs() < 1_000 {
+            break;
+        }
+        value /= 1_000;
+        words = format!("{}{suffix}", number(value));
+    }
+    words
+}
+
+/// Returns a stock that counts up and down, or a question mark if there is none.
+pub(super) fn stock(center: Point, value: Option<i64>, size: f64, room: f64) -> Shape {
+    let words = value.map_or("?".to_string(), |value| amount(value, room));
+    Shape::label(center, words, size).fit(room).counting()
+}
+
+/// Returns soft, centered text.
+pub(super) fn caption(center: Point, words: &str) -> Shape {
+    let text = Shape::text(center.offset(0.0, 5.0), words, MIN_SIZE);
+    text.anchor(Anchor::Middle).fill(Color::Soft)
+}
+
+/// Returns a vector with one cell for each warehouse, or `None` if its numbers do not fit. The
+/// cells of the warehouses in `filled` stand out.
+pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<Item> {
+    let pitch = frame.width / f64::from(vector.warehouses.max(1));
+    let size = (frame.height * 0.62).max(MIN_SIZE);
+    let mut item = Item::new("vector", frame);
+    for (id, count) in (0..).map(NodeId).zip(vector.entries()) {
+        let words = count.to_string();
+        if text::width(&words, MIN_SIZE).max(11.0) + 2.0 > pitch {
+            return None;
+        }
+        let cell = frame.part(pitch * f64::from(id.0) + 1.0, 0.0, pitch - 2.0, frame.height);
+        let own = color(id);
+        let (fill, ink) = if filled.contains(&id) { (own, Color::On) } else { (own.tint(), own) };
+        item = item.shapes([
+            Shape::rect(cell, 5.0).fill(fill).stroke(own, 1.1),
+            Shape::label(cell.center(), words, size).fit(pitch - 2.0).fill(ink).counting(),
+        ]);
+    }
+    Some(item)
+}
+
+/// Returns the letters of the warehouses, to stand above [`cells`] in the same frame.
+pub(super) fn letters(frame: Rect, warehouses: u16) -> impl Iterator<Item = Shape> {
+    let pitch = frame.width / f64::from(warehouses);
+    (0..warehouses).map(NodeId).map(move |id| {
+        let center = frame.at(pitch * (f64::from(id.0) + 0.5), -10.0);
+        Shape::label(center, letter(id), MIN_SIZE).fill(color(id))
+    })
+}
+
+/// Returns the width of `words` with a space between the pieces.
+pub(super) fn width(words: &Words, size: f64) -> f64 {
+    words.iter().map(|(piece, _)| text::width(piece, size) + 0.3 * size).sum::<f64>() - 0.3 * size
+}
+
+/// Returns a centered line on a panel-colored ground, shrunk to fit into `room`.
+pub(super) fn line(key: &str, center: Point, words: &Words, size: f64, room: f64) -> Item {
+    let size = size.min(size * room / width(words, size).max(1.0)).max(MIN_SIZE);
+    let frame = Rect::around(center, width(words, size).max(0.0), size + 2.0);
+    let mut item = Item::new(key, frame).shape(Shape::rect(frame, 4.0).solid(Color::Panel));
+    let mut left = frame.x;
+    for (piece, color) in words {
+        let width = text::width(piece, size);
+        let center = Point::new(left + width / 2.0, center.y);
+        item = item.shape(Shape::label(center, piece, size).fill(*color));
+        left += width + 0.3 * size;
+    }
+    item
+}
+
+/// Returns an arrowhead whose tip is at `tip`. It points up, and is turned clockwise by `degrees`.
+pub(super) fn arrowhead(tip: Point, degrees: f64, color: Color) -> Shape {
+    Shape::path(tip, "M0 0l5 9h-10z").solid(color).rotated(degrees)
+}

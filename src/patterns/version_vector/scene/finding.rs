@@ -1,0 +1,199 @@
+//! The conclusion that the inset draws from the latest write or sync.
+
+use super::figures::{Words, amount, width};
+use super::{Accuracy, Set, color};
+use crate::draw::Color;
+use crate::draw::text::MIN_SIZE;
+use crate::patterns::version_vector::Resolve;
+use crate::patterns::version_vector::algorithm::Line;
+use crate::patterns::version_vector::message::{By, Note};
+use crate::patterns::version_vector::record::Tag;
+use crate::patterns::version_vector::resolve::merge_movements;
+use crate::patterns::version_vector::vectors::Occurred;
+use crate::patterns::version_vector::version::{Vector, Version, letter, number};
+use crate::sim::{Dot, NodeId};
+
+pub(super) enum Finding {
+    /// The warehouse holds several versions.
+    Conflict(Conflict),
+    /// A write has replaced this many siblings.
+    Settled(usize),
+    /// A new vector has been compared with the warehouse's own.
+    Compared(Compared),
+    /// Nothing has been compared, or the record is wrong: it stands beside the true stock.
+    Balance,
+}
+
+pub(super) struct Conflict {
+    pub siblings: Vec<Dot>,
+    /// "conflict", or "false conflict" if the author of one sibling had read another.
+    pub name: &'static str,
+    /// The reason why neither sibling replaces the other.
+    pub reason: Words,
+    /// The entries in which each of two siblings is larger than the other.
+    pub larger: Vec<(Dot, NodeId)>,
+    /// The way in which the stock is found, or the reason why the conflict is false.
+    pub rule: String,
+}
+
+pub(super) struct Compared {
+    /// The new vector and the old one, each with its label.
+    pub rows: [(String, Vector); 2],
+    pub verdict: (&'static str, Color),
+    pub reason: &'static str,
+}
+
+/// Returns the warehouse that acted last, and what it found.
+pub(super) fn latest(set: &Set<'_>) -> (NodeId, Finding) {
+    let Some((id, note)) = set.latest() else { return (NodeId(0), Finding::Balance) };
+    let stock = set.stock(id);
+    let finding = match note {
+        _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(set, id))),
+        _ if stock.accuracy == Accuracy::Wrong => None,
+        Note::Booked(booking) if booking.gone.len() > 1 => {
+            Some(Finding::Settled(booking.gone.len()))
+        }
+        _ => compared(set, note).map(Finding::Compared),
+    };
+    (id, finding.unwrap_or(Finding::Balance))
+}
+
+fn compared(set: &Set<'_>, note: &Note) -> Option<Compared> {
+    const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "no entry is smaller");
+    let (rows, (verdict, reason)) = match note {
+        Note::Booked(booking) => {
+            let ([old], Some(Tag::Vector(new))) = (booking.gone.as_slice(), &booking.tag) else {
+                return None;
+            };
+            let old = set.shot.notes().iter().rev().skip(1).find_map(|(.., note)| match note {
+                Note::Booked(it) if it.dot == *old => Some(&it.tag),
+                _ => None,
+            });
+            let Some(Tag::Vector(old)) = old? else { return None };
+            let is_newer = new != old && new.counts.0.covers(&old.counts.0);
+            is_newer.then_some(([("new", new), ("old", old)], NEWER))?
+        }
+        Note::Compared(it) => {
+            let (Some(Tag::Vector(theirs)), Some(Tag::Vector(mine))) = (&it.theirs, &it.mine)
+            else {
+                return None;
+            };
+            let outcome = match (it.by, it.found) {
+                (By::Sum, Occurred::After) => (("newer", Color::Warn), "its sum is larger"),
+                (By::Sum, Occurred::Before) => (("older", Color::Warn), "its sum is smaller"),
+                (By::Sum, _) => (("equal", Color::Warn), "the sums are equal"),
+                (_, Occurred::After) => NEWER,
+                (_, Occurred::Before) => (("older", Color::Soft), "no entry is larger"),
+                (_, Occurred::Same) => (("equal", Color::Soft), "every entry is the same"),
+                (_, Occurred::Concurrent) => return None,
+            };
+            ([("sent", theirs), ("own", mine)], outcome)
+        }
+        _ => return None,
+    };
+    let rows = rows.map(|(label, vector)| (label.to_string(), vector.clone()));
+    Some(Compared { rows, verdict, reason })
+}
+
+fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
+    let (record, lesson, history) = (set.stock(id).record, set.lesson, set.shot.world.history());
+    let siblings = record.dots();
+    let versions = record.versions();
+    let descent = versions.iter().find_map(|new| {
+        let was_read = |old: &&&Version| old.dot != new.dot && history.is_past(old.dot, new.dot);
+        Some([new, versions.iter().find(was_read)?].map(|it| amount(it.value.stock, 40.0)))
+    });
+    let name = if descent.is_some() { "false conflict" } else { "conflict" };
+    let (mut reason, mut larger) = (Vec::new(), Vec::new());
+    if let [a, b] = siblings[..]
+        && let (Some(Tag::Vector(left)), Some(Tag::Vector(right))) = (record.tag(a), record.tag(b))
+    {
+        let entries = |id: NodeId| (left.counts.0.get(id), right.counts.0.get(id));
+        let ahead = lesson.ids().find(|id| entries(*id).0 > entries(*id).1);
+        let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
+        if let (Some(ahead), Some(behind)) = (ahead, behind) {
+            let told =
+                |id, sign| (format!("{} {sign} {}", entries(id).0, entries(id).1), color(id));
+            reason = vec![told(ahead, '>'), ("but".to_string(), Color::Soft), told(behind, '<')];
+            larger = vec![(a, ahead), (b, behind)];
+        }
+    }
+    if reason.is_empty() {
+        reason.push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::Soft));
+    }
+    let rule = match lesson.resolve {
+        _ if !lesson.keeps(Line::MovementsOnce) => "the stocks are added up".to_string(),
+        _ if !lesson.keeps(Line::SameForAll) => "each warehouse prefers its own".to_string(),
+        Resolve::MergeMovements => "every movement counts once".to_string(),
+        Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].who)),
+        Resolve::KeepHighest => "the highest stock wins".to_string(),
+        Resolve::KeepSiblings => "a person has to decide".to_string(),
+    };
+    let rule = descent.map_or(rule, |[new, old]| format!("{new} was written on top of {old}"));
+    Conflict { siblings, name, reason, larger, rule }
+}
+
+/// Returns the calculation by which the siblings at `id` give its stock, in a form that fits.
+pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words> {
+    let (lesson, stock) = (set.lesson, set.stock(id));
+    let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
+    let result = (format!("= {shown}"), stock.ink());
+    let term = |delta: i64, who: NodeId| {
+        let sign = if delta < 0 { '−' } else { '+' };
+        (format!("{sign} {}", delta.unsigned_abs()), color(who))
+    };
+    let stocks = |joint: &str| -> Words {
+        let piece = |(at, it): (usize, &&Version)| {
+            let joint = if at == 0 { "" } else { joint };
+            (format!("{joint}{}", number(it.value.stock)), color(it.dot.who))
+        };
+        versions.iter().enumerate().map(piece).collect()
+    };
+    let forms: Vec<Words> = if !lesson.keeps(Line::MovementsOnce) {
+        vec![[stocks("+ "), vec![result]].concat()]
+    } else if lesson.keeps(Line::SameForAll) && lesson.resolve == Resolve::MergeMovements {
+        let movements = merge_movements(lesson.opening, &versions).movements;
+        let each = movements.iter().map(|(dot, delta)| term(*delta, dot.who)).collect();
+        let total = |who: NodeId| {
+            let own = movements.iter().filter(|(dot, _)| dot.who == who).map(|(_, delta)| *delta);
+            own.reduce(i64::saturating_add).map(|delta| term(delta, who))
+        };
+        let counted = vec![(format!("+ {} movements", movements.len()), Color::Soft)];
+        let opening = (number(lesson.opening), Color::Ink);
+        let framed = |terms: Words| [vec![opening.clone()], terms, vec![result.clone()]].concat();
+        [each, lesson.ids().filter_map(total).collect(), counted].map(framed).into()
+    } else {
+        vec![[stocks("or "), vec![(format!("gives {shown}"), stock.ink())]].concat()]
+    };
+    forms.into_iter().find(|words| width(words, MIN_SIZE) <= room)
+}
+
+/// Returns the harm, if the record at `id` is wrong.
+pub(super) fn harm(set: &Set<'_>, id: NodeId) -> Option<String> {
+    let oversold = amount(set.truth.saturating_neg(), 48.0);
+    (set.stock(id).accuracy == Accuracy::Wrong).then(|| match set.truth {
+        -1 => "1 item too many was sold".to_string(),
+        ..0 => format!("{oversold} items too many sold"),
+        truth => format!("the true stock is {}", amount(truth, 48.0)),
+    })
+}
+
+/// Returns the color of the card on which the siblings at `id` join.
+pub(super) fn outcome(set: &Set<'_>, id: NodeId) -> Color {
+    match (set.stock(id).shown, set.stock(id).accuracy) {
+        (None, _) => Color::Warn,
+        (_, Accuracy::Pending) => Color::Ink,
+        (_, Accuracy::Right) => Color::Answer,
+        (_, Accuracy::Wrong) => Color::Bad,
+    }
+}
+
+impl Finding {
+    /// Returns the versions in conflict, if there are any.
+    pub(super) fn siblings(&self) -> &[Dot] {
+        match self {
+            Finding::Conflict(conflict) => &conflict.siblings,
+            _ => &[],
+        }
+    }
+}

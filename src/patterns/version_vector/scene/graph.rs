@@ -1,0 +1,160 @@
+//! The history as a graph: one card for each version, and one edge for each write.
+
+use super::color;
+use super::figures::{self, arrowhead, caption, cells};
+use super::versions::Card;
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
+use crate::patterns::version_vector::record::Tag;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{Dot, NodeId};
+
+/// A version with its place in the graph.
+pub(super) struct Placed {
+    pub card: Card,
+    /// Its generation, from 0. Versions without a successor are all in the last one.
+    pub row: u32,
+    /// Its position across the direction of time, from −1 to 1.
+    pub side: f64,
+    /// The indexes of its parents that are shown.
+    pub parents: Vec<usize>,
+}
+
+pub(super) struct Graph {
+    pub placed: Vec<Placed>,
+    pub rows: u32,
+    /// Number of versions in the fullest row.
+    pub lanes: usize,
+}
+
+impl Graph {
+    /// Arranges as many `cards` as fit, dropping replaced versions first and old ones before new
+    /// ones. The `siblings` stand side by side in the last row.
+    pub fn new(mut cards: Vec<Card>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
+        const CARDS_MAX: usize = 16;
+        cards.drain(..cards.len().saturating_sub(CARDS_MAX));
+        loop {
+            let (parents, heights) = levels(&cards, siblings);
+            let top = heights.iter().copied().max().unwrap_or(0);
+            let width = |height: u32| heights.iter().filter(|it| **it == height).count();
+            let widest = (0..=top).map(width).max().unwrap_or(0);
+            if top >= rows || widest > lanes {
+                cards.remove(cards.iter().position(|card| !card.is_held).unwrap_or(0));
+                continue;
+            }
+            let place = |((card, parents), height): ((Card, Vec<usize>), &u32)| Placed {
+                card,
+                row: top - height,
+                side: 0.0,
+                parents,
+            };
+            let placed = cards.into_iter().zip(parents).zip(&heights).map(place).collect();
+            let mut graph = Graph { placed, rows: top + 1, lanes: widest };
+            (0..=top).for_each(|row| graph.spread(row));
+            return graph;
+        }
+    }
+
+    /// Puts the versions of a row in the order of their warehouses. A single version stays in
+    /// line with its parent, or starts a branch on the side of its warehouse.
+    fn spread(&mut self, row: u32) {
+        let mut members: Vec<usize> =
+            (0..self.placed.len()).filter(|at| self.placed[*at].row == row).collect();
+        sort_by_key(&mut members, |at| self.placed[*at].card.dot);
+        for (rank, &at) in members.iter().enumerate() {
+            let Placed { card, parents, .. } = &self.placed[at];
+            self.placed[at].side = match (parents.as_slice(), card.dot) {
+                _ if members.len() > 1 => 2.0 * rank as f64 / (members.len() - 1) as f64 - 1.0,
+                ([parent], _) if self.placed[*parent].card.dot.is_some() => {
+                    self.placed[*parent].side
+                }
+                ([] | [_], Some(Dot { who: NodeId(0), .. })) if card.parents.len() == 1 => -1.0,
+                ([] | [_], Some(Dot { who: NodeId(1), .. })) if card.parents.len() == 1 => 1.0,
+                _ => 0.0,
+            };
+        }
+    }
+
+    /// Returns the versions in the last row.
+    pub fn tips(&self) -> impl Iterator<Item = &Placed> {
+        self.placed.iter().filter(|it| it.row + 1 == self.rows)
+    }
+}
+
+/// Returns the parents of each card, and its distance from its farthest descendant.
+fn levels(cards: &[Card], siblings: &[Dot]) -> (Vec<Vec<usize>>, Vec<u32>) {
+    let (mut parents, mut heights) = (vec![Vec::new(); cards.len()], vec![0; cards.len()]);
+    for (child, card) in cards.iter().enumerate().rev() {
+        for dot in card.parents.iter().filter(|it| it.is_none_or(|it| !siblings.contains(&it))) {
+            let Some(parent) = cards[..child].iter().rposition(|it| it.dot == *dot) else {
+                continue;
+            };
+            parents[child].push(parent);
+            heights[parent] = (heights[child] + 1).max(heights[parent]);
+        }
+    }
+    (parents, heights)
+}
+
+impl Card {
+    /// Returns the color of the warehouse that coordinated its write.
+    pub(super) fn color(&self) -> Color {
+        self.dot.map_or(Color::Soft, |dot| color(dot.who))
+    }
+
+    /// Returns the card in `frame`, with these entries of its vector standing out.
+    pub(super) fn item(&self, frame: Rect, filled: &[NodeId]) -> Item {
+        let outline = Shape::rect(frame, 8.0);
+        let (outline, ink) = if self.is_overwritten {
+            (outline.tinted(Color::Bad).stroke(Color::Bad, 2.0).dash(Dash::Dashed), Color::Bad)
+        } else if self.is_held {
+            (outline.stroke(self.color(), 2.0), Color::Ink)
+        } else {
+            (outline.stroke(Color::Edge, 1.2), Color::Ink)
+        };
+        let item = Item::new(format!("version-{}", self.event), frame).shape(outline);
+        let start = self.dot.is_none().then_some("at start");
+        let words = match &self.tag {
+            Some(dot @ Tag::Dot(_)) => Some(format!("dot {dot}")),
+            Some(Tag::Time(time)) => Some(time.to_string()),
+            Some(Tag::Vector(_)) => None,
+            None => start.map(str::to_string),
+        };
+        let place = tag_place(frame);
+        let tag = match &self.tag {
+            Some(Tag::Vector(vector)) => place.and_then(|place| cells(place, vector, filled)),
+            _ => place.zip(words).and_then(|(place, words)| {
+                let fits = text::width(&words, MIN_SIZE) <= place.width;
+                fits.then(|| Item::of_text("tag", caption(place.center(), &words)))
+            }),
+        };
+        with_stock(item, self.stock, ink, tag)
+    }
+}
+
+/// Returns the place of a vector on a card, if the card is wide enough for one.
+pub(super) fn tag_place(frame: Rect) -> Option<Rect> {
+    let place = Rect::new(frame.right() - 73.0, frame.center().y - 10.5, 68.0, 21.0);
+    (frame.width > 120.0).then_some(place)
+}
+
+/// Adds a stock to a card, on the left of its `tag` or else in the middle.
+pub(super) fn with_stock(card: Item, stock: Option<i64>, ink: Color, tag: Option<Item>) -> Item {
+    let frame = card.bounds;
+    let width = if tag.is_some() { frame.width - 73.0 } else { frame.width };
+    let center = frame.at(width / 2.0, frame.height / 2.0);
+    let size = (frame.height * 0.62).min(17.0);
+    card.shape(figures::stock(center, stock, size, width - 4.0).fill(ink)).children(tag)
+}
+
+/// Returns an arrow from `from` down to `to`. It changes sides between the heights in `bend`.
+pub(super) fn edge(key: String, (from, to): (Point, Point), bend: (f64, f64), ink: Color) -> Item {
+    let ([x, y], [dx, end]) = ([from.x, from.y], [to.x - from.x, to.y - 7.0]);
+    let [dx, start, height, end] = [dx, bend.0 - y, bend.1 - bend.0, end - y].map(|it| it as i64);
+    let half = height / 2;
+    let path = format!("M0 0V{start}c0 {} {dx} {} {dx} {height}V{end}", half + 3, half - 3);
+    Item::new(key, Rect::around(from, 0.0, 0.0).union(Rect::around(to, 0.0, 0.0)))
+        .shape(Shape::path(Point::new(x, y), path).stroke(ink, 2.0))
+        .shape(arrowhead(to, 180.0, ink))
+        .backdrop()
+}

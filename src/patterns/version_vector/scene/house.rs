@@ -1,0 +1,147 @@
+//! A warehouse with its record: the stock, the vector or timestamp, and the siblings.
+
+use super::crates::{Pile, wooden};
+use super::figures::{self, caption, cells, letters};
+use super::{Accuracy, Set, Stock, color};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::patterns::version_vector::message::{Note, What};
+use crate::patterns::version_vector::record::Tag;
+use crate::patterns::version_vector::version::{letter, number, warehouse};
+use crate::sim::{NodeId, Status};
+
+/// Returns the roof and the walls of a building in `frame`. The roof is `eaves` high.
+pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) -> [Shape; 2] {
+    let (width, rise) = (frame.width as i64, 2 * eaves as i64);
+    let roof = Shape::path(frame.at(0.0, eaves), format!("M0 0q{} -{rise} {width} 0z", width / 2));
+    let walls = frame.part(5.0, eaves, frame.width - 10.0, frame.height - eaves);
+    let (walls, roof) = (Shape::rect(walls, 0.0), roof.fill(color.tint()));
+    match things::outage(status) {
+        Some((_, color, _)) => [walls, roof].map(|it| it.tinted(color).dash(Dash::Dashed)),
+        None => [walls, roof],
+    }
+}
+
+pub(super) fn house(set: &Set<'_>, id: NodeId) -> Item {
+    let frame = set.layout.frame(id);
+    let item = Item::new(format!("warehouse-{}", letter(id)), frame).node(id);
+    if set.layout.is_large() { large(set, id, item) } else { small(set, id, item) }
+}
+
+fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, stock) = (item.bounds, set.stock(id));
+    let figure = figures::stock(frame.at(17.0, 70.0), stock.shown, 30.0, frame.width - 124.0);
+    let base = frame.part(0.0, frame.height - 6.0, frame.width, 6.0);
+    let mut item = item
+        .shapes(building(frame, 32.0, color(id), set.shot.status(id)))
+        .shape(Shape::rect(base, 2.0).fill(Color::WALL))
+        .shape(Shape::label(frame.at(frame.width / 2.0, 20.0), warehouse(id), 15.0).fill(color(id)))
+        .shape(Shape::text(frame.at(17.0, 49.0), "Total stock", MIN_SIZE).fill(Color::Soft))
+        .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
+        .child(pile(set, stock, frame));
+    let width = 30.0 * f64::from(set.lesson.warehouses);
+    let place = frame.part(frame.width - 13.0 - width, 55.0, width, 28.0);
+    let time = frame.part(frame.width - 103.0, 55.0, 90.0, 28.0);
+    item = match stock.record.newness() {
+        Some(Tag::Vector(_)) => {
+            item.shapes(letters(place, set.lesson.warehouses)).child(version(set, id, place))
+        }
+        _ => item.shape(caption(time.at(45.0, -11.0), "written at")).child(version(set, id, time)),
+    };
+    item.children(state(set, id, frame.width - 60.0).map(|(words, color, sign)| {
+        things::chip("state", frame.at(frame.width / 2.0, 100.0), &words, color, sign)
+    }))
+}
+
+fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, stock) = (item.bounds, set.stock(id));
+    let middle = frame.width / 2.0;
+    let names = [warehouse(id), letter(id).to_string()];
+    let name = first_fitting(&names, MIN_SIZE, frame.width * 0.66);
+    let figure = figures::stock(frame.at(middle - 10.0, 37.0), stock.shown, 20.0, middle);
+    let width = (24.0 * f64::from(set.lesson.warehouses)).max(72.0).min(frame.width - 13.0);
+    let state = state(set, id, frame.width - 13.0).map(|(words, color, _)| {
+        Item::of_text("state", Shape::label(frame.at(middle, 83.0), words, MIN_SIZE).fill(color))
+    });
+    item.shapes(building(frame, 24.0, color(id), set.shot.status(id)))
+        .shape(Shape::label(frame.at(middle, 15.0), name, MIN_SIZE).fill(color(id)))
+        .shapes(wooden(frame.part(middle - 32.0, 29.0, 16.0, 16.0)))
+        .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
+        .child(version(set, id, Rect::around(frame.at(middle, 62.0), width, 21.0)))
+        .children(state)
+}
+
+fn pile(set: &Set<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
+    let corner = frame.at(frame.width / 2.0 - 89.0, frame.height - 7.0);
+    let pile = Pile { corner, pitch: 18.0, columns: 10, unit: set.unit };
+    match stock.shown {
+        Some(shown @ ..0) => pile.item(shown.saturating_neg(), 0),
+        Some(shown) if stock.accuracy == Accuracy::Wrong => pile.item(shown, set.truth),
+        Some(shown) => pile.item(shown, shown),
+        None => {
+            let least = stock.siblings().and_then(|all| all.into_iter().min()).unwrap_or(0);
+            Item { opacity: 0.35, ..pile.item(least, least) }
+        }
+    }
+}
+
+/// Returns the vector of a record, or the time of its write.
+fn version(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
+    let words = match set.stock(id).record.newness() {
+        Some(Tag::Vector(vector)) => match cells(frame, &vector, &grown(set, id)) {
+            Some(cells) => return cells,
+            None => format!("{} writes", vector.entries().iter().sum::<u64>()),
+        },
+        Some(tag) => tag.to_string(),
+        None if set.layout.is_large() => "start".to_string(),
+        None => "no writes".to_string(),
+    };
+    let wordings = [words.as_str(), "see Inspect"];
+    let words = first_fitting(&wordings, MIN_SIZE, frame.width);
+    let text = Shape::label(frame.center(), words, frame.height * 0.66).fit(frame.width);
+    Item::of_text("written", text)
+}
+
+/// Returns the entries of a warehouse's vector that the current event has increased.
+fn grown(set: &Set<'_>, id: NodeId) -> Vec<NodeId> {
+    let Some(before) = set.shot.before.node(id).as_warehouse() else { return Vec::new() };
+    let (before, now) = (before.record.context().counts.0, set.stock(id).record.context().counts.0);
+    set.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
+}
+
+/// Returns the most important fact about a warehouse, in words that fit into `room`.
+fn state(set: &Set<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
+    let stock = set.stock(id);
+    let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, room).to_string();
+    if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {
+        return Some((word.to_string(), color, Some(sign)));
+    }
+    if set.rejects(id) {
+        return Some((fitting(&["order rejected", "rejected"]), Color::Warn, Some(Sign::Cross)));
+    }
+    if let Some(all) = stock.siblings() {
+        let each: Vec<String> = all.iter().copied().map(number).collect();
+        let (listed, counted) =
+            (format!("siblings: {}", each.join(", ")), format!("{} siblings", all.len()));
+        return Some((fitting(&[&listed, &counted]), Color::Warn, None));
+    }
+    if let Some((event, at, Note::Pruned { .. })) = set.shot.notes().last()
+        && (*event, *at) == (set.shot.event, id)
+    {
+        return Some((fitting(&["vector pruned", "pruned"]), Color::Warn, None));
+    }
+    if stock.accuracy == Accuracy::Wrong && !set.layout.is_large() {
+        let word = if stock.shown < Some(0) { "below zero" } else { "wrong" };
+        return Some((word.to_string(), Color::Bad, None));
+    }
+    let write = stock.write.filter(|write| stock.record.dots() == [write.dot])?;
+    let words = match write.what {
+        What::Movement(_) if set.layout.road(id).is_some() => return None,
+        What::Movement(delta @ ..0) => fitting(&[&format!("shipped {}", -delta), "shipped"]),
+        What::Movement(delta) => fitting(&[&format!("received {delta}"), "received"]),
+        What::Counted(_) => fitting(&["shelves counted", "counted"]),
+        What::Merged => fitting(&["merged by hand", "merged"]),
+        What::Picked(_) => fitting(&["one version kept", "picked one"]),
+    };
+    Some((words, color(id), None))
+}

@@ -1,0 +1,285 @@
+//! The tall inset: the history of the record from top to bottom, and a finding below it.
+
+use super::figures::{self, caption, cells, letters};
+use super::finding::{self, Compared, Conflict, Finding};
+use super::graph::{Graph, Placed, edge, tag_place, with_stock};
+use super::{Accuracy, INSET, Set, color, cue, leader, versions};
+use crate::draw::things::{self, chip};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
+use crate::patterns::version_vector::record::Tag;
+use crate::patterns::version_vector::version::letter;
+use crate::sim::NodeId;
+use std::cmp::Ordering;
+
+const CARD_WIDTH: f64 = 124.0;
+const LANES_MAX: usize = 4;
+const EQUAL: &str = "M-11-4h22M-11 4h22";
+const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
+
+/// The inset under construction.
+struct Panel<'p> {
+    set: &'p Set<'p>,
+    /// The warehouse that the finding is about.
+    id: NodeId,
+    frame: Rect,
+    graph: Graph,
+    /// The factor by which vertical distances shrink in a low room.
+    scale: f64,
+}
+
+pub(super) fn inset(set: &Set<'_>) -> Item {
+    let frame = set.layout.inset;
+    let scale = if set.layout.room == Room::Wide { 1.0 } else { 0.83 };
+    if set.shot.has_cue(cue::LEADER) {
+        return leader::inset(frame, scale);
+    }
+    let (id, finding) = finding::latest(set);
+    let rows = if matches!(finding, Finding::Settled(_)) { 4 } else { 3 };
+    let cards = versions::recent(set, finding.siblings());
+    let graph = Graph::new(cards, finding.siblings(), rows, LANES_MAX);
+    let is_whole = graph.placed.first().is_some_and(|it| it.card.dot.is_none());
+    let title = if is_whole { "History of the record" } else { "Latest versions of the record" };
+    let border = if set.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
+    let panel = Panel { set, id, frame, graph, scale };
+    let below = match &finding {
+        Finding::Conflict(conflict) => panel.conflict(conflict),
+        Finding::Settled(siblings) => panel.settled(*siblings),
+        Finding::Compared(compared) => panel.compared(compared).unwrap_or_else(|| panel.balance()),
+        Finding::Balance => panel.balance(),
+    };
+    things::inset(INSET, frame, title, border).children(panel.history(&finding)).children(below)
+}
+
+impl Panel<'_> {
+    /// Returns the point on the middle line at this height of the unscaled inset.
+    fn middle(&self, y: f64) -> Point {
+        self.frame.at(self.frame.width / 2.0, y * self.scale)
+    }
+
+    fn card_height(&self) -> f64 {
+        (34.0 * self.scale).floor()
+    }
+
+    fn card(&self, placed: &Placed) -> Rect {
+        let center = self.middle(56.0 + 68.0 * f64::from(placed.row));
+        if self.graph.lanes <= 2 {
+            let center = center.offset(placed.side * (self.frame.width / 2.0 - 70.0), 0.0);
+            return Rect::around(center, CARD_WIDTH, self.card_height());
+        }
+        // Narrow cards leave room on their left for the labels of their edges.
+        let center = center.offset(8.0 + placed.side * (self.frame.width / 2.0 - 44.0), 0.0);
+        Rect::around(center, 54.0, self.card_height())
+    }
+
+    fn history(&self, finding: &Finding) -> Vec<Item> {
+        let (mut edges, mut cards) = (Vec::new(), Vec::new());
+        for placed in &self.graph.placed {
+            let (card, frame) = (&placed.card, self.card(placed));
+            let (top, event) = (frame.at(frame.width / 2.0, -1.0), card.event);
+            for parent in placed.parents.iter().map(|at| &self.graph.placed[*at]) {
+                let above = self.card(parent);
+                let aside = ((top.x - above.center().x) * 0.2).clamp(-14.0, 14.0);
+                let from = above.at(above.width / 2.0 + aside, above.height);
+                let key = format!("edge-{}-{event}", parent.card.event);
+                let bend = (from.y, from.y + 24.0 * self.scale - 3.0);
+                edges.push(edge(key, (from, top), bend, card.color()));
+            }
+            if card.dot.is_some() && placed.row > 0 {
+                if placed.parents.is_empty() {
+                    let from = top.offset(0.0, -18.0);
+                    let key = format!("edge-{event}");
+                    edges.push(edge(key, (from, top), (from.y, from.y + 8.0), card.color()));
+                }
+                let is_right = placed.side > 0.0 && self.graph.lanes <= 2;
+                let (anchor, dx) =
+                    if is_right { (Anchor::Start, 9.0) } else { (Anchor::End, -7.0) };
+                let dx = if placed.parents.len() > 1 { -44.0 * self.scale } else { dx };
+                let dx = if self.graph.lanes > 2 || placed.side != 0.0 { dx.max(-7.0) } else { dx };
+                let change = Shape::label(top.offset(dx, -10.0), &card.change, 15.0).fit(44.0);
+                let change = change.anchor(anchor).fill(card.color());
+                cards.push(Item::of_text(format!("change-{event}"), change));
+            }
+            let filled: Vec<NodeId> = match finding {
+                Finding::Conflict(it) => {
+                    let own = it.larger.iter().filter(|(dot, _)| Some(*dot) == card.dot);
+                    own.map(|(_, entry)| *entry).collect()
+                }
+                _ => Vec::new(),
+            };
+            cards.push(card.item(frame, &filled));
+        }
+        edges.extend(cards);
+        edges
+    }
+
+    /// Returns the labels under the last row: which version was overwritten, and which was kept.
+    fn fates(&self) -> Vec<Item> {
+        let has_loser = self.graph.tips().any(|it| it.card.is_overwritten);
+        let fate = |placed: &Placed| {
+            let (card, frame, is_wide) = (&placed.card, self.card(placed), self.graph.lanes <= 2);
+            let (long, short, color, sign) = match card.tag {
+                _ if card.is_overwritten => ("overwritten", "lost", Color::Bad, Sign::Cross),
+                _ if !has_loser || !card.is_held => return None,
+                Some(Tag::Time(_)) => ("later: kept", "kept", Color::Ink, Sign::Check),
+                _ => ("kept", "kept", Color::Ink, Sign::Check),
+            };
+            let center = frame.at(frame.width / 2.0, frame.height + 19.0);
+            let words = if is_wide { long } else { short };
+            Some(chip(
+                &format!("fate-{}", card.event),
+                center,
+                words,
+                color,
+                is_wide.then_some(sign),
+            ))
+        };
+        let mut fates: Vec<Item> = self.graph.tips().filter_map(fate).collect();
+        let branches = self.graph.tips().count();
+        if branches > 1 && fates.is_empty() {
+            let center = self.middle(68.0 * f64::from(self.graph.rows) + 26.0);
+            let all_shipped = self.graph.tips().all(|it| it.card.change.starts_with('−'));
+            let (words, ink) = if branches == 2 && all_shipped && self.set.truth < 0 {
+                ("sold on both branches".to_string(), Color::Warn)
+            } else {
+                (format!("{branches} separate branches"), Color::Soft)
+            };
+            fates.push(chip("branches", center, &words, ink, None));
+        }
+        let rule = [-1.0, 1.0].map(|side| self.middle(256.0).offset(side * 120.0, 0.0));
+        let rule = Shape::line(&rule).stroke(Color::Edge, 1.0);
+        fates.push(Item::new("rule", self.frame).shape(rule).backdrop());
+        fates
+    }
+
+    fn balance(&self) -> Vec<Item> {
+        let (stock, truth) = (self.set.stock(self.id), self.set.truth);
+        let column = |key: &str, side: f64, label: &str, value: Option<i64>, ink: Color| {
+            let at = |y: f64| self.middle(y).offset(side * 74.0, 0.0);
+            let figure = figures::stock(at(336.0), value, 36.0, 100.0).fill(ink);
+            let frame = Rect::around(at(326.0), 108.0, 88.0);
+            Item::new(key, frame).shapes([caption(at(298.0), label), figure])
+        };
+        let sign = if stock.shown == Some(truth) { EQUAL } else { NOT_EQUAL };
+        let sign = Shape::path(self.middle(336.0), sign).stroke(stock.ink(), 2.6);
+        let mut items = self.fates();
+        items.extend([
+            column(
+                "record",
+                -1.0,
+                &format!("Record at {}", letter(self.id)),
+                stock.shown,
+                stock.ink(),
+            ),
+            column(
+                "truth",
+                1.0,
+                "True stock",
+                Some(truth),
+                if truth < 0 { Color::Bad } else { Color::Ink },
+            ),
+            Item::new("sign", Rect::around(self.middle(336.0), 26.0, 26.0)).shape(sign),
+        ]);
+        items
+    }
+
+    /// Returns the two vectors, one above the other, or `None` if their numbers do not fit.
+    fn compared(&self, compared: &Compared) -> Option<Vec<Item>> {
+        let Compared { rows: [(_, new), (_, old)], verdict: (verdict, ink), reason } = compared;
+        let count = f64::from(new.warehouses);
+        let width = (30.0 * count).min(self.frame.width - 136.0);
+        let place = |y: f64| Rect::new(self.frame.x + 52.0, self.middle(y).y - 13.0, width, 26.0);
+        let (upper, lower) = (place(300.0), place(358.0));
+        let order = |id: NodeId| new.counts.0.get(id).cmp(&old.counts.0.get(id));
+        let mut grid = Item::new("comparison", self.frame).backdrop();
+        grid = grid.shapes(letters(upper, new.warehouses));
+        for (((label, vector), frame), wins) in
+            compared.rows.iter().zip([upper, lower]).zip([Ordering::Greater, Ordering::Less])
+        {
+            let filled: Vec<NodeId> =
+                self.set.lesson.ids().filter(|id| order(*id) == wins).collect();
+            grid = grid.child(Item { key: label.clone(), ..cells(frame, vector, &filled)? });
+            grid = grid.shape(caption(frame.at(-24.0, 13.0), label));
+        }
+        for id in self.set.lesson.ids() {
+            let (sign, ink) = match order(id) {
+                Ordering::Greater => (">", color(id)),
+                Ordering::Less => ("<", color(id)),
+                Ordering::Equal => ("=", Color::Soft),
+            };
+            let x = upper.x + width / count * (f64::from(id.0) + 0.5);
+            grid =
+                grid.shape(Shape::label(Point::new(x, self.middle(329.0).y), sign, 17.0).fill(ink));
+        }
+        let beside = Point::new((upper.right() + self.frame.right()) / 2.0, self.middle(329.0).y);
+        let sign = (*ink == Color::Answer && new.warehouses <= 3).then_some(Sign::Check);
+        let reason = format!("at {}: {reason}", letter(self.id));
+        let mut items = self.fates();
+        items.extend([
+            grid,
+            chip("verdict", beside, verdict, *ink, sign),
+            Item::of_text("reason", caption(self.middle(394.0), &reason)),
+        ]);
+        Some(items)
+    }
+
+    fn settled(&self, siblings: usize) -> Vec<Item> {
+        let all = if siblings == 2 { "both".to_string() } else { siblings.to_string() };
+        let reason = format!("the write at {} replaces {all} siblings", letter(self.id));
+        vec![
+            chip(
+                "verdict",
+                self.middle(330.0),
+                "conflict resolved",
+                Color::Answer,
+                Some(Sign::Check),
+            ),
+            Item::of_text("reason", caption(self.middle(366.0), &reason)),
+        ]
+    }
+
+    fn conflict(&self, conflict: &Conflict) -> Vec<Item> {
+        let (set, id, room) = (self.set, self.id, self.frame.width - 20.0);
+        let last = 68.0 * f64::from(self.graph.rows) - 12.0;
+        let at = |y: f64| self.middle(last + y);
+        let verdict = chip("verdict", at(64.0), conflict.name, Color::Warn, Some(Sign::Alert));
+        let found = [figures::line("reason", at(36.0), &conflict.reason, 15.0, room), verdict];
+        if set.shot.has_cue(cue::UNRESOLVED) {
+            let lines = ["Each has a write that the other lacks,", "so both are kept as siblings."];
+            let line = |(y, words)| Item::of_text(words, caption(at(y), words));
+            return found
+                .into_iter()
+                .chain([106.0, 130.0].into_iter().zip(lines).map(line))
+                .collect();
+        }
+        let (join, ink) =
+            (Rect::around(at(128.0), CARD_WIDTH, self.card_height()), finding::outcome(set, id));
+        let is_sibling =
+            |it: &&Placed| it.card.dot.is_some_and(|it| conflict.siblings.contains(&it));
+        let arrow = |placed: &Placed| {
+            let frame = self.card(placed);
+            let ends = (
+                frame.at(frame.width / 2.0, frame.height),
+                join.at(62.0 + 16.0 * placed.side, -1.0),
+            );
+            let key = format!("join-{}", placed.card.event);
+            edge(key, ends, (at(76.0).y, join.y - 9.0), placed.card.color())
+        };
+        let mut items: Vec<Item> = self.graph.tips().filter(is_sibling).map(arrow).collect();
+        items.extend(found);
+        let (stock, writers) = (set.stock(id), conflict.siblings.iter().map(|dot| dot.who));
+        let writers: Vec<NodeId> = writers.collect();
+        let vector = tag_place(join).and_then(|it| cells(it, &stock.record.context(), &writers));
+        let card =
+            Item::new("join", join).shape(Shape::rect(join, 8.0).tinted(ink).stroke(ink, 2.0));
+        items.push(with_stock(card, stock.shown, ink, vector));
+        let sum = finding::calculation(set, id, room);
+        items.extend(sum.map(|words| figures::line("sum", at(161.0), &words, 18.0, room)));
+        items.push(Item::of_text("rule-used", caption(at(183.0), &conflict.rule)));
+        items.extend(
+            finding::harm(set, id).map(|harm| {
+                figures::line("harm", at(206.0), &vec![(harm, Color::Bad)], 15.0, room)
+            }),
+        );
+        items
+    }
+}

@@ -1,0 +1,240 @@
+//! The scene: warehouses with their records, the people and trucks around them, and an inset with
+//! the history of the record.
+
+mod cargo;
+mod crates;
+mod figures;
+mod finding;
+mod graph;
+mod house;
+mod inset;
+mod layout;
+mod leader;
+mod network;
+mod people;
+mod poster;
+mod strip;
+#[cfg(test)]
+mod tests;
+mod versions;
+
+pub(super) use poster::poster;
+
+use super::VersionVectors;
+use super::guarantees::knows_all;
+use super::message::{Booking, Note, Shows, What};
+use super::record::{Record, Tag};
+use super::version::{Writer, number, warehouse};
+use crate::draw::{Color, Room, Scene, things};
+use crate::lesson::Shot;
+use crate::sim::NodeId;
+use layout::Layout;
+
+/// The cues with which a chapter selects what is shown.
+pub(super) mod cue {
+    /// Shows the siblings that have just met, but not yet the stock that they add up to.
+    pub(crate) const UNRESOLVED: &str = "unresolved";
+    /// Hides the reply that this event sends.
+    pub(crate) const NO_REPLY: &str = "no-reply";
+    /// Shows customers in place of workers.
+    pub(crate) const CUSTOMERS: &str = "customers";
+    /// Shows in the inset how one leader prevents overselling.
+    pub(crate) const LEADER: &str = "leader";
+}
+
+/// The key of the inset, whatever it shows.
+const INSET: &str = "inset";
+/// The longest verdict that fits into the settings bar, in characters.
+const VERDICT_MAX: usize = 32;
+
+/// A moment of the pattern, with its layout.
+struct Set<'s> {
+    lesson: &'s VersionVectors,
+    shot: &'s Shot<'s, VersionVectors>,
+    layout: Layout,
+    /// The state of each warehouse.
+    stocks: Vec<Stock<'s>>,
+    /// The stock that every record should end up with.
+    truth: i64,
+    /// Number of items in one crate, the same everywhere in the scene.
+    unit: i64,
+}
+
+/// The state of a warehouse.
+struct Stock<'s> {
+    record: &'s Record,
+    /// The stock in its record, or `None` while its siblings are unresolved.
+    shown: Option<i64>,
+    accuracy: Accuracy,
+    /// The latest write of its own workers.
+    write: Option<&'s Booking>,
+}
+
+/// How a record compares with the true stock.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+enum Accuracy {
+    /// Writes are still spreading, or siblings are unresolved.
+    Pending,
+    Right,
+    /// No further sync will correct it, or it is below zero.
+    Wrong,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many nodes.
+pub(super) fn draw(
+    lesson: &VersionVectors,
+    shot: &Shot<'_, VersionVectors>,
+    room: Room,
+) -> Option<Scene> {
+    let set = Set::new(lesson, shot, room)?;
+    let mut scene = Scene::new(room);
+    network::add(&set, &mut scene);
+    scene.items.extend(lesson.ids().map(|id| house::house(&set, id)));
+    scene.items.extend(crates::legend(&set));
+    scene.items.extend(people::items(&set));
+    scene.add(if room == Room::Narrow { strip::strip(&set) } else { inset::inset(&set) });
+    scene.summary = set.summary();
+    scene.verdict = Some(set.verdict());
+    Some(scene)
+}
+
+/// Returns the color of a warehouse, of its entry in every vector and of its writes.
+fn color(id: NodeId) -> Color {
+    Color::Id(id.0)
+}
+
+impl Stock<'_> {
+    /// Returns the latest delivery or shipment of its own workers.
+    fn movement(&self) -> Option<i64> {
+        match self.write?.what {
+            What::Movement(delta) => Some(delta),
+            What::Counted(_) | What::Merged | What::Picked(_) => None,
+        }
+    }
+
+    /// Returns the stock of each version, if there are several.
+    fn siblings(&self) -> Option<Vec<i64>> {
+        let versions = self.record.versions();
+        (versions.len() > 1).then(|| versions.iter().map(|it| it.value.stock).collect())
+    }
+
+    fn ink(&self) -> Color {
+        match (self.shown, self.accuracy) {
+            (None, _) => Color::Warn,
+            (_, Accuracy::Wrong) => Color::Bad,
+            _ => Color::Ink,
+        }
+    }
+}
+
+impl<'s> Set<'s> {
+    fn new(
+        lesson: &'s VersionVectors,
+        shot: &'s Shot<'s, VersionVectors>,
+        room: Room,
+    ) -> Option<Set<'s>> {
+        let (world, layout) = (shot.world, Layout::new(lesson, room)?);
+        let truth = world.history().due(lesson.opening);
+        let warehouses =
+            || lesson.ids().filter_map(|id| Some((id, world.node(id).as_warehouse()?)));
+        let informed = warehouses().filter(|(id, _)| knows_all(world, *id));
+        let informed: Vec<_> = informed.map(|(_, it)| it.record.dots()).collect();
+        let actor = shot.trace.record(shot.event).node;
+        let stock = |(id, it)| {
+            let shown = match lesson.shows(it, id) {
+                _ if shot.has_cue(cue::UNRESOLVED) && actor == Some(id) => None,
+                shows => shows.agreed(),
+            };
+            // A write that was overwritten elsewhere never arrives, so a record is final as soon
+            // as a warehouse that has heard of every write holds the same versions.
+            let accuracy = match shown {
+                Some(..0) => Accuracy::Wrong,
+                Some(stock) if informed.contains(&it.record.dots()) => {
+                    if stock == truth {
+                        Accuracy::Right
+                    } else {
+                        Accuracy::Wrong
+                    }
+                }
+                _ => Accuracy::Pending,
+            };
+            let write = shot.notes().iter().rev().find_map(|(.., note)| match note {
+                Note::Booked(booking) if booking.by == Writer::Warehouse(id) => Some(booking),
+                _ => None,
+            });
+            Stock { record: &it.record, shown, accuracy, write }
+        };
+        let stocks: Vec<Stock<'s>> = warehouses().map(stock).collect();
+        let amounts = stocks.iter().flat_map(|it| [it.shown, it.movement()]).flatten();
+        let unit = crates::unit(lesson.opening, amounts);
+        Some(Set { lesson, shot, layout, stocks, truth, unit })
+    }
+
+    fn stock(&self, id: NodeId) -> &Stock<'s> {
+        &self.stocks[id.index()]
+    }
+
+    /// Returns the latest write, comparison or sync, with its warehouse. An ACK changes nothing.
+    fn latest(&self) -> Option<(NodeId, &'s Note)> {
+        let mut notes = self.shot.notes().iter().rev().map(|(_, id, note)| (*id, note));
+        notes
+            .find(|(_, it)| matches!(it, Note::Booked(_) | Note::Compared(_) | Note::Pushed { .. }))
+    }
+
+    /// Returns whether the current event rejects a shipment at `id`.
+    fn rejects(&self, id: NodeId) -> bool {
+        matches!(self.shot.notes().last(),
+            Some((event, at, Note::TooFew { .. })) if (*event, *at) == (self.shot.event, id))
+    }
+
+    fn verdict(&self) -> (String, Color) {
+        let short = |stock: i64| figures::amount(stock, 40.0);
+        let known = || self.stocks.iter().filter_map(|it| it.shown);
+        let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
+        let mut records = each.collect::<Vec<_>>().join(", ");
+        let start = format!("Stock {} · records", short(self.truth));
+        if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
+            records = match (known().min(), known().max()) {
+                _ if known().count() < self.stocks.len() => "in conflict".to_string(),
+                (Some(least), Some(most)) if least < most => {
+                    format!("{} to {}", short(least), short(most))
+                }
+                (least, _) => format!("all {}", short(least.unwrap_or(0))),
+            };
+        }
+        let count = |accuracy| self.stocks.iter().filter(|it| it.accuracy == accuracy).count();
+        let color = if count(Accuracy::Wrong) > 0 {
+            Color::Bad
+        } else if count(Accuracy::Right) == self.stocks.len() && self.latest().is_some() {
+            Color::Answer
+        } else {
+            Color::Soft
+        };
+        (format!("{start} {records}"), color)
+    }
+
+    fn summary(&self) -> String {
+        let describe = |id: NodeId| {
+            let (stock, mut facts) = (self.stock(id), Vec::new());
+            facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
+            let remark = if stock.accuracy == Accuracy::Wrong { " (wrong)" } else { "" };
+            facts.extend(stock.shown.map(|shown| format!("stock {}{remark}", number(shown))));
+            facts.extend(stock.record.newness().map(|tag| match tag {
+                Tag::Time(time) => format!("written at {time}"),
+                tag => format!("vector {tag}"),
+            }));
+            facts.extend(
+                stock.siblings().map(|all| {
+                    format!("{} siblings in conflict ({})", all.len(), Shows::Open(all))
+                }),
+            );
+            format!("{}: {}.", warehouse(id), facts.join(", "))
+        };
+        let mut sentences: Vec<String> = self.lesson.ids().map(describe).collect();
+        sentences.push(format!("The true stock is {}.", number(self.truth)));
+        if !self.shot.world.cuts().is_empty() {
+            sentences.push("The network is partitioned.".to_string());
+        }
+        sentences.join(" ")
+    }
+}

@@ -1,0 +1,137 @@
+//! The low inset of a phone: a finding in two lines, with the history from left to right between.
+
+use super::figures::{self, Words, amount, arrowhead};
+use super::finding::{self, Compared, Finding};
+use super::graph::{Graph, Placed, with_stock};
+use super::{Accuracy, INSET, Set, cue, versions};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
+use crate::patterns::version_vector::version::letter;
+use crate::sim::NodeId;
+
+/// A strip that is lower than this has no room for the history.
+const HISTORY_HEIGHT: f64 = 100.0;
+
+pub(super) fn strip(set: &Set<'_>) -> Item {
+    let (frame, (id, finding)) = (set.layout.inset, finding::latest(set));
+    let (room, is_remedy) = (frame.width - 12.0, set.shot.has_cue(cue::LEADER));
+    let (border, width) = match set.stock(id).accuracy {
+        _ if is_remedy => (Color::Answer, 2.0),
+        Accuracy::Wrong => (Color::Bad, 2.0),
+        _ => (Color::Edge, 1.0),
+    };
+    let strip = Item::new(INSET, frame).shape(Shape::rect(frame, 12.0).stroke(border, width));
+    let line = |(key, y, words): (&str, f64, Words)| {
+        let fits = figures::width(&words, MIN_SIZE) <= room;
+        fits.then(|| figures::line(key, frame.at(frame.width / 2.0, y), &words, 14.0, room))
+    };
+    if is_remedy {
+        let lines = [
+            ("title", 20.0, "With one leader for all sales", Color::Soft),
+            ("first", 45.0, "Customer 1: sold", Color::Answer),
+            ("second", 68.0, "Customer 2: sold out", Color::Warn),
+            ("result", 94.0, "The stock never falls below zero", Color::Ink),
+        ];
+        let lines = lines.map(|(key, y, words, ink)| (key, y, vec![(words.to_string(), ink)]));
+        return strip.children(lines.into_iter().filter_map(line));
+    }
+    let [first, second] = lines(set, id, &finding, room);
+    let lines = [("finding", 14.0, first), ("result", frame.height - 14.0, second)];
+    let strip = strip.children(lines.into_iter().filter_map(line));
+    if frame.height < HISTORY_HEIGHT { strip } else { strip.children(history(set, id, &finding)) }
+}
+
+fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] {
+    let piece = |words: &str, color: Color| (words.to_string(), color);
+    let (stock, name) = (set.stock(id), letter(id));
+    let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
+    let sign = if stock.shown == Some(set.truth) { '=' } else { '≠' };
+    let balance = vec![
+        (format!("Record at {name}: {shown}"), stock.ink()),
+        (format!("{sign} true stock: {}", amount(set.truth, 48.0)), Color::Ink),
+    ];
+    match finding {
+        Finding::Conflict(conflict) => {
+            let heading = vec![(format!("{}:", conflict.name), Color::Warn)];
+            let harm = finding::harm(set, id).map(|harm| vec![(harm, Color::Bad)]);
+            let result = match harm.or_else(|| finding::calculation(set, id, room)) {
+                Some(words) => words,
+                None if set.shot.has_cue(cue::UNRESOLVED) => {
+                    vec![piece("both are kept as siblings", Color::Soft)]
+                }
+                None => vec![piece(&conflict.rule, Color::Soft)],
+            };
+            [[heading, conflict.reason.clone()].concat(), result]
+        }
+        Finding::Settled(siblings) => {
+            [vec![(format!("One write replaces {siblings} siblings"), Color::Answer)], balance]
+        }
+        Finding::Compared(Compared {
+            rows: [(_, new), (_, old)],
+            verdict: (word, ink),
+            reason,
+        }) => {
+            let joint = if *word == "equal" { "to" } else { "than" };
+            let mut words = vec![(format!("{new} is {word} {joint} {old}"), *ink)];
+            if figures::width(&words, MIN_SIZE) > room {
+                words = vec![(format!("The vector is {word}"), *ink)];
+            }
+            [words, vec![(format!("at {name}: {reason}"), Color::Soft)]]
+        }
+        Finding::Balance => [vec![piece("History of the record", Color::Soft)], balance],
+    }
+}
+
+fn history(set: &Set<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
+    let (frame, siblings) = (set.layout.inset, finding.siblings());
+    let has_join = !siblings.is_empty() && !set.shot.has_cue(cue::UNRESOLVED);
+    let columns = if siblings.is_empty() { 4 } else { 3 };
+    let graph = Graph::new(versions::recent(set, siblings), siblings, columns, 2);
+    let place = |column: u32, side: f64| {
+        Rect::around(frame.at(35.0 + 94.0 * f64::from(column), 56.0 + 14.5 * side), 50.0, 24.0)
+    };
+    let card = |placed: &Placed| place(placed.row, placed.side);
+    let (mut edges, mut cards) = (Vec::new(), Vec::new());
+    for placed in &graph.placed {
+        let (it, frame) = (&placed.card, card(placed));
+        for parent in placed.parents.iter().map(|at| &graph.placed[*at]) {
+            let key = format!("edge-{}-{}", parent.card.event, it.event);
+            edges.push(edge(key, card(parent), frame, it.color()));
+        }
+        if placed.parents.len() == 1 && text::width(&it.change, MIN_SIZE) <= 36.0 {
+            let at = frame.at(-5.0, if placed.side > 0.0 { 23.0 } else { 1.0 });
+            let change = Shape::label(at, &it.change, MIN_SIZE).anchor(Anchor::End);
+            cards.push(Item::of_text(format!("change-{}", it.event), change.fill(it.color())));
+        }
+        if it.is_overwritten && placed.row + 1 == graph.rows && graph.rows < 4 {
+            let fate = Shape::label(frame.at(56.0, 12.0), "overwritten", MIN_SIZE);
+            let fate = fate.anchor(Anchor::Start).fill(Color::Bad);
+            cards.push(Item::of_text(format!("fate-{}", it.event), fate));
+        }
+        cards.push(it.item(frame, &[]));
+    }
+    if has_join {
+        let (join, ink) = (place(graph.rows, 0.0), finding::outcome(set, id));
+        let arrow =
+            |it: &Placed| edge(format!("join-{}", it.card.event), card(it), join, it.card.color());
+        edges.extend(graph.tips().map(arrow));
+        let outline = Shape::rect(join, 8.0).tinted(ink).stroke(ink, 2.0);
+        cards.push(with_stock(
+            Item::new("join", join).shape(outline),
+            set.stock(id).shown,
+            ink,
+            None,
+        ));
+    }
+    edges.extend(cards);
+    edges
+}
+
+/// Returns an arrow from one card to a later one on its right.
+fn edge(key: String, from: Rect, to: Rect, ink: Color) -> Item {
+    let (start, tip) = (from.at(from.width, from.height / 2.0), to.at(-1.0, to.height / 2.0));
+    let turned = Point::new(start.x + 34.0, tip.y);
+    let track =
+        Track::from(start).curve_to(start.offset(18.0, 0.0), turned.offset(-18.0, 0.0), turned);
+    track.line_to(tip.offset(-6.0, 0.0)).used(key, ink).shape(arrowhead(tip, 90.0, ink))
+}

@@ -1,0 +1,191 @@
+//! Checks what the chapters say against their runs and their pictures.
+
+use crate::draw::{Color, Geometry, Item, Room, Scene};
+use crate::lesson::{AnyLesson, ArgKind, Direction, Entry, Link};
+use crate::patterns::testing::{experiment, metric, run};
+use crate::patterns::version_vector::VersionVectors;
+use crate::patterns::version_vector::chapters::STORYBOARD;
+use crate::view::stage;
+
+const HOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
+
+fn part(id: &str, room: Room) -> Scene {
+    let mut parts =
+        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
+    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    stage::scene(&run::<VersionVectors>(chapter.query), part.event, room, &direction)
+        .expect("a scene")
+}
+
+fn at(query: &str, event: u32) -> Scene {
+    stage::scene(&run::<VersionVectors>(query), event, Room::Wide, &Direction::default())
+        .expect("a scene")
+}
+
+fn words<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
+    let texts = items.into_iter().flat_map(Item::texts).map(|text| text.content.as_str());
+    texts.collect::<Vec<_>>().join(" ").replace('\u{a0}', " ")
+}
+
+fn child<'s>(scene: &'s Scene, key: &str, child: &str) -> Option<&'s Item> {
+    scene.item(key).expect("an item").children.iter().find(|it| it.key == child)
+}
+
+fn stocks(scene: &Scene) -> [String; 3] {
+    HOUSES.map(|key| words(child(scene, key, "stock")))
+}
+
+/// Returns the number of crates of one kind in a warehouse. A lower crate counts as a fraction.
+fn crates(scene: &Scene, key: &str, kind: &str) -> f64 {
+    let all = child(scene, key, "crates").expect("a pile").children.iter();
+    let share = |item: &Item| match item.shapes[0].geometry {
+        Geometry::Rect(frame, _) => frame.height / frame.width,
+        _ => panic!("a crate is a rectangle"),
+    };
+    all.filter(|it| it.key.starts_with(kind)).map(share).sum()
+}
+
+#[test]
+fn every_part_shows_the_stocks_and_vectors_that_its_text_states() {
+    for (id, shown, vectors) in [
+        ("one-stock", ["100"; 3], [""; 3]),
+        ("trucks", ["130", "60", "100"], [""; 3]),
+        ("last-write", ["130"; 3], [""; 3]),
+        ("vector", ["100"; 3], ["0 0 0"; 3]),
+        ("own-entry", ["120", "100", "100"], ["1 0 0", "0 0 0", "0 0 0"]),
+        ("fork", ["120", "60", "100"], ["1 0 0", "0 1 0", "0 0 0"]),
+        ("descends", ["130", "60", "100"], ["2 0 0", "0 1 0", "0 0 0"]),
+        ("sends-record", ["130", "60", "100"], ["2 0 0", "0 1 0", "0 0 0"]),
+        ("compared", ["130", "?", "100"], ["2 0 0", "2 1 0", "0 0 0"]),
+        ("join", ["130", "90", "100"], ["2 0 0", "2 1 0", "0 0 0"]),
+        ("spreads", ["90"; 3], ["2 1 0"; 3]),
+        ("next-write", ["90", "90", "65"], ["2 1 0", "2 1 0", "2 1 1"]),
+        ("last-item", ["1"; 3], ["0 0 0"; 3]),
+        ("partition", ["1"; 3], ["0 0 0"; 3]),
+        ("first-sale", ["0", "1", "1"], ["1 0 0", "0 0 0", "0 0 0"]),
+        ("second-sale", ["0", "0", "1"], ["1 0 0", "0 1 0", "0 0 0"]),
+        ("too-late", ["0", "−1", "0"], ["1 0 0", "1 1 0", "1 0 0"]),
+        ("coordinate", ["−1"; 3], ["1 1 0"; 3]),
+    ] {
+        for room in Room::ALL {
+            let scene = part(id, room);
+            assert_eq!(stocks(&scene), shown, "{id}");
+            assert_eq!(HOUSES.map(|key| words(child(&scene, key, "vector"))), vectors, "{id}");
+        }
+    }
+}
+
+#[test]
+fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
+    for (id, point, before) in [
+        ("last-write", "overwritten", "trucks"),
+        ("descends", "newer", "fork"),
+        ("compared", "2 > 0 but 0 < 1", "sends-record"),
+        ("compared", "conflict", "sends-record"),
+        ("join", "100 + 20 + 10 − 40 = 90", "compared"),
+        ("next-write", "replaces", "spreads"),
+        ("partition", "partition", "last-item"),
+        ("too-late", "1 item too many was sold", "second-sale"),
+        ("coordinate", "sold out", "too-late"),
+    ] {
+        for room in Room::ALL {
+            assert!(words(&part(id, room).items).contains(point), "{id} in {room:?}");
+            assert!(!words(&part(before, room).items).contains(point), "{before} in {room:?}");
+        }
+    }
+}
+
+#[test]
+fn the_right_answers_are_what_the_runs_do() {
+    let answers = STORYBOARD.chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
+    let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
+    assert_eq!(answers[0], stocks(&part("last-write", Room::Wide))[1]);
+    let kept = words(child(&part("compared", Room::Wide), HOUSES[1], "state"));
+    assert_eq!((answers[1], kept.as_str()), ("Both versions", "siblings: 130, 60"));
+    let sold = words(part("second-sale", Room::Wide).item("truck-B-1"));
+    assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
+    let offered = at(STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
+    assert_eq!(stocks(&offered), ["0"; 3]);
+    assert_eq!(words(child(&offered, HOUSES[0], "state")), "order rejected");
+}
+
+#[test]
+fn crates_are_in_proportion_to_the_stock() {
+    for (query, event, unit) in [
+        ("", 3, 10.0),
+        ("", 15, 10.0),
+        ("opening=1000", 3, 100.0),
+        ("opening=40", 3, 5.0),
+        ("skip=all&do=1ms.receive.A.900", 1, 50.0),
+    ] {
+        let scene = at(query, event);
+        assert_eq!(words(scene.item("legend")), format!("= {unit} items"));
+        for (key, stock) in HOUSES.iter().zip(stocks(&scene)) {
+            let stock: f64 = stock.parse().expect("a stock");
+            assert!((crates(&scene, key, "crate") * unit - stock).abs() < 0.01, "{query}: {key}");
+        }
+    }
+    let kinds = |id| ["crate", "missing"].map(|it| crates(&part(id, Room::Wide), HOUSES[1], it));
+    assert_eq!((kinds("last-write"), kinds("too-late")), ([9.0, 4.0], [0.0, 1.0]));
+}
+
+#[test]
+fn every_variant_shows_its_own_state() {
+    let of = experiment::<VersionVectors>;
+    for (query, event, expected) in [
+        ("resolve=priority", 5, "Warehouse A has priority the true stock is 90"),
+        ("resolve=keep-highest", 5, "130 or 60 gives 130"),
+        ("resolve=keep-siblings", 5, "a person has to decide"),
+        ("mistake=sum-stocks", 5, "130 + 60 = 190"),
+        ("mistake=compare-by-sum", 6, "its sum is larger"),
+        ("scheme=dotted", 5, "dot B.1"),
+        ("do=15ms.crash.B", 3, "crashed"),
+        ("clerks=1&do=1ms.pause.K1", 1, "paused"),
+        (of("clerks"), 6, "Clerk 2 read 100"),
+        (of("clerks"), 11, "overwritten"),
+        (of("clerks-dotted"), 11, "siblings: 120, 60"),
+        (of("pruned"), 12, "100 was written on top of 130"),
+        ("skip=all&do=1ms.count.B.88", 1, "shelves counted"),
+        (of("clock-ahead"), u32::MAX, "overwritten"),
+    ] {
+        let shown = words(&at(query, event).items);
+        assert!(shown.contains(expected), "{query}: {shown}");
+    }
+}
+
+#[test]
+fn the_verdict_agrees_with_the_engine() {
+    for (query, color) in [
+        ("", Color::Answer),
+        ("warehouses=7&scheme=dotted", Color::Answer),
+        ("resolve=priority", Color::Bad),
+        ("scheme=last-writer-wins", Color::Bad),
+    ] {
+        let trace = run::<VersionVectors>(query);
+        let [due, most] =
+            ["stock_due", "stock_most"].map(|it| metric(&trace, it).expect("a stock"));
+        let (verdict, ink) = at(query, u32::MAX).verdict.expect("a verdict");
+        assert!(verdict.starts_with(&format!("Stock {due} ")), "{verdict}");
+        assert!(verdict.ends_with(&format!(" {most}")) && ink == color, "{verdict}");
+        assert!(verdict.chars().count() <= super::VERDICT_MAX, "{verdict}");
+    }
+    for id in ["trucks", "sends-record", "first-sale"] {
+        assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, Color::Soft, "{id}");
+    }
+}
+
+#[test]
+fn the_suggested_shipment_fits_the_opening_stock() {
+    let lesson = Entry::<VersionVectors>::new();
+    for opening in [1, 4, 5, 19, 20, 89, 100, 1_000] {
+        let link = Link::parse(&format!("version-vector?clerks=1&opening={opening}"));
+        let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
+        for spec in commands.iter().filter(|it| ["ship", "out", "count"].contains(&it.verb)) {
+            let Some(ArgKind::Number(.., usual)) = spec.args.last().map(|it| it.kind) else {
+                panic!("{} takes a number", spec.verb)
+            };
+            assert!((1..=opening).contains(&usual), "{} {usual} of {opening}", spec.verb);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! The recent versions of the record, each with the versions that its author had read.
+
+use super::Set;
+use crate::patterns::version_vector::counts::pieces_found;
+use crate::patterns::version_vector::message::{Booking, Note, Read, What};
+use crate::patterns::version_vector::record::{Record, Tag};
+use crate::patterns::version_vector::version::{Vector, signed};
+use crate::sim::{Dot, NodeId, VectorClock};
+
+/// Number of writes that are considered, besides those that a record still holds.
+const RECENT: usize = 8;
+
+type Notes<'s> = &'s [(u32, NodeId, Note)];
+
+/// One version in the history.
+pub(super) struct Card {
+    /// The event that wrote it, or 0 for the opening stock.
+    pub event: u32,
+    /// Its write. The opening stock has none.
+    pub dot: Option<Dot>,
+    pub stock: Option<i64>,
+    pub tag: Option<Tag>,
+    /// The label of the edge that leads to it.
+    pub change: String,
+    /// The versions that its author had read, where `None` is the opening stock.
+    pub parents: Vec<Option<Dot>>,
+    /// Whether a record still holds it.
+    pub is_held: bool,
+    /// Whether a warehouse dropped it for a version whose author had not read it.
+    pub is_overwritten: bool,
+}
+
+/// Returns the recent versions, oldest first. With `siblings`, returns only their ancestors.
+pub(super) fn recent(set: &Set<'_>, siblings: &[Dot]) -> Vec<Card> {
+    let (history, notes) = (set.shot.world.history(), set.shot.notes());
+    let records: Vec<Vec<Dot>> = set.stocks.iter().map(|it| it.record.dots()).collect();
+    let heard: Vec<_> = set.lesson.ids().map(|id| history.heard(id)).collect();
+    let leads_to = |dot: Dot, tips: &[Dot]| tips.iter().any(|tip| history.is_past(dot, *tip));
+    let mut held = if siblings.is_empty() { records.concat() } else { siblings.to_vec() };
+    let mut cards = Vec::new();
+    for (index, (event, _, note)) in notes.iter().enumerate().rev() {
+        let Note::Booked(booking) = note else { continue };
+        let (dot, is_held) = (booking.dot, held.contains(&booking.dot));
+        held.retain(|other| *other != dot);
+        let is_wanted = cards.len() < RECENT && (siblings.is_empty() || leads_to(dot, siblings));
+        if is_held || is_wanted {
+            let mut states = heard.iter().zip(&records);
+            let is_overwritten = siblings.is_empty()
+                && states.any(|(heard, tips)| heard.contains(&dot) && !leads_to(dot, tips));
+            let card = card(set, *event, booking, &notes[..index]);
+            cards.push(Card { is_held, is_overwritten, ..card });
+        }
+        if cards.len() >= RECENT && held.is_empty() {
+            break;
+        }
+    }
+    cards.push(opening(set, set.stocks[0].record));
+    cards.reverse();
+    cards
+}
+
+fn opening(set: &Set<'_>, record: &Record) -> Card {
+    let vector = Vector::new(record.context().warehouses, VectorClock::new());
+    Card {
+        event: 0,
+        dot: None,
+        stock: Some(set.lesson.opening),
+        tag: (vector.warehouses > 0).then_some(Tag::Vector(vector)),
+        change: String::new(),
+        parents: Vec::new(),
+        is_held: false,
+        is_overwritten: false,
+    }
+}
+
+fn card(set: &Set<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
+    let Booking { what, read, dot, tag, held, .. } = booking;
+    let is_alone = held.dots.len() == 1;
+    let (parents, base) = match read {
+        Read::Nothing => (Vec::new(), Some(set.lesson.opening)),
+        Read::Before => clerk_reading(booking, earlier).unwrap_or_default(),
+        // A write that lost to a later timestamp has left the record as its author saw it.
+        Read::Here(dots) => (dots.clone(), held.shows.agreed().filter(|_| tag.is_none())),
+    };
+    let stock = match (what, base) {
+        (What::Movement(delta), Some(base)) => Some(base.saturating_add(*delta)),
+        (What::Counted(_), _) if is_alone => pieces_found(booking),
+        _ if is_alone => held.shows.agreed(),
+        _ => {
+            let versions = set.stock(dot.who).record.versions();
+            versions.iter().find(|it| it.dot == *dot).map(|it| it.value.stock)
+        }
+    };
+    let change = match what {
+        What::Movement(delta) => signed(*delta),
+        What::Counted(_) => "count".to_string(),
+        What::Merged => "merge".to_string(),
+        What::Picked(_) => "pick".to_string(),
+    };
+    let parents =
+        if parents.is_empty() { vec![None] } else { parents.into_iter().map(Some).collect() };
+    let (dot, tag) = (Some(*dot), tag.clone());
+    Card { event, dot, stock, tag, change, parents, is_held: false, is_overwritten: false }
+}
+
+/// Returns the versions and the stock that a clerk had read when it sent this write.
+fn clerk_reading(booking: &Booking, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
+    let own = earlier.iter().rev().filter(|(_, at, _)| *at == booking.op.at);
+    let is_sent = |note: &Note| matches!(note, Note::Sends { op, .. } if *op == booking.op);
+    own.skip_while(|(.., note)| !is_sent(note)).find_map(|(.., note)| match note {
+        Note::HasRead { held, .. } => Some((held.dots.clone(), held.shows.agreed())),
+        _ => None,
+    })
+}

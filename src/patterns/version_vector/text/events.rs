@@ -8,7 +8,7 @@ use crate::patterns::version_vector::message::{
 use crate::patterns::version_vector::record::{Kind, Record, Tag};
 use crate::patterns::version_vector::vectors::Occurred;
 use crate::patterns::version_vector::version::{
-    Version, Writer, dots, dotted, listed, number, signed, versions, warehouse,
+    Version, Writer, dots, dotted, number, signed, versions, warehouse,
 };
 use std::fmt;
 
@@ -128,9 +128,9 @@ pub fn message_name(message: &Message) -> &'static str {
 pub fn message_title(message: &Message) -> String {
     let siblings = |versions: &[&Version]| match versions.len() {
         0 => " with the opening stock".to_string(),
-        1..=3 => {
-            let stocks: Vec<String> = versions.iter().map(|it| number(it.value.stock)).collect();
-            format!(" {}", listed(&stocks))
+        1 => format!(" {}", number(versions[0].value.stock)),
+        2 if versions[0].value.stock != versions[1].value.stock => {
+            format!(" {} and {}", number(versions[0].value.stock), number(versions[1].value.stock))
         }
         count => format!(" with {count} siblings"),
     };

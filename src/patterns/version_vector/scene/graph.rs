@@ -55,23 +55,32 @@ impl Graph {
         }
     }
 
-    /// Puts the versions of a row in the order of their warehouses. A single version stays in
-    /// line with its parent, or starts a branch on the side of its warehouse.
+    /// Spreads the versions of a row so that each stays on the side of its branch.
     fn spread(&mut self, row: u32) {
         let mut members: Vec<usize> =
             (0..self.placed.len()).filter(|at| self.placed[*at].row == row).collect();
-        sort_by_key(&mut members, |at| self.placed[*at].card.dot);
+        sort_by_key(&mut members, |at| {
+            ((self.pull(*at) * 100.0) as i64, self.placed[*at].card.dot)
+        });
         for (rank, &at) in members.iter().enumerate() {
-            let Placed { card, parents, .. } = &self.placed[at];
-            self.placed[at].side = match (parents.as_slice(), card.dot) {
-                _ if members.len() > 1 => 2.0 * rank as f64 / (members.len() - 1) as f64 - 1.0,
-                ([parent], _) if self.placed[*parent].card.dot.is_some() => {
-                    self.placed[*parent].side
-                }
-                ([] | [_], Some(Dot { who: NodeId(0), .. })) if card.parents.len() == 1 => -1.0,
-                ([] | [_], Some(Dot { who: NodeId(1), .. })) if card.parents.len() == 1 => 1.0,
-                _ => 0.0,
+            self.placed[at].side = match members.len() {
+                1 => self.pull(at).clamp(-1.0, 1.0),
+                count => 2.0 * rank as f64 / (count - 1) as f64 - 1.0,
             };
+        }
+    }
+
+    /// Returns the side that a version prefers: that of its parent, or else that of its warehouse.
+    /// A parent pulls twice as hard, so that a new branch gives way to one that continues.
+    fn pull(&self, at: usize) -> f64 {
+        let Placed { card, parents, .. } = &self.placed[at];
+        match (parents.as_slice(), card.dot.map(|dot| dot.who)) {
+            ([parent], _) if self.placed[*parent].card.dot.is_some() => {
+                2.0 * self.placed[*parent].side
+            }
+            (_, Some(NodeId(0))) if card.parents.len() == 1 => -1.0,
+            (_, Some(NodeId(1))) if card.parents.len() == 1 => 1.0,
+            _ => 0.0,
         }
     }
 

@@ -78,6 +78,10 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
             }
             [words, vec![(format!("at {name}: {reason}"), Color::Soft)]]
         }
+        Finding::Balance if set.layout.inset.height < HISTORY_HEIGHT => [
+            balance[..1].to_vec(),
+            vec![(format!("True stock: {}", amount(set.truth, 48.0)), Color::Ink)],
+        ],
         Finding::Balance => [vec![piece("History of the record", Color::Soft)], balance],
     }
 }

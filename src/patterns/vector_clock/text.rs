@@ -546,7 +546,7 @@ pub(super) const WHICH_IS_NEWER: Asked = (
 );
 
 pub(super) const HOW_MANY_LIKES: Asked = (
-    "Later, a server receives a copy that is newer than its own. How many likes will it show?",
+    "Later, a server receives a copy that is newer than its own. How many likes will it show then?",
     &[
         "Too few: some are lost",
         "All that it has heard of, each once",

@@ -636,7 +636,7 @@ pub const WHAT_FIRST: Asked = (
 );
 
 pub const HOW_WILL_THE_VOTE_END: Asked = (
-    "One node has voted yes. How will the vote end in this run?",
+    "One node has voted yes. How does the vote end?",
     &["Every node votes yes", "Another node votes no", "A vote does not arrive in time"],
 );
 

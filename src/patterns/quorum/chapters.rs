@@ -1,6 +1,6 @@
 //! The three chapters: a stale read, quorums that overlap, and a read that goes back in time.
 
-use super::scene::{NO_OVERLAP, NO_QUORUMS, WRITE_BACK};
+use super::scene::{NO_OVERLAP, NO_QUORUMS, NO_REPAIR, SETUP, WRITE_BACK};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -90,7 +90,8 @@ const PATTERN: Chapter = Chapter {
             "N\u{a0}=\u{a0}5 clinics keep a patient’s chart. A write waits for W\u{a0}=\u{a0}3 \
              acknowledgments (ACKs), and a read waits for R\u{a0}=\u{a0}3 replies. Such a group is \
              called a quorum.",
-        ),
+        )
+        .cued(&[SETUP]),
         Part::new(
             "to-every-clinic",
             2,
@@ -142,15 +143,18 @@ const PATTERN: Chapter = Chapter {
              version among the replies. This is not a vote: one v2 would be enough.",
         )
         .about(&["reader", "read-row"])
-        .cued(&[NO_OVERLAP]),
+        .cued(&[NO_OVERLAP, NO_REPAIR]),
         Part::new(
             "quorums-overlap",
             20,
             "The quorums overlap",
             "Three clinics stored the write, and three replied to the read. There are only five, \
-             so at least one is in [[both]]. Here, A and C are.",
+             so at least one is in [[both]]. Here, A and C are. This holds whenever \
+             R\u{a0}+\u{a0}W\u{a0}>\u{a0}N.",
         )
-        .about(&["overlap-A", "overlap-C"]),
+        .about(&["overlap-A", "overlap-C"])
+        .cued(&[NO_REPAIR])
+        .offering(&[("See a stale read with R = 1 and W = 1", "r=1&w=1&seed=2")]),
         Part::new(
             "read-repairs",
             24,
@@ -180,7 +184,8 @@ const LIMIT: Chapter = Chapter {
             "All five charts say “No allergies” again, and a write still needs three ACKs. Read \
              repair is off in this run.",
         )
-        .about(CLINICS),
+        .about(&["rules"])
+        .cued(&[SETUP]),
         Part::new(
             "three-down",
             8,

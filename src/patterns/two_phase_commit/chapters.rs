@@ -1,6 +1,6 @@
 //! The three chapters: money is lost, two-phase commit keeps it, and the protocol blocks.
 
-use super::scene::{GOAL, REMEDIES};
+use super::scene::{DEPENDS, GOAL, REMEDIES};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -192,7 +192,8 @@ const LIMIT: Chapter = Chapter {
             "Both accounts hold $2,500 again, and the bank still uses two-phase commit. Every \
              decision depends on one machine, the [[coordinator]].",
         )
-        .about(&["coordinator"]),
+        .about(&["coordinator"])
+        .cued(&[DEPENDS]),
         Part::new(
             "crash-after-votes",
             8,

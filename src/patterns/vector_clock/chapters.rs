@@ -1,6 +1,6 @@
 //! The three chapters: a like is lost, vector clocks keep it, and a bad merge counts it twice.
 
-use super::scene::cue::{COMPARE, NO_CLOCKS, SAFE_MERGE, SEEN};
+use super::scene::cue::{COMPARE, NO_CLOCKS, SAFE_MERGE, SEEN, SETUP};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -190,7 +190,8 @@ const LIMIT: Chapter = Chapter {
             "Three users are about to like the post. The servers still compare vector clocks, but \
              this time they merge two copies by adding their totals.",
         )
-        .about(SERVERS),
+        .about(INSET)
+        .cued(&[SETUP]),
         Part::new(
             "shared-like",
             3,

@@ -75,11 +75,12 @@ pub(super) fn is_current(set: &Set<'_>, copy: &Copy) -> bool {
 
 fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
     let clinic = set.shot.world.node(id);
+    let copy = set.copy(id);
     let hints: String = clinic.hints.keys().map(|owner| letter(owner.0)).collect();
     let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
     let read = set.requests.read.as_ref().filter(|_| set.shot.has_cue(NO_QUORUMS));
-    let color = match &clinic.copy {
+    let color = match copy {
         _ if read.is_some_and(|it| it.counts(id) && it.is_stale(set.lesson, set.shot)) => {
             Color::Bad
         }
@@ -89,14 +90,14 @@ fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
     };
     let room = frame.width - 4.0;
     let (value, version) = if set.lesson.is_replica(id) {
-        let version = chart::version(&clinic.copy);
+        let version = chart::version(copy);
         let with_hints =
             hints.iter().take(1).chain(hints.last()).map(|it| format!("{version}, {it}"));
-        let plain = [version.clone(), chart::short_version(&clinic.copy)];
+        let plain = [version.clone(), chart::short_version(copy)];
         let is_repaired = color == WRITE && set.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
         let versions: Vec<String> = with_hints.chain(repaired).chain(plain).collect();
-        (chart::capitalized(&chart::allergies(&clinic.copy)), fitting(&versions, room))
+        (chart::capitalized(&chart::allergies(copy)), fitting(&versions, room))
     } else {
         (fitting(&["Fallback".to_string(), "Spare".to_string()], room), fitting(hints, room))
     };

@@ -3,7 +3,7 @@
 use super::chart::{self, fitting};
 use super::clinic::is_current;
 use super::requests::Request;
-use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE, WRITE_BACK};
+use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::Quorum;
@@ -28,16 +28,21 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let rows = rows(set);
     items.extend(overlaps(set, &rows));
     items.extend(rows.iter().enumerate().map(|(index, it)| row(set, index, it)));
-    if set.layout.is_wide() {
-        items.extend(results(set, &rows));
-    }
+    items.extend(results(set, &rows));
     items
 }
 
 fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
     let (write, read) = (set.requests.write.as_ref(), set.requests.read.as_ref());
+    if set.write_back.is_some() {
+        let earlier = set.requests.earlier_read.as_ref();
+        return vec![
+            Row { key: "read-row", title: "First read", color: READ, request: earlier },
+            Row { key: "write-row", title: "Write-back", color: WRITE, request: earlier },
+            Row { key: "second-read-row", title: "Next read", color: READ, request: read },
+        ];
+    }
     let title = match write {
-        _ if set.shot.has_cue(WRITE_BACK) => "The remedy",
         Some(write) if write.has_failed() => "Failed write",
         _ => "Write quorum",
     };
@@ -53,25 +58,18 @@ fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
 }
 
 fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
-    let earlier = set.requests.earlier_read.as_ref();
-    let write_back = earlier.filter(|_| index == 0 && set.shot.has_cue(WRITE_BACK));
     let cell = |id: NodeId| {
         let frame = set.layout.cell(id, index);
         let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
         let hull = Shape::rect(frame, 6.0);
         let (state, hull, wordings, ink) = match counted {
-            _ if write_back.is_some_and(|read| read.counts(id)) => {
-                let hull = hull.tinted(row.color).dash(Dash::Dashed);
-                (
-                    "proposed",
-                    hull,
-                    vec!["write back first".into(), "write back".into(), "W".into()],
-                    row.color,
-                )
+            Some(_) if row.color == WRITE && set.write_back.is_some() => {
+                let version = chart::short_version(set.copy(id));
+                let wordings =
+                    vec![format!("stores {version}"), format!("gets {version}"), version];
+                ("written", hull.solid(row.color), wordings, Color::On)
             }
-            Some((_, copy)) if write_back.is_none() => {
-                ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On)
-            }
+            Some((_, copy)) => ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On),
             _ => {
                 let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
                 ("empty", hull, Vec::new(), Color::Soft)
@@ -98,14 +96,16 @@ fn reply(copy: Option<&Copy>) -> Vec<String> {
 
 /// Frames the clinics that acknowledged the write and replied to the read in the row below.
 fn overlaps(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    let is_hidden = set.shot.has_cue(NO_OVERLAP) || set.shot.has_cue(WRITE_BACK);
-    let (Some(write), Some(read), false) = (rows[0].request, rows[1].request, is_hidden) else {
+    let (is_hidden, first) = (set.shot.has_cue(NO_OVERLAP), usize::from(set.write_back.is_some()));
+    let (Some(write), Some(read), false) =
+        (rows[first].request, rows[first + 1].request, is_hidden)
+    else {
         return Vec::new();
     };
     let frame = |id: NodeId| {
-        let top = if rows.len() == 2 { set.layout.clinic(id) } else { set.layout.cell(id, 0) };
+        let top = if rows.len() == 2 { set.layout.clinic(id) } else { set.layout.cell(id, first) };
         let margin = if set.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
-        let bounds = top.union(set.layout.cell(id, 1)).grown(margin);
+        let bounds = top.union(set.layout.cell(id, first + 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
@@ -132,20 +132,36 @@ fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         } else {
             ('≤', "can miss", Color::Bad)
         };
-        let lines =
-            [line(0, format!("{r} + {w} {relation} {n}"), color), line(1, words.into(), color)];
+        let sum = format!("{r} + {w} {relation} {n}");
+        let lines = if set.layout.is_wide() {
+            vec![line(0, sum, color), line(1, words.into(), color)]
+        } else {
+            let words = Shape::label(Point::new(180.0, 293.0), format!("{sum}: {words}"), 14.0);
+            vec![Item::of_text("result-0", words.fill(color))]
+        };
         return lines
             .into_iter()
             .filter(|_| is_answered && !set.shot.has_cue(NO_OVERLAP))
             .collect();
     }
-    let shortfall = failed.filter(|_| !set.shot.has_cue(WRITE_BACK)).map(|write| {
+    if !set.layout.is_wide() {
+        return Vec::new();
+    }
+    let shortfall = failed.map(|write| {
         line(0, format!("ACKs: {} of {}", write.counted.len(), write.needs), Color::Warn)
     });
+    let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
+    let has_seen_write = earlier.is_some_and(|copy| is_current(set, copy));
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {
-        let copy = row.request?.answer()?;
+        let copy = row.request.filter(|_| row.color == READ)?.answer()?;
         let wordings = [chart::capitalized(&chart::allergies(copy)), chart::version(copy)];
-        let color = if is_current(set, copy) { WRITE } else { Color::Soft };
+        let color = if is_current(set, copy) {
+            WRITE
+        } else if index > 1 && has_seen_write {
+            Color::Bad
+        } else {
+            Color::Soft
+        };
         Some(line(index, fitting(&wordings, ROOM), color))
     });
     shortfall.into_iter().chain(answers).collect()
@@ -172,7 +188,7 @@ fn whereabouts(set: &Set<'_>, id: NodeId) -> Option<Item> {
 
 /// Returns what the versions mean, where a chart has room only for its version.
 fn legend(set: &Set<'_>) -> Option<Item> {
-    let copies = || set.lesson.replicas().map(|id| &set.shot.world.node(id).copy);
+    let copies = || set.lesson.replicas().map(|id| set.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;
     let oldest = copies().min_by_key(|copy| copy.newest())?;
     let entry = |copy: &Copy| format!("{}: {}", chart::short_version(copy), chart::allergies(copy));

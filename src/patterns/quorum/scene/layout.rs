@@ -31,7 +31,7 @@ impl Layout {
             (Room::Wide, Ask::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
             (Room::Presenting, Ask::Write) => Rect::new(221.0, 4.0, 208.0, 90.0),
             (Room::Presenting, Ask::Read) => Rect::new(435.0, 4.0, 208.0, 90.0),
-            (Room::Narrow, _) => Rect::new(72.0, 42.0, 216.0, 54.0),
+            (Room::Narrow, _) => Rect::new(72.0, 38.0, 216.0, 54.0),
         }
     }
 
@@ -74,6 +74,18 @@ impl Layout {
         let curve =
             Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
         curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
+    }
+
+    /// Returns the path of a write on a phone while a read has the only coordinator box. It leads
+    /// from the writing doctor along a lane above the other messages.
+    pub(super) fn bypass(&self, node: NodeId) -> Track {
+        const LANE: f64 = 107.5;
+        let (start, end) = (Point::new(4.0, LANE), self.roof(node));
+        let corner = Point::new(end.x, LANE);
+        let track = Track::from(start).line_to(start.toward(corner, 0.9));
+        let track = track.curve_to(corner, corner, corner.offset(0.0, 20.0)).line_to(end);
+        let length = track.length();
+        track.resting_before_end(length - 48.0)
     }
 
     /// Returns an arc from one clinic to another, or to itself.

@@ -2,7 +2,7 @@
 
 use super::chart::{allergies, capitalized, contents, short_version};
 use super::clinic::is_current;
-use super::{NO_QUORUMS, Set, WRITE, color};
+use super::{NO_QUORUMS, NO_REPAIR, Set, WRITE, color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::patterns::quorum::Quorum;
@@ -27,18 +27,42 @@ pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
 
 pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
     for (flight, sent) in set.shot.flights() {
-        let (track, cargo) = (track(set, &sent), cargo(set, sent.message));
+        if set.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
+            continue;
+        }
+        let (track, mut cargo) = (track(set, &sent), cargo(set, sent.message));
+        if !set.layout.is_wide() {
+            // A full label would cover the neighboring tracks.
+            cargo.label.clone_from(&cargo.short);
+        }
         if flight.progress == Progress::Arrived && cargo.color == Some(Color::Bad) {
             scene.send(flight, track, cargo);
         } else if is_aside(set, flight, sent.message) {
-            let write = set.requests.write.as_ref().filter(|_| set.layout.is_wide());
-            let is_slow = matches!(sent.message, Message::Write { op, .. }
-                if write.is_some_and(|write| write.op == *op));
-            let label = if is_slow { Cargo::new("slow write", "slow") } else { Cargo::default() };
+            let label = aside(set, sent.message);
             scene.deliver(flight, track, Cargo { color: cargo.color, ..label });
         } else {
             scene.deliver(flight, track, cargo);
         }
+    }
+}
+
+/// Returns the label of a message that no longer counts. It has one only if it explains a stale
+/// chart: the latest write, or a reply that would have changed the answer.
+fn aside(set: &Set<'_>, message: &Message) -> Cargo {
+    let latest = |ask: Ask, op: &OpId| set.requests.latest(ask).filter(|it| it.op == *op);
+    match message {
+        Message::Write { op, .. } if latest(Ask::Write, op).is_some() => {
+            Cargo::new("slow write", "slow")
+        }
+        Message::Has { op, copy, .. } if set.layout.is_wide() => {
+            let answer = latest(Ask::Read, op).and_then(|read| read.answer());
+            if answer.is_some_and(|it| !it.covers(copy.newest(), set.lesson.conflict)) {
+                Cargo::new(format!("{}, too late", short_version(copy)), "late")
+            } else {
+                Cargo::default()
+            }
+        }
+        _ => Cargo::default(),
     }
 }
 
@@ -71,7 +95,11 @@ fn track(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Track {
         let entry = set.shot.world.history().entries().find(|(id, _)| id == op);
         entry.map(|(_, entry)| entry.ask).filter(|ask| at_home(*ask, op.at))
     };
+    let write = set.requests.write.as_ref().filter(|_| !is_shown(Ask::Write));
     let track = match sent.message {
+        Message::Write { op, .. } if write.is_some_and(|write| write.op == *op) => {
+            Some(set.layout.bypass(sent.to))
+        }
         Message::Write { op, .. } | Message::Hint { op, .. } | Message::Read { op, .. } => {
             seat(op).map(|ask| set.layout.to_clinic(ask, sent.to))
         }

@@ -9,24 +9,33 @@ mod ground;
 mod layout;
 mod messages;
 mod poster;
+mod remedy;
 mod requests;
 mod seat;
+mod setup;
+#[cfg(test)]
+mod tests;
 
 use super::Quorum;
 use super::message::Ask;
-use super::record::clinic;
+use super::record::{Copy, clinic};
 use crate::draw::{Color, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
 pub(super) use poster::poster;
+use remedy::WriteBack;
 use requests::Requests;
 
 /// Cue: show no quorums, because they have not been introduced.
 pub(super) const NO_QUORUMS: &str = "no-quorums";
 /// Cue: do not mark the overlap yet.
 pub(super) const NO_OVERLAP: &str = "no-overlap";
-/// Cue: show where the earlier read could have written its result back.
+/// Cue: state the rules of the chapter.
+pub(super) const SETUP: &str = "setup";
+/// Cue: do not show read repair yet.
+pub(super) const NO_REPAIR: &str = "no-repair";
+/// Cue: show the last two reads as they would have gone with write-back.
 pub(super) const WRITE_BACK: &str = "write-back";
 
 const WRITE: Color = Color::Id(0);
@@ -45,18 +54,30 @@ struct Set<'s> {
     shot: &'s Shot<'s, Quorum>,
     layout: Layout,
     requests: Requests,
+    write_back: Option<WriteBack>,
 }
 
 /// Draws a moment, or returns `None` if the room is too small for this many clinics.
 pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
     let layout = Layout::new(shot.world.slots().len() as u16, room)?;
-    let set = Set { lesson, shot, layout, requests: Requests::of(lesson, shot) };
+    let mut requests = Requests::of(lesson, shot);
+    let write_back = if shot.has_cue(WRITE_BACK) {
+        WriteBack::apply(&mut requests, lesson.conflict)
+    } else {
+        None
+    };
+    let set = Set { lesson, shot, layout, requests, write_back };
     let mut scene = Scene::new(room);
-    messages::add_tracks(&set, &mut scene);
+    if let Some(write_back) = &set.write_back {
+        write_back.add_tracks(&set, &mut scene);
+    } else {
+        messages::add_tracks(&set, &mut scene);
+        messages::add_messages(&set, &mut scene);
+    }
     scene.items.extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| seat::items(&set, ask)));
     scene.items.extend(set.nodes().map(|id| clinic::clinic(&set, id)));
     scene.items.extend(ground::items(&set));
-    messages::add_messages(&set, &mut scene);
+    scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&set)));
     scene.summary = set.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
     Some(scene)
@@ -76,9 +97,19 @@ impl Set<'_> {
         (0..self.shot.world.slots().len() as u16).map(NodeId)
     }
 
+    /// Returns the copy that a write-back would bring to a clinic.
+    fn written_back(&self, id: NodeId) -> Option<&Copy> {
+        self.write_back.as_ref().filter(|it| it.clinics.contains(&id)).map(|it| &it.copy)
+    }
+
+    /// Returns the chart to draw at a clinic.
+    fn copy(&self, id: NodeId) -> &Copy {
+        self.written_back(id).unwrap_or(&self.shot.world.node(id).copy)
+    }
+
     fn summary(&self) -> String {
         let state = |id: NodeId| {
-            let chart = chart::contents(&self.shot.world.node(id).copy);
+            let chart = chart::contents(self.copy(id));
             let outage = things::outage(self.shot.status(id));
             format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
         };

@@ -103,7 +103,10 @@ fn answered(set: &Set<'_>, read: &Request, copy: &Copy) -> Speech {
     let plain =
         if is_blank(copy) { "No allergies.".into() } else { format!("Allergic to {seen}!") };
     let mut wordings = vec![plain, format!("The chart has {}.", version(copy))];
-    if let Some(earlier) = undone {
+    if set.write_back.is_some() {
+        wordings.insert(0, format!("With write-back,\nI still see {seen}."));
+        wordings.insert(1, format!("Still {seen}."));
+    } else if let Some(earlier) = undone {
         wordings.insert(0, format!("First {},\nnow {seen}?", allergies(earlier)));
         wordings.insert(1, format!("Now {seen}?"));
     } else if let Some(write) = missed {
@@ -138,6 +141,7 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
         }
     };
     let note = match (request.map(|request| &request.state), ask) {
+        (_, Ask::Read) if set.write_back.is_some() => Some("Writes back, then answers"),
         (Some(State::Lost), _) => Some("A crash lost the request"),
         (Some(State::Asking), _) => Some("Reads the versions first"),
         (_, Ask::Write) if set.shot.has_cue(NO_QUORUMS) => Some("Done after the first reply"),

@@ -1,6 +1,6 @@
 //! The coordinator with its tally of votes, and the backups that keep its decisions.
 
-use super::{GOAL, Set, log};
+use super::{DEPENDS, GOAL, Set, log};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
@@ -59,6 +59,14 @@ pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
     Some(things::chip("no-credit", at, "No CREDIT arrived", Color::Bad, Some(Sign::Cross)))
 }
 
+/// Returns a label across the tracks that says what the nodes depend on.
+pub(super) fn dependence(set: &Set<'_>) -> Item {
+    let frame = set.layout.coordinator();
+    let below = if set.layout.room == Room::Presenting { 20.0 } else { 34.0 };
+    let center = frame.at(frame.width / 2.0, frame.height + below);
+    things::chip("dependence", center, "Both nodes depend on it", Color::Warn, Some(Sign::Alert))
+}
+
 /// Returns a line about a coordinator that has no open transaction in memory.
 fn remark(set: &Set<'_>, row: Rect) -> Item {
     let (lesson, world) = (set.lesson, set.shot.world);
@@ -81,6 +89,7 @@ fn remark(set: &Set<'_>, row: Rect) -> Item {
         (_, _, Some(sum)) => (format!("The audit found {}", money(sum)), Color::Ink),
         _ if has_presumed_abort(set) => ("No decision on disk: ABORT".to_string(), Color::Warn),
         _ if set.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
+        _ if set.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
         _ => ("No open transfer".to_string(), Color::Soft),
     };
     Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))

@@ -1,6 +1,6 @@
 //! The customer, who says what the latest transfer means to her.
 
-use super::Set;
+use super::{DEPENDS, Set};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::guarantees::view;
@@ -30,6 +30,10 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
 
 fn speech(set: &Set<'_>) -> Option<(String, Mood, Color)> {
     let (lesson, world) = (set.lesson, set.shot.world);
+    if set.shot.has_cue(DEPENDS) {
+        let words = format!("Let’s send\n{} again.", money(lesson.amount));
+        return Some((words, Mood::Plain, Color::Ink));
+    }
     let transfers = world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer);
     let (tx, deed) = transfers.last()?;
     let banks: Vec<_> = deed.changes.keys().map(|id| view(lesson, world, *id)).collect();

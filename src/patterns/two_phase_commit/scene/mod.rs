@@ -15,7 +15,7 @@ use super::message::Note;
 use super::nodes::COORDINATOR;
 use super::record::{Tx, account, money, node};
 use super::{TwoPhaseCommit, Variant, transit};
-use crate::draw::{Room, Scene, things};
+use crate::draw::{Color, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
@@ -23,6 +23,8 @@ pub(super) use poster::poster;
 
 /// Cue: the idle coordinator states the goal of the protocol.
 pub(super) const GOAL: &str = "goal";
+/// Cue: show that both nodes depend on the one coordinator.
+pub(super) const DEPENDS: &str = "depends";
 /// Cue: show the two ways to avoid blocking in place of the money.
 pub(super) const REMEDIES: &str = "remedies";
 
@@ -54,6 +56,7 @@ pub(super) fn draw(
     scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));
     scene.items.extend(lesson.backups().map(|id| coordinator::backup(&set, id)));
     scene.items.extend(coordinator::missing_credit(&set));
+    scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&set)));
     for (flight, sent) in flights {
         scene.send(flight, set.layout.track(sent.from, sent.to), cargo::cargo(&set, sent.message));
     }
@@ -83,6 +86,8 @@ impl Set<'_> {
                 let key = format!("track-{}-{}", from.0, to.0);
                 if self.shot.is_cut(from, to) {
                     scene.add_cut(&key, &self.layout.track(from, to));
+                } else if self.shot.has_cue(DEPENDS) {
+                    scene.add(self.layout.track(from, to).used(key, Color::Warn));
                 } else if from == COORDINATOR {
                     scene.add(self.layout.track(from, to).idle(key));
                 }

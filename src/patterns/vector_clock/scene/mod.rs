@@ -12,6 +12,7 @@ mod phone;
 mod poster;
 mod seen;
 mod server;
+mod setup;
 #[cfg(test)]
 mod tests;
 mod users;
@@ -38,6 +39,8 @@ pub(super) mod cue {
     pub(crate) const COMPARE: &str = "compare";
     /// Shows what each server has seen, even if a copy has just arrived.
     pub(crate) const SEEN: &str = "seen";
+    /// Shows the likes to come and the rule that will merge them.
+    pub(crate) const SETUP: &str = "setup";
     /// Shows what the maximum of each entry would give, in place of the run's merge.
     pub(crate) const SAFE_MERGE: &str = "safe-merge";
 }
@@ -154,6 +157,9 @@ impl<'s> Set<'s> {
     fn inset(&self) -> Option<Item> {
         if !self.shows_clocks() {
             return writes::inset(self);
+        }
+        if self.shot.has_cue(cue::SETUP) {
+            return Some(setup::inset(self));
         }
         let notes = self.shot.notes();
         let Some((event, id, last)) = notes.last().filter(|_| !self.shot.has_cue(cue::SEEN)) else {

@@ -1,0 +1,44 @@
+//! The last two reads as they would have gone if the first one had written its result back.
+
+use super::chart::short_version;
+use super::requests::{Requests, State};
+use super::{Set, WRITE};
+use crate::draw::{Scene, things};
+use crate::patterns::quorum::Conflict;
+use crate::patterns::quorum::message::Ask;
+use crate::patterns::quorum::record::Copy;
+use crate::sim::NodeId;
+
+/// The result of the earlier read, and the clinics that it would be written to.
+pub(super) struct WriteBack {
+    pub(super) copy: Copy,
+    pub(super) clinics: Vec<NodeId>,
+}
+
+impl WriteBack {
+    /// Works out the write-back, and changes the replies and the answer of the latest read to match.
+    pub(super) fn apply(requests: &mut Requests, conflict: Conflict) -> Option<WriteBack> {
+        let (earlier, read) = (requests.earlier_read.as_ref()?, requests.read.as_mut()?);
+        let copy = earlier.answer()?.clone();
+        let mut answer = read.answer()?.clone();
+        for (_, reply) in read.counted.iter_mut().filter(|(from, _)| earlier.counts(*from)) {
+            reply.get_or_insert_default().merge(&copy, conflict);
+            answer.merge(&copy, conflict);
+        }
+        read.state = State::Answered(answer);
+        Some(WriteBack { copy, clinics: earlier.counted.iter().map(|(from, _)| *from).collect() })
+    }
+
+    /// Draws the paths of the write-back in place of the run's tracks and messages.
+    pub(super) fn add_tracks(&self, set: &Set<'_>, scene: &mut Scene) {
+        let version = short_version(&self.copy);
+        let words = if set.layout.is_wide() { format!("Write back {version}") } else { version };
+        for id in &self.clinics {
+            let track = set.layout.to_clinic(Ask::Read, *id);
+            let at = track.at(track.rest().unwrap_or(0.5));
+            let label = things::chip(&format!("write-back-{}", id.0), at, &words, WRITE, None);
+            scene.add(track.used(format!("track-back-{}", id.0), WRITE));
+            scene.add(label);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! The rules of a chapter, stated at its opening in the space that messages will use.
+
+use super::{READ, Set, WRITE};
+use crate::draw::{Color, Item, Point, Room, Sign, things};
+use crate::patterns::quorum::Quorum;
+use crate::patterns::quorum::message::Ask;
+use crate::sim::NodeId;
+
+pub(super) fn rules(set: &Set<'_>) -> Item {
+    let Quorum { n, r, w, .. } = set.lesson;
+    let write = (format!("A write needs {w} of {n} ACKs"), WRITE, None);
+    let read = if set.lesson.read_repair {
+        (format!("A read needs {r} of {n} replies"), READ, None)
+    } else {
+        ("Read repair is off".to_string(), Color::Warn, Some(Sign::Cross))
+    };
+    let chip = |(ask, (words, color, sign)): (Ask, (String, Color, Option<Sign>))| {
+        let seat = set.layout.seat(ask);
+        let middle = (seat.bottom() + set.layout.clinic(NodeId(0)).y) / 2.0;
+        let shift = match (set.layout.room, ask) {
+            (Room::Narrow, Ask::Write) => -15.0,
+            (Room::Narrow, Ask::Read) => 15.0,
+            _ => 0.0,
+        };
+        let center = Point::new(seat.center().x, middle + shift);
+        things::chip(&format!("{ask:?}"), center, &words, color, sign)
+    };
+    let [write, read] = [(Ask::Write, write), (Ask::Read, read)].map(chip);
+    Item::new("rules", write.bounds.union(read.bounds)).children([write, read])
+}

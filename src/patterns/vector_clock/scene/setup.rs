@@ -1,0 +1,48 @@
+//! The inset that opens the third chapter: the likes to come, and the rule that will merge them.
+
+use super::cells::{caption, rule};
+use super::clicks::heart;
+use super::{HEART, INSET, Set, color};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::patterns::vector_clock::USERS;
+use crate::sim::NodeId;
+
+pub(super) fn inset(set: &Set<'_>) -> Item {
+    let (frame, layout) = (set.layout.inset(), &set.layout);
+    let fans = &USERS[1..usize::from(set.lesson.users)];
+    let title = format!("{} users will like the post", fans.len());
+    let (size, y) = layout.pick((52.0, 80.0), (30.0, 45.0));
+    let like = |(place, user): (u16, &&str)| {
+        let offset = f64::from(place) - (fans.len() - 1) as f64 / 2.0;
+        let center = frame.at(frame.width / 2.0 + 1.3 * size * offset, y);
+        let color = color(NodeId(place % set.lesson.servers));
+        heart(format!("fan-{user}"), center, size, user, color, Dash::Dashed)
+    };
+    let heading = frame.at(12.0, layout.pick(152.0, 80.0));
+    let heading = caption(heading, "New merge: add the totals", layout.pick(17.0, MIN_SIZE));
+    let (width, height, y) = layout.pick((88.0, 72.0, 218.0), (58.0, 48.0, 117.0));
+    let at = |share: f64| frame.at(share * frame.width, y);
+    let total = |(share, words, color): (f64, &str, Color)| {
+        let body = Rect::around(at(share), width, height);
+        Item::new(words, body).shapes([
+            Shape::rect(body, 10.0).tinted(color),
+            Sign::Heart.shape(body.at(width / 2.0, 0.32 * height), HEART, layout.pick(1.6, 1.1)),
+            Shape::label(body.at(width / 2.0, 0.74 * height), words, MIN_SIZE).fill(color),
+        ])
+    };
+    let totals = [
+        (0.16, layout.pick("Total at S1", "At S1"), color(NodeId(0))),
+        (0.5, layout.pick("Total at S2", "At S2"), color(NodeId(1))),
+        (0.84, layout.pick("New total", "New"), Color::Warn),
+    ];
+    let signs = [(0.33, "+"), (0.67, "=")].map(|(share, sign)| {
+        Item::of_text(sign, Shape::label(at(share), sign, layout.pick(30.0, 20.0)))
+    });
+    things::inset(INSET, frame, &title, Color::Edge)
+        .children((0..).zip(fans).map(like))
+        .child(rule(frame, layout.pick(126.0, 66.0)))
+        .child(Item::of_text("merge", heading.fill(Color::Warn)))
+        .children(totals.map(total))
+        .children(signs)
+}

@@ -89,7 +89,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("order", 2, "protocol=none&amount=3000&at=1"),
     when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
     when("yes", 2, "latency=constant&do=0.drop.N2-C.1&at=5"),
-    when("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=13"),
+    when("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=14"),
     when("doubt", 1, "protocol=cooperative&latency=constant&do=20ms.crash.C.1&at=13"),
     when("doubt", 2, "coordinators=3&latency=constant&do=30ms.crash.C&at=9"),
     when("doubt", 3, "protocol=cooperative&latency=constant&do=30ms.crash.C&at=9"),

@@ -331,7 +331,7 @@ impl Lesson for VectorClocks {
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
-        scene::draw(self, shot, room)
+        Some(scene::draw(self, shot, room))
     }
 
     fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {

@@ -31,7 +31,7 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
             continue;
         }
         let (track, mut cargo) = (track(set, &sent), cargo(set, sent.message));
-        if !set.layout.is_wide() {
+        if set.layout.clinic(NodeId(0)).width < 100.0 {
             // A full label would cover the neighboring tracks.
             cargo.label.clone_from(&cargo.short);
         }

@@ -35,7 +35,7 @@ pub(super) fn state(set: &Set<'_>, id: NodeId) -> Option<(Vec<String>, Color, Si
     }
     let bank = view(set.lesson, set.shot.world, id);
     if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.in_doubt()) {
-        let mut wordings = plain(&["in doubt"]);
+        let mut wordings = plain(&["in doubt", "doubt"]);
         let deed = set.shot.world.history().deeds().find(|(of, _)| of == tx);
         if let Some(stay) =
             deed.and_then(|(_, deed)| deed.doubt.get(&id)).filter(|_| set.has_asked(id, *tx))
@@ -95,7 +95,7 @@ fn building(set: &Set<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) 
     let name = Shape::text(frame.at(frame.width / 2.0, roof - 6.0), node(id), 15.0).bold();
     let name_color = if set.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
     let item = Item::new(format!("bank-{}", id.0), frame).shapes([
-        paint(Shape::polygon(&gable), Color::WALL),
+        paint(Shape::polygon(&gable), Color::ROOF),
         name.anchor(Anchor::Middle).fit(frame.width - 14.0).fill(name_color),
         paint(Shape::rect(hall, 0.0), Color::Panel),
         pillar(0.0),
@@ -176,9 +176,10 @@ fn small(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
         Item::of_text("state", Shape::label(center, words, MIN_SIZE).fill(color).counting())
     });
+    let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
     item.shapes([title, balance])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(room - 7.0, 10.0), 0.85)))
-        .children(log::tail(set, id, base.part(4.0, 3.0, base.width - 8.0, 26.0)))
+        .children(log::tail(set, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
         .children(state)
 }

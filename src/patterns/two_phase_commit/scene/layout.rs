@@ -6,7 +6,7 @@ use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::sim::NodeId;
 
 /// A phone has room for this many nodes besides the coordinator.
-const NARROW_MAX: u16 = 5;
+const NARROW_MAX: u16 = 6;
 /// A projector has room for this many.
 const PRESENTING_MAX: u16 = 10;
 
@@ -60,7 +60,7 @@ impl Layout {
         let (margin, gap, widest, top, height) = match self.room {
             Room::Wide => (10.0, 12.0, 250.0, 264.0, 164.0),
             Room::Presenting => (6.0, 8.0, 220.0, 220.0, 126.0),
-            Room::Narrow => (1.0, 4.0, 160.0, 192.0, 126.0),
+            Room::Narrow => (1.0, if self.count > 5 { 2.0 } else { 4.0 }, 160.0, 192.0, 126.0),
         };
         let column = (self.room.area().width - 2.0 * margin) / f64::from(self.count);
         let center = Point::new(margin + column * (place + 0.5), top + height / 2.0);

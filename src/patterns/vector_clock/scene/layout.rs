@@ -1,5 +1,8 @@
 //! Positions of the servers, phones, users and tracks. They depend only on the settings.
 
+use super::site::{
+    Mirror, Site, narrow_columns, pair, presented_pair, presented_rows, presented_square,
+};
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::vector_clock::{Topology, VectorClocks};
 use crate::sim::NodeId;
@@ -17,10 +20,16 @@ enum Plan {
     Square,
     /// Up to six servers in two rows, with the phones above and below.
     Rows,
+    /// The square for a projector, with names in place of the users.
+    PresentedSquare,
+    /// The two rows for a projector, with the phones on their sides.
+    PresentedRows,
     /// Two servers above each other in the narrow room.
     NarrowPair,
     /// Up to four servers in the corners of the narrow room.
     NarrowSquare,
+    /// Up to six servers in two columns of the narrow room, which leave no space for the inset.
+    NarrowColumns,
 }
 
 pub(super) struct Layout {
@@ -29,44 +38,8 @@ pub(super) struct Layout {
     is_clockwise: bool,
 }
 
-/// The place of one server and of the things that belong to it.
-pub(super) struct Site {
-    pub(super) server: Rect,
-    pub(super) phone: Rect,
-    /// The connection from the phone to the server.
-    pub(super) link: Track,
-    /// The feet of its users, front to back.
-    pub(super) seats: Vec<Point>,
-    /// The center of a user's name, where there is no room to draw the user.
-    pub(super) name_tag: Option<Point>,
-    /// The room for the front user's speech bubble.
-    pub(super) speech: Option<Rect>,
-    pub(super) comments: Option<Rect>,
-}
-
-impl Site {
-    fn new(server: Rect, phone: Rect, from: Point, to: Point) -> Site {
-        let link = Track::from(from).line_to(to);
-        Site { server, phone, link, seats: vec![], name_tag: None, speech: None, comments: None }
-    }
-}
-
-/// Reflects the positions of a left site to the right.
-#[derive(Copy, Clone)]
-struct Mirror(Option<f64>);
-
-impl Mirror {
-    fn point(self, x: f64, y: f64) -> Point {
-        Point::new(self.0.map_or(x, |width| width - x), y)
-    }
-
-    fn rect(self, x: f64, y: f64, width: f64, height: f64) -> Rect {
-        Rect::around(self.point(x + width / 2.0, y + height / 2.0), width, height)
-    }
-}
-
 impl Layout {
-    pub(super) fn new(lesson: &VectorClocks, room: Room) -> Option<Layout> {
+    pub(super) fn new(lesson: &VectorClocks, room: Room) -> Layout {
         let plan = match (room, lesson.servers) {
             (Room::Wide, ..=2) => Plan::Pair,
             (Room::Wide, 3..=4) => Plan::Square,
@@ -74,13 +47,19 @@ impl Layout {
             (Room::Presenting, ..=2) => Plan::PresentedPair,
             (Room::Narrow, ..=2) => Plan::NarrowPair,
             (Room::Narrow, 3..=4) => Plan::NarrowSquare,
-            (Room::Presenting | Room::Narrow, _) => return None,
+            (Room::Presenting, 3..=4) => Plan::PresentedSquare,
+            (Room::Presenting, _) => Plan::PresentedRows,
+            (Room::Narrow, _) => Plan::NarrowColumns,
         };
-        Some(Layout { plan, is_clockwise: lesson.topology != Topology::Full })
+        Layout { plan, is_clockwise: lesson.topology != Topology::Full }
     }
 
     pub(super) fn is_wide(&self) -> bool {
-        !matches!(self.plan, Plan::NarrowPair | Plan::NarrowSquare)
+        !matches!(self.plan, Plan::NarrowPair | Plan::NarrowSquare | Plan::NarrowColumns)
+    }
+
+    pub(super) fn has_inset(&self) -> bool {
+        self.plan != Plan::NarrowColumns
     }
 
     /// Returns whether servers and phones are drawn at full size.
@@ -98,8 +77,9 @@ impl Layout {
             Plan::Pair => Rect::new(330.0, 150.0, 380.0, 278.0),
             Plan::PresentedPair => Rect::new(242.0, 70.0, 380.0, 278.0),
             Plan::Square | Plan::Rows => Rect::new(CLUSTER + 8.0, 81.0, 334.0, 278.0),
+            Plan::PresentedSquare | Plan::PresentedRows => Rect::new(528.0, 37.0, 334.0, 278.0),
             Plan::NarrowPair => Rect::new(4.0, 86.0, 230.0, 148.0),
-            Plan::NarrowSquare => Rect::new(66.0, 86.0, 228.0, 148.0),
+            Plan::NarrowSquare | Plan::NarrowColumns => Rect::new(66.0, 86.0, 228.0, 148.0),
         }
     }
 
@@ -108,7 +88,8 @@ impl Layout {
         let columns = match self.plan {
             Plan::NarrowPair => 1,
             Plan::Pair | Plan::PresentedPair | Plan::Square | Plan::NarrowSquare => 2,
-            Plan::Rows => 3,
+            Plan::PresentedSquare | Plan::NarrowColumns => 2,
+            Plan::Rows | Plan::PresentedRows => 3,
         };
         let (column, row) = (id.0 % columns, id.0 / columns);
         (if row == 1 && self.is_clockwise { columns - 1 - column } else { column }, row)
@@ -142,6 +123,9 @@ impl Layout {
                     ..Site::new(server, phone, end(y(68.0, 372.0)), end(y(74.0, 366.0)))
                 }
             }
+            Plan::PresentedSquare => presented_square(mirror(522.0), row),
+            Plan::PresentedRows => presented_rows(column, row),
+            Plan::NarrowColumns => narrow_columns(column, row),
             Plan::NarrowPair => {
                 let top = y(2.0, 238.0);
                 let (from, to) = (Point::new(108.0, top + 40.0), Point::new(184.0, top + 40.0));
@@ -174,6 +158,20 @@ impl Layout {
             frame.at(frame.width / 2.0 + dx, if row == 0 { frame.height } else { 0.0 })
         };
         match self.plan {
+            Plan::NarrowColumns => {
+                // Every track runs in the aisle between the columns.
+                let door = |frame: Rect, column: u16| {
+                    frame.at(if column == 0 { frame.width } else { 0.0 }, frame.height / 2.0)
+                };
+                let (start, end) = (door(a, column), door(b, to_column));
+                let aisle =
+                    if column == to_column { 188.0 - 16.0 * f64::from(column) } else { 180.0 };
+                Track::from(start).curve_to(
+                    Point::new(aisle, start.y),
+                    Point::new(aisle, end.y),
+                    end,
+                )
+            }
             Plan::PresentedPair => straight(a.at(a.width + 1.0, 30.0), b.at(-1.0, 30.0)),
             Plan::Pair | Plan::NarrowSquare if row == to_row => {
                 straight(a.at(a.width + 1.0, a.height / 2.0), b.at(-1.0, b.height / 2.0))
@@ -198,39 +196,21 @@ impl Layout {
                     .line_to(near(to_column))
                     .curve_to(bend(to_column, 160.0), bend(to_column, 210.0), end)
             }
-            Plan::Square | Plan::Rows if row == to_row => {
+            Plan::Square | Plan::Rows | Plan::PresentedSquare | Plan::PresentedRows
+                if row == to_row =>
+            {
                 let bulge = (22.0 + 24.0 * across) * if row == 0 { 1.0 } else { -1.0 };
-                let (start, end) = (port(a, row, 60.0), port(b, row, -60.0));
+                let reach = if self.plan == Plan::PresentedRows { 40.0 } else { 60.0 };
+                let (start, end) = (port(a, row, reach), port(b, row, -reach));
                 Track::from(start).curve_to(
                     start.offset(20.0, bulge),
                     end.offset(-20.0, bulge),
                     end,
                 )
             }
-            Plan::Square | Plan::Rows => {
+            Plan::Square | Plan::Rows | Plan::PresentedSquare | Plan::PresentedRows => {
                 straight(port(a, 0, 22.0 * across), port(b, 1, -22.0 * across))
             }
         }
-    }
-}
-
-fn pair(m: Mirror) -> Site {
-    let seats = [(66.0, 406.0), (98.0, 263.0), (40.0, 263.0), (98.0, 184.0), (40.0, 184.0)];
-    let (server, phone) = (m.rect(87.0, 12.0, 240.0, 108.0), m.rect(140.0, 214.0, 134.0, 214.0));
-    Site {
-        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
-        speech: Some(m.rect(8.0, 286.0, 116.0, 52.0)),
-        comments: Some(m.rect(225.0, 130.0, 104.0, 78.0)),
-        ..Site::new(server, phone, m.point(207.0, 210.0), m.point(207.0, 122.0))
-    }
-}
-
-fn presented_pair(m: Mirror) -> Site {
-    let seats = [(52.0, 328.0), (76.0, 171.0), (26.0, 171.0)];
-    let (server, phone) = (m.rect(4.0, 4.0, 232.0, 108.0), m.rect(104.0, 134.0, 134.0, 214.0));
-    Site {
-        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
-        speech: Some(m.rect(1.0, 213.0, 102.0, 52.0)),
-        ..Site::new(server, phone, m.point(171.0, 132.0), m.point(171.0, 114.0))
     }
 }

@@ -13,6 +13,7 @@ mod poster;
 mod seen;
 mod server;
 mod setup;
+mod site;
 #[cfg(test)]
 mod tests;
 mod users;
@@ -72,16 +73,12 @@ enum Accuracy {
     Wrong,
 }
 
-/// Draws a moment, or returns `None` if the room is too small for this many servers.
-pub(super) fn draw(
-    lesson: &VectorClocks,
-    shot: &Shot<'_, VectorClocks>,
-    room: Room,
-) -> Option<Scene> {
+/// Draws a moment.
+pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: Room) -> Scene {
     let is_before_merge = shot.has_cue(cue::COMPARE);
     let world = if is_before_merge { shot.before } else { shot.world };
     let set =
-        Set { lesson, shot, world, layout: Layout::new(lesson, room)?, clicks: clicks::all(shot) };
+        Set { lesson, shot, world, layout: Layout::new(lesson, room), clicks: clicks::all(shot) };
     let mut scene = Scene::new(room);
     set.add_tracks(&mut scene);
     for id in lesson.ids() {
@@ -92,10 +89,14 @@ pub(super) fn draw(
     scene.items.extend(users::items(&set));
     scene.items.extend(set.inset());
     for (flight, sent) in shot.flights() {
-        // An ACK is an effect of the merge. On the short tracks of a crowded narrow room it would
+        // An ACK is an effect of the merge. On the short tracks of a crowded small room it would
         // also cover the copy that has just arrived.
         let is_new_ack = flight.is_reply && sent.sent_by == shot.event;
-        let is_crowded = room == Room::Narrow && lesson.servers > 2;
+        let is_crowded = match room {
+            Room::Wide => false,
+            Room::Presenting => lesson.servers > 4,
+            Room::Narrow => lesson.servers > 2,
+        };
         if !(is_new_ack && (is_before_merge || is_crowded)) {
             let cargo = cargo::cargo(&set, flight, &sent.message.body);
             scene.send(flight, set.layout.track(sent.from, sent.to), cargo);
@@ -103,7 +104,7 @@ pub(super) fn draw(
     }
     scene.summary = set.summary();
     scene.verdict = Some(set.verdict());
-    Some(scene)
+    scene
 }
 
 /// Returns the color of a server, of its entries and of the likes that it counted.
@@ -155,6 +156,9 @@ impl<'s> Set<'s> {
     /// Picks the inset by the latest event that announced anything, so that an ACK leaves it as
     /// it is.
     fn inset(&self) -> Option<Item> {
+        if !self.layout.has_inset() {
+            return None;
+        }
         if !self.shows_clocks() {
             return writes::inset(self);
         }

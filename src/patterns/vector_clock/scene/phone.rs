@@ -73,10 +73,20 @@ fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
         let cross = Sign::Cross.shape(frame.center(), Color::Bad, 1.0);
         return item.child(Item::new("offline", frame).shape(cross));
     }
-    let (center, room) = (frame.center(), frame.width - 8.0);
-    let value = Shape::label(center.offset(0.0, 12.0), number(set.count(id), room), 19.0);
+    let center = frame.center();
+    let (heart, value, room, size) = if frame.width > frame.height {
+        (
+            frame.at(14.0, frame.height / 2.0 - 1.0),
+            center.offset(9.0, 0.0),
+            frame.width - 26.0,
+            15.0,
+        )
+    } else {
+        (center.offset(0.0, -13.0), center.offset(0.0, 12.0), frame.width - 8.0, 19.0)
+    };
+    let value = Shape::label(value, number(set.count(id), room), size);
     item.child(Item::new("count", frame).shapes([
-        Sign::Heart.shape(center.offset(0.0, -13.0), HEART, 1.1),
+        Sign::Heart.shape(heart, HEART, size / 17.3),
         value.fit(room).fill(ink).counting(),
     ]))
 }

@@ -132,3 +132,15 @@ fn a_reply_without_its_comment_waits_or_is_marked_as_early() {
         );
     }
 }
+
+#[test]
+fn every_number_of_servers_has_a_scene_in_every_room() {
+    for servers in 2..=6 {
+        let trace = run::<VectorClocks>(&format!("servers={servers}&users=8"));
+        for room in Room::ALL {
+            let scene = stage::scene(&trace, 12, room, &Direction::default()).expect("a scene");
+            assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
+            assert_eq!(texts(&scene, "server-1", "entry").len(), servers, "{room:?}");
+        }
+    }
+}

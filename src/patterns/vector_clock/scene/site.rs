@@ -1,0 +1,92 @@
+//! The positions of one server with its phone, its users and its comments.
+
+use crate::draw::{Point, Rect, Track};
+
+/// The place of one server and of the things that belong to it.
+pub(super) struct Site {
+    pub(super) server: Rect,
+    pub(super) phone: Rect,
+    /// The connection from the phone to the server.
+    pub(super) link: Track,
+    /// The feet of its users, front to back.
+    pub(super) seats: Vec<Point>,
+    /// The center of a user's name, where there is no room to draw the user.
+    pub(super) name_tag: Option<Point>,
+    /// The room for the front user's speech bubble.
+    pub(super) speech: Option<Rect>,
+    pub(super) comments: Option<Rect>,
+}
+
+impl Site {
+    pub(super) fn new(server: Rect, phone: Rect, from: Point, to: Point) -> Site {
+        let link = Track::from(from).line_to(to);
+        Site { server, phone, link, seats: vec![], name_tag: None, speech: None, comments: None }
+    }
+}
+
+/// Reflects the positions of a left site to the right.
+#[derive(Copy, Clone)]
+pub(super) struct Mirror(pub(super) Option<f64>);
+
+impl Mirror {
+    pub(super) fn point(self, x: f64, y: f64) -> Point {
+        Point::new(self.0.map_or(x, |width| width - x), y)
+    }
+
+    pub(super) fn rect(self, x: f64, y: f64, width: f64, height: f64) -> Rect {
+        Rect::around(self.point(x + width / 2.0, y + height / 2.0), width, height)
+    }
+}
+
+pub(super) fn pair(m: Mirror) -> Site {
+    let seats = [(66.0, 406.0), (98.0, 263.0), (40.0, 263.0), (98.0, 184.0), (40.0, 184.0)];
+    let (server, phone) = (m.rect(87.0, 12.0, 240.0, 108.0), m.rect(140.0, 214.0, 134.0, 214.0));
+    Site {
+        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
+        speech: Some(m.rect(8.0, 286.0, 116.0, 52.0)),
+        comments: Some(m.rect(225.0, 130.0, 104.0, 78.0)),
+        ..Site::new(server, phone, m.point(207.0, 210.0), m.point(207.0, 122.0))
+    }
+}
+
+pub(super) fn presented_pair(m: Mirror) -> Site {
+    let seats = [(52.0, 328.0), (76.0, 171.0), (26.0, 171.0)];
+    let (server, phone) = (m.rect(4.0, 4.0, 232.0, 108.0), m.rect(104.0, 134.0, 134.0, 214.0));
+    Site {
+        seats: seats.map(|(x, y)| m.point(x, y)).to_vec(),
+        speech: Some(m.rect(1.0, 213.0, 102.0, 52.0)),
+        ..Site::new(server, phone, m.point(171.0, 132.0), m.point(171.0, 114.0))
+    }
+}
+
+pub(super) fn presented_square(m: Mirror, row: u16) -> Site {
+    let (top, comments) = if row == 0 { (4.0, 104.0) } else { (256.0, 179.0) };
+    let (server, phone) = (m.rect(58.0, top, 168.0, 92.0), m.rect(6.0, top, 44.0, 68.0));
+    Site {
+        name_tag: Some(m.point(28.0, top + 81.0)),
+        comments: Some(m.rect(2.0, comments, 108.0, 69.0)),
+        ..Site::new(server, phone, m.point(51.0, top + 42.0), m.point(57.0, top + 42.0))
+    }
+}
+
+pub(super) fn presented_rows(column: u16, row: u16) -> Site {
+    let x = 4.0 + 174.0 * f64::from(column);
+    let (phone, server, link) = if row == 0 { (3.0, 34.0, 29.0) } else { (323.0, 236.0, 318.0) };
+    let (server, phone) =
+        (Rect::new(x, server, 164.0, 82.0), Rect::new(x + 78.0, phone, 58.0, 26.0));
+    let start = Point::new(phone.center().x, link);
+    Site {
+        name_tag: Some(phone.at(-32.0, 13.0)),
+        ..Site::new(server, phone, start, start.offset(0.0, 5.0))
+    }
+}
+
+pub(super) fn narrow_columns(column: u16, row: u16) -> Site {
+    let server =
+        Rect::new(2.0 + 212.0 * f64::from(column), 1.0 + 107.0 * f64::from(row), 144.0, 77.0);
+    let phone = server.part(0.0, 79.0, 52.0, 24.0);
+    Site {
+        comments: Some(server.part(54.0, 80.0, 90.0, 23.5)),
+        ..Site::new(server, phone, phone.at(26.0, 0.0), phone.at(26.0, -2.0))
+    }
+}

@@ -251,7 +251,12 @@ fn what_the_story_foretells_comes_true() {
         for part in &trace.beats {
             let Some(at) = part.at else { continue };
             for (_, tx) in seen.closed.iter().filter(|(event, _)| *event == at) {
-                let names = [TRANSFER.to_string(), format!("Transfer {}", tx.0)];
+                let names = [
+                    TRANSFER.to_string(),
+                    format!("Transfer {}", tx.0),
+                    "the audit".to_string(),
+                    format!("Audit {}", tx.0),
+                ];
                 if names.iter().any(|name| part.text == text::commit_point(name, Point::Final)) {
                     let early = |(event, of, how): &(u32, Tx, Decision)| {
                         of == tx && (*how == Decision::Abort || *event < at)

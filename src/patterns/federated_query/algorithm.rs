@@ -6,13 +6,13 @@ use super::guarantees::{
 };
 use super::text::{self, short};
 use super::{Execution, Federation, Hedge, Mistake, Moment};
-use crate::lesson::algorithm::words;
+use crate::lesson::algorithm::{Pseudocode, words};
 use crate::lesson::{Algorithm, Rule, Switch, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The named lines of the listing, in the order that exports and links use.
     pub enum Line {
         CopyTables = "copy-tables",
         ReadCopy = "read-copy",
@@ -44,101 +44,159 @@ lines! {
     }
 }
 
-/// The first two lines take the place of the next ones when there is a central copy.
-const LISTING: &str = "\
-Engine: answers one query from many sources
- 1    periodically: copy all tables
- 2    on ASK: read the rows in my copy
- 1    on ASK: split the query by source
- 2  ●   skip a source only if it has no rows
- 3      push filters, sums and limits down
- 3a ●   filter above a left join, not below
- 3b     first wait for the keys that it needs
- 3c     use cached rows for up to {cache}
- 4      send each QUERY to one replica
- 4a     slower than usual: to one more replica
- 5    no ROWS in {timeout}, or TOO OLD:
- 6  ●   ask the next one, the original last
- 7      none left: the source is missing
- 8  ● on ROWS: count each source only once
- 9    when all are in: join the rows
-10  ●   keep only the first {top} of all rows
-11  ●   average ← sum of sums ÷ sum of counts
-12  ●   say which sources are missing
-13  ●   say how old the data is
-14  ●   say how far apart the prices are
-15      send ANSWER
-Source: an original or a replica of it
-16    on QUERY, one after another: read rows
-17  ○   data older than {freshness}: TOO OLD
-18  ●   send ROWS and when they were true
-Original: has new data first
-19    every {tick}: new prices, send UPDATE
-20  ● on SELL: sell each order only once
-Replica: follows its original
-21  ● on UPDATE: take over only newer data";
+const ENGINE: &str = "
+## Query engine
+catalog: which source holds which rows
+each sub-query has:
+  nodes = its replicas, then the primary
+  rows = none
 
-/// The listing under these settings.
+on Query(query):                            # +split
+  subs = splitBySource(query)               # split
+  drop subs that are provably empty         # prove-first
+  trust even an old catalog                 # -prove-first
+  push filters, sums, limits into subs      # push-down
+  keep filters above a left join            # filter-above-left-join
+  push them below the join                  # -filter-above-left-join";
+
+const SUB_QUERIES: &str = "
+    wait for the keys that sub needs        # wait-for-keys
+    if cached within {cache} and fresh:     # +use-cache
+      sub.rows = cached rows; continue      # use-cache
+    send sub to sub.nodes.next()            # send-query
+
+on TooOld(sub) or {timeout} timeout:        # no-rows
+  if sub.nodes.hasNext():                   # +next-replica
+    send sub to sub.nodes.next()            # next-replica
+  if no request for sub is open:            # +is-missing
+    sub.missing = true                      # is-missing
+
+on Rows(sub, rows, asOf):
+  if sub.rows != none: return               # count-once
+  sub.rows += rows
+  sub.asOf = asOf";
+
+const HEDGING: &str = "
+when sub is slower than 95% were:           # +ask-one-more
+  also send sub to sub.nodes.next()         # ask-one-more";
+
+const ON_QUERY_FROM_COPY: &str = "
+  copy = all tables of all sources          # copy-tables
+
+on Query(query):                            # +read-copy
+  for sub in splitBySource(query):          # +read-copy
+    sub.rows = copy.run(sub)                # read-copy";
+
+const RESULT: &str = "
+when all subs have rows or are missing:     # +join-rows
+  result = joinAndSum(subs)                 # join-rows
+  keep the first {top} rows of result       # limit-again
+  average = sum(sums) / sum(counts)         # sum-and-count
+  average = mean(averages)                  # -sum-and-count
+  result.missing = missing sources          # say-missing
+  result.age = now - oldest asOf            # age-of-data
+  age = now - arrival                       # -age-of-data
+  result.skew = time between prices         # one-moment
+  result.skew = 0                           # -one-moment
+  send Result to the manager                # send-answer
+
+## Source: a primary or a replica
+data: this source's tables
+asOf: when data was last known current
+
+on SubQuery(sub), one at a time:            # on-query
+  if I am the primary: asOf = now           # +on-query
+  if now - asOf > maxAge:                   # reject-old
+    reply TooOld(sub); return               # +reject-old
+  rows = data.run(sub)
+  reply Rows(sub, rows, asOf)               # time-at-source
+  reply Rows(sub, rows, now)                # -time-at-source
+
+## Primary: has new data first
+every {tick}:                               # +new-prices
+  if I am a feed: update prices             # new-prices";
+
+const SEND_UPDATE: &str = "  send Update(data, now) to replicas # +new-prices";
+
+const ON_SELL: &str = "
+on Sell(order):
+  if order.id not in sold:                  # sell-once
+    sold[order.id] = current price          # ~sell-once
+  sold[order.id] = current price            # -sell-once
+  reply Sold(sold[order.id])";
+
+const REPLICA: &str = "
+## Replica: follows its primary
+on Update(newData, time):
+  if time <= asOf: return                   # only-forward
+  data = newData
+  asOf = time";
+
+/// Returns the listing under these settings.
 pub(super) fn algorithm(it: &Federation) -> Algorithm {
-    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(it), Lines::NONE);
-    listing.reword(Line::CopyTables, &format!("every {}: copy all tables", short(COPY_EVERY)));
-    if it.freshness.is_none() {
-        listing.reword(Line::RejectOld, "data older than the bound: TOO OLD");
+    let mut code = Pseudocode::read("", &RULES, switched_off(it));
+    if it.centralised == Switch::On {
+        code.append(&format!("## Central database\nevery {}: # +copy-tables", short(COPY_EVERY)));
+        code.append(ON_QUERY_FROM_COPY);
+    } else {
+        append_sub_queries(it, &mut code);
     }
-    match (it.cut, it.execution) {
-        (Moment::Common, _) => {
-            let ago = format!("send QUERY for the rows of {} ago", short(it.back()));
-            listing.reword(Line::SendQuery, &ago);
-            listing.reword(Line::RejectOld, "that moment is not known yet: TOO OLD");
-        }
-        (Moment::Latest, Execution::Sequential) => {
-            listing.reword(Line::SendQuery, "send one QUERY after another");
-        }
-        (Moment::Latest, Execution::Parallel) => {}
+    code.append(RESULT);
+    remove_unless(
+        &mut code,
+        &[
+            (it.is_limited_twice(), Line::LimitAgain),
+            (it.averages_sources(), Line::SumAndCount),
+            (it.query.compares_prices(it.sources.into()), Line::OneMoment),
+        ],
+    );
+    if it.centralised == Switch::On {
+        code.remove(Line::RejectOld);
+    } else if it.cut == Moment::Common {
+        code.reword(Line::RejectOld, "if asOf < sub.moment:");
+    } else if it.freshness.is_some() {
+        code.reword(Line::RejectOld, "if now - asOf > {freshness}:");
     }
-    if it.replicas == 1 {
-        listing.reword(Line::NewPrices, "every {tick}: new prices");
+    let is_replicated = it.replicas > 1;
+    let optional =
+        [(is_replicated, SEND_UPDATE), (it.is_sellable(), ON_SELL), (is_replicated, REPLICA)];
+    for (_, text) in optional.into_iter().filter(|(applies, _)| *applies) {
+        code.append(text);
     }
-    listing.without(idle(it))
+    code.finish(Lines::NONE)
 }
 
-/// The lines that mean nothing under these settings.
-fn idle(it: &Federation) -> Lines {
-    const OF_A_COPY: [Line; 2] = [Line::CopyTables, Line::ReadCopy];
-    const OF_SUB_QUERIES: [Line; 12] = [
-        Line::Split,
-        Line::ProveFirst,
-        Line::PushDown,
-        Line::FilterAboveLeftJoin,
-        Line::WaitForKeys,
-        Line::UseCache,
-        Line::SendQuery,
-        Line::AskOneMore,
-        Line::NoRows,
-        Line::NextReplica,
-        Line::IsMissing,
-        Line::CountOnce,
-    ];
-    let copies = it.centralised == Switch::On;
-    let is_replicated = it.replicas > 1;
-    let needs_keys = it.split.parts.iter().any(|part| !part.needs.is_empty());
-    let unless = [
-        (it.pushdown == Switch::On, Line::PushDown),
-        (it.filters_left_join(), Line::FilterAboveLeftJoin),
-        (needs_keys, Line::WaitForKeys),
-        (it.cache.is_some(), Line::UseCache),
-        (is_replicated && it.hedge == Hedge::P95, Line::AskOneMore),
-        (is_replicated, Line::NextReplica),
-        (is_replicated, Line::OnlyForward),
-        (it.is_limited_twice(), Line::LimitAgain),
-        (it.averages_sources(), Line::SumAndCount),
-        (it.query.compares_prices(it.sources.into()), Line::OneMoment),
-        (!copies, Line::RejectOld),
-        (it.is_sellable(), Line::SellOnce),
-    ];
-    let unless = unless.into_iter().filter(|(is_so, _)| !is_so).map(|(_, line)| line);
-    let others: &[Line] = if copies { &OF_SUB_QUERIES } else { &OF_A_COPY };
-    unless.chain(others.iter().copied()).fold(Lines::NONE, |all, line| all.with(line.into()))
+/// Appends the handlers with which the engine fetches rows from the sources.
+fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
+    code.append(ENGINE);
+    if it.cut == Moment::Common {
+        code.append(&format!("  subs.moment = now - {} # +split", short(it.back())));
+    }
+    code.append(match it.execution {
+        Execution::Parallel => "  for sub in subs, in parallel: # +send-query",
+        Execution::Sequential => "  for sub in subs, one by one: # +send-query",
+    });
+    code.append(SUB_QUERIES);
+    if it.replicas > 1 && it.hedge == Hedge::P95 {
+        code.add_after(Line::SendQuery, HEDGING);
+    }
+    remove_unless(
+        code,
+        &[
+            (it.pushdown == Switch::On, Line::PushDown),
+            (it.filters_left_join(), Line::FilterAboveLeftJoin),
+            (it.split.parts.iter().any(|part| !part.needs.is_empty()), Line::WaitForKeys),
+            (it.cache.is_some(), Line::UseCache),
+            (it.replicas > 1, Line::NextReplica),
+        ],
+    );
+}
+
+/// Removes each line whose condition is false.
+fn remove_unless(code: &mut Pseudocode<Line>, lines: &[(bool, Line)]) {
+    for (_, line) in lines.iter().filter(|(applies, _)| !applies) {
+        code.remove(*line);
+    }
 }
 
 /// The rules that are left out on purpose, by whatever words.

@@ -1,11 +1,11 @@
 //! What the stage and the inspector show of manager, engine and sources.
 
-use super::Federation;
 use super::cast::Node;
 use super::engine::{Branch, Engine, Running, Stage};
 use super::manager::Manager;
 use super::source::Source;
 use super::text::{bytes, cards as words, money, short};
+use super::{Federation, Workload};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
 use crate::patterns::kit::words::listed;
 use crate::sim::{NodeId, Span, Status, World};
@@ -16,6 +16,10 @@ type Cluster = World<Federation>;
 /// its version.
 pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
+        // The previous total would contradict the result that the engine is about to send.
+        Node::Manager(manager) if !manager.open.is_empty() && it.workload == Workload::Story => {
+            (words::WAITING.to_string(), Tone::Plain)
+        }
         Node::Manager(Manager { last: Some(result), .. }) => {
             let tone = if result.is_whole() { Tone::Good } else { Tone::Warn };
             (words::badge(result), tone)
@@ -97,7 +101,8 @@ fn manager_card(it: &Federation, manager: &Manager) -> Card {
         rows.push(Row::volatile(words::WAITS_FOR, open));
     }
     if let Some(result) = &manager.last {
-        rows.extend(result.total.map(|total| Row::volatile(words::RESULT, money(total))));
+        let name = if manager.open.is_empty() { words::RESULT } else { words::PREVIOUS };
+        rows.extend(result.total.map(|total| Row::volatile(name, money(total))));
         rows.push(Row::volatile(words::TOOK, short(result.took())));
         rows.push(Row::volatile(words::OLDEST, short(result.age())));
         for (name, sources) in
@@ -196,7 +201,7 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
     let line = match &source.serving {
         Some((job, _)) => words::serves(job.id),
         None if stale => words::STALE.to_string(),
-        None if is_original => words::ORIGINAL.to_string(),
+        None if is_original => words::PRIMARY.to_string(),
         None => words::REPLICA.to_string(),
     };
     let tone = match source.serving.is_some() {

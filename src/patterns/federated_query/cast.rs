@@ -61,13 +61,13 @@ impl Protocol for Federation {
         let role = |code: &str, name: String, kind| Role { code: code.to_string(), name, kind };
         let mut cast = vec![
             role("M", text::MANAGER.to_string(), "manager"),
-            role("E", text::ENGINE.to_string(), "engine"),
+            role("E", text::engine(self.centralised).to_string(), "engine"),
         ];
         for source in (0..self.sources).map(|source| source as u8) {
             let (code, name) = (self.code(source), self.source_name(source));
             let kind = if self.is_feed(source) { "feed" } else { "database" };
             for replica in 0..self.replicas {
-                let name = text::replica(&name, replica);
+                let name = text::replica(&name, replica, self.replicas);
                 cast.push(role(&format!("{code}{}", replica + 1), name, kind));
             }
         }
@@ -211,12 +211,16 @@ impl Federation {
 
     /// What the original or a replica of a source is called.
     pub(super) fn node_name(&self, id: NodeId) -> String {
-        text::replica(&self.source_name(self.source_of(id)), self.replica_of(id))
+        text::replica(&self.source_name(self.source_of(id)), self.replica_of(id), self.replicas)
     }
 
     /// The same in a sentence.
     pub(super) fn node_said(&self, id: NodeId) -> String {
-        text::replica_said(&self.source_name(self.source_of(id)), self.replica_of(id))
+        text::replica_said(
+            &self.source_name(self.source_of(id)),
+            self.replica_of(id),
+            self.replicas,
+        )
     }
 
     /// How long the manager waits: every replica may keep the engine waiting, in both rounds.

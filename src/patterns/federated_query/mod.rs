@@ -55,6 +55,7 @@ mod cache;
 mod cards;
 mod cast;
 mod central;
+mod chapters;
 pub mod data;
 mod engine;
 mod evaluation;
@@ -67,6 +68,7 @@ pub mod plan;
 pub mod queries;
 pub mod relation;
 mod replicas;
+mod scene;
 mod setup;
 mod source;
 mod split;
@@ -79,13 +81,15 @@ mod text;
 mod tree;
 mod verdicts;
 
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::inspect::Lasting;
 use crate::lesson::statement::Statements;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
-    Detail, Group, Latency, Lesson, Look, Metric, Milestone, Param, Params, Phrases, Preset, Run,
-    Study, Sweep, Switch, Theory, Tone, Tree, Value, Values, choice,
+    Detail, Group, Latency, Lesson, Look, Metric, Milestone, Param, Params, Phrase, Phrases,
+    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Tree, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -524,6 +528,22 @@ impl Lesson for Federation {
         PRESETS
     }
 
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(shot)
+    }
+
     fn study() -> Study {
         Study { compare: Some("execution"), measure: "workload=probe" }
     }
@@ -645,6 +665,14 @@ impl Lesson for Federation {
 
     fn tell(&self, moment: &story::Now<'_>) -> Option<String> {
         story::tell(moment)
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::message_title(self, message))
+    }
+
+    fn tell_note(&self, _: &World<Self>, note: &Note) -> String {
+        text::note(self, note)
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {

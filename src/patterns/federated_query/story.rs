@@ -15,7 +15,7 @@ use super::{Execution, Federation, Hedge, Known, Line, Moment, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Switch};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Fault, Intervention, Journey, Lines, NodeId, Outcome, Span, Time};
+use crate::sim::{Event, Fault, Intervention, Journey, Lines, NodeId, Outcome, Span, Time};
 
 pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
 
@@ -572,6 +572,10 @@ fn what_it_paid(now: &Now) -> Option<usize> {
 
 /// What is said of a command where the general sentence would not do.
 pub(super) fn tell(now: &Now) -> Option<String> {
+    if let Some(Event::Timer { timer, .. }) = &now.step.event {
+        let is_done = now.step.applied.outcome == Outcome::Done;
+        return text::timer(now.protocol, timer).filter(|_| is_done);
+    }
     let (who, command) = now.command()?;
     let it = now.protocol;
     let has_prices = who != MANAGER && it.feed_of(who).is_some() && it.replica_of(who) == 0;

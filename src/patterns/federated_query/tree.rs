@@ -103,7 +103,7 @@ impl<'w> View<'w> {
 
     fn operator(&self, place: &Place) -> Operator {
         let (protocol, node) = (self.protocol, &place.node);
-        let (label, depth) = (node.plan.to_string(), place.depth);
+        let (label, depth) = (words::operator(&node.plan), place.depth);
         match node.site {
             Site::Engine => {
                 let all = self.rows(place);

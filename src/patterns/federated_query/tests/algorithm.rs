@@ -73,22 +73,39 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 }
 
 #[test]
+fn every_variant_lists_its_lines_and_fits_the_column() {
+    let result = "join-rows say-missing age-of-data one-moment send-answer on-query";
+    rules::lists::<Federation>(
+        "cache=10s&hedge=p95&join=bind&moment=common&off=age-of-data,sell-once,prove-first",
+        &format!(
+            "split prove-first push-down wait-for-keys use-cache send-query ask-one-more no-rows \
+             next-replica is-missing count-once {result} reject-old time-at-source new-prices \
+             sell-once only-forward"
+        ),
+    );
+    rules::lists::<Federation>(
+        "centralised=on&replicas=1&query=sectors&off=time-at-source",
+        &format!("copy-tables read-copy {result} time-at-source new-prices"),
+    );
+}
+
+#[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<Federation>;
     let default = text("");
-    assert!(default.contains("17 ○   data older than the bound: TOO OLD"), "{default}");
-    assert!(text("freshness=3s").contains("17 ●   data older than 3s: TOO OLD"));
-    assert!(!default.contains("average ←") && !default.contains("of all rows"), "{default}");
-    assert!(text("query=crowded&sources=5").contains("average ←"));
-    assert!(text("query=movers&top=3").contains("keep only the first 3 of all rows"));
+    assert!(default.contains("○   if now - asOf > maxAge:"), "{default}");
+    assert!(text("freshness=3s").contains("●   if now - asOf > 3s:"));
+    assert!(!default.contains("sum(counts)") && !default.contains("rows of result"), "{default}");
+    assert!(text("query=crowded&sources=5").contains("sum(counts)"));
+    assert!(text("query=movers&top=3").contains("keep the first 3 rows of result"));
     assert!(!text("pushdown=off").contains("push filters"));
-    assert!(text("execution=sequential").contains("send one QUERY after another"));
-    assert!(text("moment=common").contains("send QUERY for the rows of 2.3\u{a0}s ago"));
-    assert!(text("cache=10s").contains("use cached rows for up to 10s"));
+    assert!(text("execution=sequential").contains("for sub in subs, one by one:"));
+    assert!(text("moment=common").contains("subs.moment = now - 2.3\u{a0}s"));
+    assert!(text("cache=10s").contains("if cached within 10s"));
     let central = text("centralised=on");
-    assert!(central.contains("1   every 10\u{a0}s: copy all tables"), "{central}");
-    assert!(!central.contains("split the query"), "{central}");
-    assert!(!text("replicas=1").contains("follows its original"));
+    assert!(central.contains("1   every 10\u{a0}s:"), "{central}");
+    assert!(!central.contains("provably empty"), "{central}");
+    assert!(!text("replicas=1").contains("follows its primary"));
     let listed = Federation::new(&Federation::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =
         listed.lines().filter(|line| line.rule.is_some()).map(|line| line.id).collect();

@@ -281,7 +281,7 @@ fn commands_are_told_as_what_they_do() {
         let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
         text_of(&trace, (0..=trace.last()).find(of).expect("it is announced"))
     };
-    assert_eq!(said("no-own-prices"), "Feed B, replica 2 is asked for new prices.");
+    assert_eq!(said("no-own-prices"), "Feed B replica is asked for new prices.");
     assert_eq!(said("asks"), "The portfolio manager sends the query.");
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
     assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
@@ -295,10 +295,10 @@ fn commands_are_told_as_what_they_do() {
 fn nodes_are_called_as_they_are_in_a_sentence() {
     let trace = run("replicas=3");
     let names: Vec<&str> = trace.cast.iter().take(5).map(|actor| actor.name.as_str()).collect();
-    assert_eq!(names[2..], ["Portfolio DB", "Portfolio DB, replica 2", "Portfolio DB, replica 3"]);
+    assert_eq!(names[2..], ["Portfolio DB", "Portfolio DB replica 1", "Portfolio DB replica 2"]);
     let (values, _) = Federation::params().resolve(&[]);
     let it = Federation::new(&values);
-    assert_eq!(it.node_said(NodeId(7)), "replica 2 of Feed B");
+    assert_eq!(it.node_said(NodeId(7)), "the replica of Feed B");
     let args = it.commands().into_iter().flat_map(|spec| spec.args);
     assert!(
         args.clone().count() == 4 && args.into_iter().any(|it| it.kind == ArgKind::Node("feed"))

@@ -12,6 +12,8 @@ use crate::sim::Span;
 pub const SENT: &str = "queries sent";
 pub const WAITS_FOR: &str = "waits for";
 pub const RESULT: &str = "result";
+pub const PREVIOUS: &str = "previous result";
+pub const WAITING: &str = "waiting";
 pub const TOOK: &str = "the engine took";
 pub const OLDEST: &str = "oldest part";
 pub const MISSING: &str = "missing";
@@ -109,7 +111,7 @@ pub const SPEED: &str = "speed";
 pub const SLOW: &str = "slow";
 pub const DOWN: &str = "down";
 pub const STALE: &str = "stale";
-pub const ORIGINAL: &str = "original";
+pub const PRIMARY: &str = "primary";
 pub const REPLICA: &str = "replica";
 
 /// The badge of a feed: how many updates its prices have had.
@@ -130,7 +132,10 @@ pub fn tables(all: &[Table<'_>]) -> String {
 }
 
 pub fn serves(id: SubId) -> String {
-    format!("works on {id}")
+    if id.ask == 0 {
+        return "works on a copy".to_string();
+    }
+    format!("works on query {}", id.ask)
 }
 
 pub fn percent(speed: i32) -> String {

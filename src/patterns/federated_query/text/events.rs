@@ -1,6 +1,8 @@
 //! The words of messages, timers, commands and announcements, as they stand in the list of events.
 
 use super::{are, bytes, money, short};
+use crate::lesson::Switch;
+use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::answer::{Answer, Moments};
 use crate::patterns::federated_query::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::patterns::kit::words::{listed, many};
@@ -70,7 +72,7 @@ fn moves(what: &str, percent: i32) -> String {
 }
 
 /// A command that has its effect, as a sentence; `who` is its node, and `has_prices` whether that
-/// is the original of a feed.
+/// is the primary of a feed.
 pub fn asked(who: &str, has_prices: bool, command: &Command) -> String {
     match command {
         Command::Ask => "The portfolio manager sends the query.".to_string(),
@@ -179,7 +181,7 @@ impl fmt::Display for Note {
                 f.write_str("No result shows a price for shares of this feed, so nothing is sold.")
             }
             Note::NoFeed => {
-                f.write_str("Only the original of a feed has new prices, so nothing changes.")
+                f.write_str("Only the primary of a feed has new prices, so nothing changes.")
             }
             Note::Enough { most } => write!(
                 f,
@@ -208,6 +210,50 @@ impl fmt::Display for Note {
             }
         }
     }
+}
+
+/// Returns the sentence for a note. It names sources where the note's `Display` has only numbers.
+pub fn note(lesson: &Federation, note: &Note) -> String {
+    match note {
+        Note::Sent { source, why: Why::First, id, .. } => {
+            // A copy asks a source once for each of its tables.
+            let verb = if id.ask == 0 { "copies a table of" } else { "asks" };
+            format!("It {verb} {}.", lesson.source_name(*source))
+        }
+        Note::Sent { to, why: Why::Hedged, .. } => {
+            format!("It asks {} as well.", lesson.node_said(*to))
+        }
+        Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_said(*to)),
+        Note::Got { age, .. } => format!("The data is {} old.", short(*age)),
+        Note::Ignored { had: true, .. } => {
+            "The sub-query already has its rows, so these are ignored.".to_string()
+        }
+        Note::Ignored { .. } => {
+            "The engine has given up on the sub-query, so these rows are ignored.".to_string()
+        }
+        Note::Doubled { .. } => {
+            "The sub-query already has its rows, but these are counted as well.".to_string()
+        }
+        Note::Remembered { source, age, .. } => {
+            let place = if lesson.centralised == Switch::On { "copy" } else { "cache" };
+            format!("{}: from the {place}, {} old.", lesson.source_name(*source), short(*age))
+        }
+        Note::Missing { source, .. } => {
+            format!("No node of {} has sent rows.", lesson.source_name(*source))
+        }
+        _ => note.to_string(),
+    }
+}
+
+/// Returns the sentence for a timer of a sub-query, with the name of its source.
+pub fn timer(lesson: &Federation, timer: &Timer) -> Option<String> {
+    let (id, happens) = match timer {
+        Timer::Patience(id) => (id, "times out"),
+        Timer::Hedge(id) => (id, "takes longer than most"),
+        _ => return None,
+    };
+    let part = lesson.split.parts.get(usize::from(id.branch)).filter(|_| id.ask > 0)?;
+    Some(format!("The sub-query to {} {happens}.", lesson.source_name(part.query.source)))
 }
 
 /// A few characters for a flag on the diagram.

@@ -7,15 +7,17 @@
 
 pub mod cards;
 mod events;
+mod messages;
 pub mod plan;
 mod story;
 
-pub use events::{asked, flag};
+pub use events::{asked, flag, note, timer};
+pub use messages::{capsule, message_title, table};
 pub use plan::choice;
 pub use story::*;
 
 use crate::lesson::phrase::said_of;
-use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
+use crate::lesson::{Phrase, Phrases, Switch, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::dollars;
 use crate::sim::Span;
@@ -37,7 +39,7 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     good(2, "Data stays where it is, and nothing is copied beforehand"),
     good(3, "Sources work at the same time, not in turn"),
     good(4, "Only the rows and columns that a query needs are sent"),
-    good(6, "If a replica fails, another one or the original takes over"),
+    good(6, "If a replica fails, another one or the primary takes over"),
     good(6, "A result names the sources that are missing from it"),
     bad(1, "A result is as old as its stalest source"),
     bad(8, "A result is as late as its slowest source"),
@@ -81,9 +83,9 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "replicas",
         "Nodes per source",
-        "How many nodes each source has: the original and its replicas",
+        "How many nodes each source has: the primary and its replicas",
     ),
-    phrase("lag", "Replication lag", "How long an update takes from an original to its replicas"),
+    phrase("lag", "Replication lag", "How long an update takes from a primary to its replicas"),
     phrase("hedge", "Hedging", "Whether a slow sub-query is sent to another node as well"),
     phrase(
         "rows",
@@ -97,7 +99,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "tick",
         "Update interval",
-        "How often a feed has new prices and an original updates its replicas",
+        "How often a feed has new prices and a primary updates its replicas",
     ),
     phrase("workload", "Workload", "What happens by itself"),
     phrase("asks", "Queries measured", "How many queries are sent to be measured"),
@@ -190,19 +192,19 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "bound",
         "A freshness bound keeps the stale replica out",
         "Watch the query at 6.4\u{a0}s. The replica rejects it, because its data is 5.2\u{a0}s \
-         old, and the original takes over. The sale brings what the result showed.",
+         old, and the primary takes over. The sale brings what the result showed.",
     ),
     phrase(
         "bound-missing",
         "If only stale data is left, the source is missing",
-        "Watch the second result. The original of Feed B is down, and the data of its replica is \
+        "Watch the second result. The primary of Feed B is down, and the data of its replica is \
          too old. So Feed B is named as missing, and there is no price to sell at.",
     ),
     phrase(
         "in-place",
         "A query moves only the rows that it needs",
-        "Nothing was copied before the query at 14\u{a0}s. Look at the bytes on every edge of the \
-         plan.",
+        "Nothing was copied before the query at 14\u{a0}s. Open Plan to see how few bytes \
+         each source sends.",
     ),
     phrase(
         "central-copy",
@@ -225,8 +227,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "pushdown",
         "Sources that add up first send far fewer bytes",
-        "Sources filter, drop columns and group their rows. Look at the bytes on every edge of \
-         the plan.",
+        "Sources filter, drop columns and group their rows. Watch how few rows come \
+         back.",
     ),
     phrase(
         "whole-tables",
@@ -248,9 +250,9 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "fail-over",
-        "When a replica is down, the original takes over",
+        "When a replica is down, the primary takes over",
         "The replica of Feed B is down. After the timeout of 500\u{a0}ms the engine asks the \
-         original, so the result is complete and half a second late.",
+         primary, so the result is complete and half a second late.",
     ),
     phrase(
         "partial",
@@ -278,7 +280,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "hedged",
-        "Sending slow sub-queries twice makes the slowest faster",
+        "Sending slow sub-queries twice cuts the longest waits",
         "A sub-query that takes longer than 95 of 100 others also goes to another node, and the \
          first rows count. Compare the slowest results with the experiment before.",
     ),
@@ -290,7 +292,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "four-workers",
-        "With four workers, more than twice as many results come",
+        "Four workers more than double the results per second",
         "While one query waits for its rows, others are sent. Compare the results per second with \
          the experiment before.",
     ),
@@ -327,7 +329,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "count-once",
         "Broken rule: one source counts twice",
-        "The replica of Feed B is slow, so the original gets the sub-query as well. The rows of \
+        "The replica of Feed B is slow, so the primary gets the sub-query as well. The rows of \
          both are counted. Look at the guarantees that break.",
     ),
     phrase(
@@ -367,6 +369,19 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
+/// Headings over the experiments, each with the id of its first one.
+pub const TOPICS: &[Phrase] = &[
+    phrase("stale-replica", "Stale data", "A replica falls behind, and a bound keeps it out."),
+    phrase("in-place", "Copy or fetch", "A central copy against reading the sources each time."),
+    phrase("at-once", "Faster queries", "Parallel sub-queries, pushdown and caching save time."),
+    phrase("fail-over", "A source is down", "Another node answers, or the result is partial."),
+    phrase("only-needed", "Skipping sources", "The catalog lists which source has which rows."),
+    phrase("tail", "Slow sources and heavy load", "Hedged requests and more workers cut waiting."),
+    phrase("few-rows", "Joining two sources", "The planner picks the cheaper way to join."),
+    phrase("apart", "Prices from different moments", "Sources share no common snapshot."),
+    phrase("count-once", "Broken rules", "Each run leaves out one line of the algorithm."),
+];
+
 // What people may ask for.
 
 pub const PERCENT: &str = "percent";
@@ -383,23 +398,33 @@ pub fn no_command(verb: &str) -> String {
 // Names.
 
 pub const MANAGER: &str = "Portfolio manager";
-pub const ENGINE: &str = "Federated engine";
 /// What stands for the name of something that has none.
 pub const NO_NAME: &str = "–";
 
-/// The original has the name of its source; replicas are numbered from 2, as in their codes.
-pub fn replica(source: &str, replica: u16) -> String {
-    match replica {
-        0 => source.to_string(),
-        _ => format!("{source}, replica {}", replica + 1),
+/// Returns the name of the engine, which is a database if it keeps a central copy.
+pub fn engine(centralised: Switch) -> &'static str {
+    match centralised {
+        Switch::On => "Central database",
+        Switch::Off => "Query engine",
     }
 }
 
-/// The same in a sentence.
-pub fn replica_said(source: &str, replica: u16) -> String {
-    match replica {
-        0 => format!("the original of {source}"),
-        _ => format!("replica {} of {source}", replica + 1),
+/// Returns the name of one of a source's `nodes`. The primary has the name of the source, and
+/// replicas are numbered only if there are several.
+pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
+    match (replica, nodes) {
+        (0, _) => source.to_string(),
+        (_, 2) => format!("{source} replica"),
+        _ => format!("{source} replica {replica}"),
+    }
+}
+
+/// Returns the same name as it stands in a sentence.
+pub fn replica_said(source: &str, replica: u16, nodes: u16) -> String {
+    match (replica, nodes) {
+        (0, _) => format!("the primary of {source}"),
+        (_, 2) => format!("the replica of {source}"),
+        _ => format!("replica {replica} of {source}"),
     }
 }
 
@@ -497,12 +522,12 @@ pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "tried",
         "A source is missing only after all its replicas were asked",
-        "The original counts as one of them. Each has until the timeout to send its rows.",
+        "The primary counts as one of them. Each has until the timeout to send its rows.",
     ),
     phrase(
         "young",
         "No source reads data that is older than the bound",
-        "A replica knows when it last heard from its original. If that is too long ago, it rejects \
+        "A replica knows when it last heard from its primary. If that is too long ago, it rejects \
          the sub-query.",
     ),
     phrase(

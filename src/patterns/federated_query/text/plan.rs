@@ -4,7 +4,7 @@
 use super::{are, money};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::Join;
-use crate::patterns::federated_query::plan::Estimate;
+use crate::patterns::federated_query::plan::{Estimate, Plan};
 use crate::patterns::federated_query::relation::{Expr, Name};
 use crate::patterns::kit::words::{listed, many};
 
@@ -210,7 +210,22 @@ pub const FROM: &str = "from";
 pub const AGE: &str = "age";
 
 pub const REPLICAS_TAKE_TURNS: &str =
-    "Replicas take turns, and the original is asked last, to spare it.";
+    "Replicas take turns, and the primary is asked last, to spare it.";
+
+/// Returns the short name of an operator. Its columns and conditions stand in its detail.
+pub fn operator(plan: &Plan) -> String {
+    match plan {
+        Plan::Scan(scan) => format!("Scan {}", scan.table),
+        Plan::Nothing(_) => "No rows".to_string(),
+        Plan::Filter(..) => "Filter".to_string(),
+        Plan::Project(..) => "Pick columns".to_string(),
+        Plan::Join(join) => join.kind.to_string(),
+        Plan::Aggregate(..) => "Aggregate".to_string(),
+        Plan::Sort(..) => "Sort".to_string(),
+        Plan::Union(_) => "Union".to_string(),
+        Plan::Limit(..) | Plan::Distinct(_) => plan.to_string(),
+    }
+}
 
 /// The query that the tree works out; `number` when it was sent.
 pub fn title(number: Option<u32>, asks: &str) -> String {

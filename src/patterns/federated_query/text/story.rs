@@ -30,7 +30,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("result", "The result arrives", "It takes a result that the manager still waits for."),
     phrase(
         "rule-off",
-        "What the rule was there for",
+        "The effect of the broken rule",
         "It takes a guarantee that breaks because a rule is off.",
     ),
     phrase("update-lost", "A replica misses an update", ""),
@@ -44,7 +44,7 @@ pub const PARTS: &[Phrase] = &[
     phrase("pays", "The manager is paid", ""),
     phrase("catches-up", "The replica catches up", ""),
     phrase("again", "The same query again", ""),
-    phrase("all-results", "All results are there", "It takes a result for every query."),
+    phrase("all-results", "All results have arrived", "It takes a result for every query."),
 ];
 
 // What is asked.
@@ -170,11 +170,11 @@ pub fn split(Splits { count, asked, left_out, pushes, catalog }: &Splits<'_>) ->
         let left_out = listed(left_out);
         text += &format!(" The catalog lists none of the rows at {left_out}, so {is} skipped.");
     }
-    text + " Click a row under Plan to see its SQL."
+    text + " The Plan tab shows the SQL of each."
 }
 
 pub const FROM_COPY: &str = "\
-No source is queried. All rows are in the engine's copy, so the result is there at once.";
+No source is queried. All rows are in the engine's copy, so the result is ready at once.";
 
 /// The engine has copied so many bytes, but not all tables of these sources.
 pub fn copied(count: u64, missing: &[String]) -> String {
@@ -411,7 +411,7 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: boo
             " This time the total is the same with current prices.".to_string()
         }
         Some((says, is)) => format!(
-            " The result says {}, but with current prices it would be {}.",
+            " The engine computes {}, but with current prices the total would be {}.",
             money(says),
             money(is)
         ),
@@ -475,7 +475,7 @@ pub const IS_IT_FASTER: Asked =
     ("Will this be faster than asking one source after another?", &["Yes", "No"]);
 
 pub const WHAT_WILL_IT_BE: Asked = (
-    "Prices keep changing, and the engine prefers replicas to the original. What will the next \
+    "Prices keep changing, and the engine asks replicas before the primary. What will the next \
      result be?",
     &[
         "Complete, but with old prices in it",

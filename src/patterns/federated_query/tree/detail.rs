@@ -32,7 +32,7 @@ pub(in super::super) fn operator(
     let rows = rows.map_or(&[][..], |rows| &rows.all);
     Detail {
         code: view.code(place, at),
-        remarks: view.remarks(place, unknown),
+        remarks: [view.remarks(place, unknown), vec![place.node.plan.to_string()]].concat(),
         table: schema.map(|schema| view.table(place, &schema, rows)).unwrap_or_default(),
     }
 }

@@ -1,0 +1,304 @@
+//! The three chapters: a central copy is out of date, a federated query reads the sources, and a
+//! source can be stale or missing.
+
+use super::scene::cue::PRICE;
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[
+        ("centralised", "Central copy"),
+        ("execution", "Sub-queries"),
+        ("freshness", "Maximum age"),
+    ],
+    value_names: &[("parallel", "In parallel"), ("sequential", "One by one")],
+    words: &[
+        Word::node("manager", Color::Id(3), "M"),
+        Word::node("central database", Color::Ink, "E"),
+        Word::node("query engine", Color::Ink, "E"),
+        Word::node("Portfolio DB", Color::Id(0), "P1"),
+        Word::node("Feed A", Color::Id(2), "FA1"),
+        Word::node("Feed B", Color::Id(1), "FB1"),
+        Word::node("Analytics", Color::Id(4), "R1"),
+        Word::node("replica", Color::Bad, "FB2"),
+        Word::new("sub-query", Color::Request),
+        Word::new("freshness bound", Color::Warn),
+        Word::new("$180.00", Color::Bad),
+        Word::new("$181.79", Color::Bad),
+        Word::new("$166.24", Color::Id(1)),
+        Word::new("$165.36", Color::Id(1)),
+        Word::new("34\u{a0}ms", Color::Answer),
+        Word::new("missing", Color::Bad),
+    ],
+    suggested: &["fail-over", "cache", "say-missing"],
+};
+
+const SCREEN: &[&str] = &["screen"];
+const ENGINE: &[&str] = &["engine"];
+const INSET: &[&str] = &["inset"];
+const FEED_B: &[&str] = &["primary-2", "replica-2-1"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "centralised=on&replicas=1",
+    cues: &[],
+    hidden_settings: &["execution", "freshness"],
+    hides_mechanism: true,
+    parts: &[
+        Part::new(
+            "four-systems",
+            0,
+            "One question, four systems",
+            "A [[manager]] needs the value of a client's holdings. The positions are in \
+             [[Portfolio DB]], the prices in [[Feed A]] and [[Feed B]], and the risk profiles in \
+             [[Analytics]].",
+        )
+        .about(&["primary-0", "primary-1", "primary-2", "primary-3"]),
+        Part::new(
+            "one-copy",
+            24,
+            "Copy everything to one place",
+            "To query the four systems together, the firm copies every table into a \
+             [[central database]] every 10 seconds. Right now, the copy matches the sources.",
+        )
+        .about(ENGINE)
+        .detailed(
+            "A central database like this is called a data warehouse. It suits heavy queries that \
+             run all day, because they never reach the sources. But it also copies rows that no \
+             query needs: all 200 positions, when this client has 7.",
+        ),
+        Part::new(
+            "market-drops",
+            36,
+            "The market drops",
+            "All prices on [[Feed B]] fall by 8%. The share SAGE now trades at [[$166.24]], but \
+             the copy still says [[$180.00]].",
+        )
+        .about(&["primary-2", "inset"])
+        .asking(Quiz {
+            question: "The manager sends her query 2.6\u{a0}s from now. Which price will she see \
+                       for SAGE?",
+            options: &["About $166", "Still $180.00", "None, only an error"],
+            answer: 1,
+            reason: "The query reads only the copy, and the next copy is still more than 3 seconds \
+                     away.",
+        }),
+        Part::new(
+            "from-the-copy",
+            44,
+            "The manager asks",
+            "The [[central database]] answers without asking any source. Its price for SAGE, \
+             [[$180.00]], is 6.4 seconds old and $14.64 too high, so the total is wrong too.",
+        )
+        .about(SCREEN),
+        Part::new(
+            "costly-sale",
+            48,
+            "The manager sells",
+            "The [[manager]] sells 135 shares of SAGE, expecting [[$180.00]] each. She gets \
+             [[$165.36]], which is $1,976.40 less in all. A copy is only as fresh as its last load.",
+        )
+        .about(&["manager", "inset"]),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "data-stays",
+            0,
+            "Leave the data where it is",
+            "This time there is no central copy. A [[query engine]] fetches rows from the sources \
+             for each query. Every source has a primary and a replica, which gets an update every \
+             2 seconds.",
+        )
+        .about(ENGINE),
+        Part::new(
+            "four-sub-queries",
+            10,
+            "One query becomes four",
+            "The engine splits the manager's query into a [[sub-query]] for each source and sends \
+             all four at once. They go to the replicas, to keep load off the primaries.",
+        )
+        .about(ENGINE)
+        .detailed(
+            "The engine's catalog lists which source holds which rows. A source that cannot have \
+             any of the rows is skipped. Sending requests to many nodes and combining their \
+             replies is also called scatter-gather.",
+        ),
+        Part::new(
+            "pushdown",
+            18,
+            "The sources do the filtering",
+            "[[Portfolio DB]] holds 200 positions but sends only the 7 that belong to this client. \
+             Running a filter at the source is called predicate pushdown.",
+        )
+        .about(&["replica-0-1"])
+        .detailed(
+            "Sums and limits can be pushed down too, so a source may send 5 rows instead of 2,000. \
+             For an average, each source sends a sum and a count, because an average of averages \
+             would be wrong.",
+        ),
+        Part::new(
+            "rows-return",
+            20,
+            "The rows come back",
+            "[[Feed B]] and [[Analytics]] have answered. The join needs all four sources, so it \
+             still waits for [[Portfolio DB]] and [[Feed A]].",
+        )
+        .about(ENGINE)
+        .asking(Quiz {
+            question: "The four sub-queries take 34, 34, 30 and 32\u{a0}ms. How long does the \
+                       engine wait in all?",
+            options: &["34\u{a0}ms", "68\u{a0}ms", "130\u{a0}ms"],
+            answer: 0,
+            reason: "They run at the same time, and the join needs all of them, so the slowest one \
+                     sets the time.",
+        }),
+        Part::new(
+            "slowest",
+            22,
+            "The last rows arrive",
+            "The sub-queries ran in parallel, so together they took [[34\u{a0}ms]], not \
+             130\u{a0}ms. A federated query is as slow as its slowest source.",
+        )
+        .about(INSET),
+        Part::new(
+            "join-and-sum",
+            23,
+            "Join and sum",
+            "The engine joins each position to its price and sums the values. The [[manager]] gets \
+             one result: 7 holdings, worth $156,551.05. Every price shows its age.",
+        )
+        .about(&["engine", "screen"])
+        .detailed(
+            "The ages differ, so the prices are from different moments, and their total may be a \
+             value that never existed. The result says how far apart they are. If the sources keep \
+             past versions, the engine can ask them all for the same past moment. That result is \
+             consistent, but a little older.",
+        )
+        .offering(&[("Read all prices as of one moment", "moment=common")]),
+        Part::new(
+            "falls-behind",
+            32,
+            "A replica falls behind",
+            "The [[replica]] of [[Feed B]] stops receiving updates, and then prices fall by 8%. \
+             The primary has SAGE at [[$166.24]]. The replica still has [[$181.79]] and cannot \
+             tell that it is behind.",
+        )
+        .about(FEED_B)
+        .asking(Quiz {
+            question: "The manager sends the same query again. What does she get?",
+            options: &[
+                "A result with the primary's price",
+                "A result without Feed B",
+                "A full result with the old price",
+            ],
+            answer: 2,
+            reason: "The replica is up and answers quickly, so the engine has no reason to ask the \
+                     primary.",
+        }),
+        Part::new(
+            "stale-result",
+            58,
+            "The next result",
+            "The result shows SAGE at [[$181.79]], although it trades at [[$165.36]]. The only \
+             warning is the price's age, 5.2 seconds. A result is only as fresh as the nodes that \
+             answered.",
+        )
+        .about(SCREEN)
+        .cued(&[PRICE])
+        .detailed(
+            "If the manager now sells her 135 shares, she gets $2,218.05 less than her screen \
+             shows. The next chapter keeps such a replica out of the result.",
+        ),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "freshness=3s&do=7.5s.crash.FB1",
+    cues: &[],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "set-bound",
+            0,
+            "Set a freshness bound",
+            "This time every sub-query carries a [[freshness bound]]: its data must be at most 3 \
+             seconds old. A replica that gets an update every 2 seconds stays within it.",
+        )
+        .about(ENGINE),
+        Part::new(
+            "behind-again",
+            44,
+            "The replica falls behind again",
+            "As before, the [[replica]] of [[Feed B]] misses its updates while prices fall. Its \
+             data is 5.2 seconds old when the [[manager]] sends her next query.",
+        )
+        .about(FEED_B),
+        Part::new(
+            "too-old",
+            50,
+            "The sub-query reaches the replica",
+            "The data of the [[replica]] is older than the bound, so it rejects the sub-query \
+             instead of returning an old price. The engine retries at the primary.",
+        )
+        .about(&["replica-2-1"]),
+        Part::new(
+            "from-primary",
+            60,
+            "The primary answers",
+            "The primary of [[Feed B]] returns the real price, [[$165.36]]. Freshness costs an \
+             extra round trip and puts more load on the primary.",
+        )
+        .about(&["screen", "primary-2"]),
+        Part::new(
+            "primary-down",
+            87,
+            "The primary crashes",
+            "The primary of [[Feed B]] crashes, and its [[replica]] is still too old. Three \
+             sources answer the next query within 33\u{a0}ms, but the join waits for the fourth.",
+        )
+        .about(FEED_B)
+        .asking(Quiz {
+            question: "Neither node of Feed B can send fresh prices. What does the manager get?",
+            options: &[
+                "A full result with old prices",
+                "A result marked as partial",
+                "No result at all",
+            ],
+            answer: 1,
+            reason: "The bound rules out the replica, and a timeout ends the wait for the primary. \
+                     The engine joins the rows it has and names the missing source.",
+        }),
+        Part::new(
+            "partial-result",
+            90,
+            "The engine stops waiting",
+            "After a 500\u{a0}ms timeout, the engine returns 4 of 7 holdings and reports \
+             [[Feed B]] as [[missing]]. Timeouts, labeled partial results and more replicas limit \
+             the damage of a failed source.",
+        )
+        .about(SCREEN)
+        .detailed(
+            "If another replica has fresh data, the engine asks it, and the result is complete. \
+             The worst choice is to leave a source out silently, because the total then looks \
+             complete but is too low.",
+        )
+        .offering(&[
+            (
+                "Play it with a second replica that stays fresh",
+                "freshness=3s&replicas=3&skip=2&do=2.8s.cut.FB1-FB2~6s.crash.FB1",
+            ),
+            ("Leave the source out silently", "freshness=3s&off=say-missing&do=7.5s.crash.FB1"),
+        ]),
+    ],
+};

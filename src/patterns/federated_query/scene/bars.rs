@@ -1,0 +1,168 @@
+//! The inset with a bar for each sub-query. Dashed bars show the same times one after another.
+
+use super::shapes::{fitted, plain};
+use super::work::{Outcome, Request, Work};
+use super::{INSET, Set};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
+use crate::patterns::federated_query::Execution;
+use crate::patterns::federated_query::message::Why;
+use crate::patterns::federated_query::text::short;
+use crate::sim::Span;
+
+/// The area of the bars, and the time that its width stands for.
+#[derive(Copy, Clone)]
+struct Plot {
+    area: Rect,
+    span: Span,
+}
+
+impl Plot {
+    fn x(self, time: Span) -> f64 {
+        self.area.x + self.area.width * (time.0 as f64 / self.span.0.max(1) as f64).min(1.0)
+    }
+
+    fn bar(self, lane: Rect, start: Span, end: Span) -> Rect {
+        Rect::new(self.x(start), lane.y, (self.x(end) - self.x(start)).max(2.0), lane.height)
+    }
+}
+
+/// Returns the time of the sub-queries one after another, if running them at once saved time.
+fn one_by_one(work: &Work<'_>) -> Option<Span> {
+    let is_comparable = work.answer.is_some() && work.is_smooth();
+    Some(work.total()).filter(|total| is_comparable && total.0 > work.elapsed.0 + 1_000)
+}
+
+/// Returns the label of the line that marks the current time or the end of the query.
+fn mark(set: &Set<'_>, work: &Work<'_>) -> (String, Color) {
+    let time = short(work.elapsed);
+    let timed_out = |it: &Request| it.outcome == Outcome::TimedOut && it.end == work.elapsed;
+    if work.answer.is_none() {
+        (format!("now: {time}"), Color::Request)
+    } else if work.requests.is_empty() {
+        ("no source was asked".to_string(), Color::Answer)
+    } else if work.requests.iter().any(timed_out) {
+        (format!("timeout at {time}"), Color::Bad)
+    } else if set.lesson.execution == Execution::Sequential {
+        (format!("one by one: {time}"), Color::Warn)
+    } else if one_by_one(work).is_some() {
+        (format!("in parallel: {time}"), Color::Answer)
+    } else {
+        (format!("slowest: {time}"), if work.is_smooth() { Color::Answer } else { Color::Warn })
+    }
+}
+
+/// Returns the inset as one line.
+pub(super) fn conclusion(set: &Set<'_>) -> (String, Color) {
+    let Some(work) = &set.work else { return (String::new(), Color::Soft) };
+    let (words, color) = mark(set, work);
+    match one_by_one(work) {
+        _ if work.requests.is_empty() => ("No source was asked".to_string(), color),
+        Some(total) => (format!("Sub-queries {words}, not {}", short(total)), color),
+        None if work.answer.is_none() => {
+            (format!("Waiting for rows: {}", short(work.elapsed)), color)
+        }
+        None => (format!("Sub-queries, {words}"), color),
+    }
+}
+
+pub(super) fn inset(set: &Set<'_>) -> Item {
+    let (lesson, frame) = (set.lesson, set.layout.inset);
+    let (top, pitch) = (set.layout.pick([33.0, 29.0, 0.0]), set.layout.pick([21.0, 16.0, 0.0]));
+    let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
+    // The scale must not depend on the future, so it starts from the mean time of a sub-query.
+    let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
+    let span = match &set.work {
+        Some(work) if !work.is_smooth() => work.elapsed.0.max(usual * 3 / 2),
+        Some(work) => {
+            let longest = one_by_one(work).unwrap_or(work.elapsed);
+            longest.0.max(usual * work.branches.len() as u64)
+        }
+        None => usual,
+    };
+    let plot = Plot { area, span: Span(span) };
+    let axes = [area.at(0.0, -2.0), area.at(0.0, area.height), area.at(area.width, area.height)];
+    let mut inset = things::inset(INSET, frame, "Time of each sub-query", Color::Edge)
+        .shape(Shape::line(&axes).stroke(Color::Edge, 1.0));
+
+    // Portfolio databases share a row, in which each has a thin bar.
+    let color = |part: usize| set.color(lesson.split.parts[part].query.source);
+    let mut sources: Vec<u8> = lesson.all_sources().collect();
+    sources.dedup_by_key(|source| set.color(*source));
+    let mut lanes = vec![Rect::default(); lesson.split.parts.len()];
+    for (row, source) in (0_u8..).zip(sources) {
+        let (own, y) = (set.color(source), area.y + pitch * f64::from(row));
+        let parts: Vec<usize> = (0..lanes.len()).filter(|part| color(*part) == own).collect();
+        let height = (pitch * 0.5 + 6.0) / parts.len().max(1) as f64;
+        for (place, part) in (0_u8..).zip(&parts) {
+            lanes[*part] = Rect::new(area.x, y + height * f64::from(place), 0.0, height);
+        }
+        let name = lesson.source_name(source);
+        let name = name.split(" DB").next().unwrap_or_default();
+        let at = Point::new(area.x - 7.0, y + pitch * 0.25 + 3.0);
+        let ink = if parts.is_empty() { Color::Soft } else { own };
+        inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
+    }
+    let Some(work) = &set.work else { return inset };
+    let lane = |request: &Request| lanes[usize::from(request.id.branch)];
+    let mut before = Span(0);
+    for request in work.requests.iter().filter(|_| one_by_one(work).is_some()) {
+        let after = Span(before.0 + request.took().0);
+        let ghost = plot.bar(lane(request), before, after);
+        let hull = Shape::rect(ghost, 3.0).hollow().stroke(Color::Soft, 1.0).dash(Dash::Dashed);
+        let key = format!("ghost-{}", request.id.branch);
+        inset = inset.child(Item::new(key, ghost).shape(hull).backdrop());
+        before = after;
+    }
+    let bars =
+        work.requests.iter().map(|it| bar(set, work, it, plot.bar(lane(it), it.start, it.end)));
+    inset.children(bars).children(marks(set, work, plot))
+}
+
+fn bar(set: &Set<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
+    let (id, time) = (request.id, short(request.took()));
+    let color = set.color(set.lesson.source_of(request.to));
+    let role = if set.lesson.replica_of(request.to) == 0 { "primary" } else { "replica" };
+    let hull = Shape::rect(frame, 3.0);
+    let (hull, ink, wordings) = match request.outcome {
+        Outcome::Rows if request.why == Why::First => (hull.fill(color), Color::On, vec![time]),
+        Outcome::Rows => (hull.fill(color), Color::On, vec![format!("{role}: {time}"), time]),
+        Outcome::Running | Outcome::Overtaken => (hull.tinted(color), color, Vec::new()),
+        Outcome::TooOld => (hull.tinted(Color::Bad), Color::Bad, vec!["too old".to_string()]),
+        Outcome::TimedOut => {
+            let long = format!("waiting for the {role}: {time}");
+            (hull.tinted(Color::Bad), Color::Bad, vec![long, "no reply".to_string()])
+        }
+    };
+    let hull = hull.stroke(if ink == Color::Bad { ink } else { color }, 1.0);
+    let overlaps = |it: &Request| {
+        it.id.branch == id.branch && it.id.attempt > id.attempt && it.start < request.end
+    };
+    let fits = |words: &&String| text::width(words, MIN_SIZE) + 2.0 <= frame.width;
+    let is_legible = frame.height >= MIN_SIZE && !work.requests.iter().any(overlaps);
+    let label = wordings.iter().find(fits).filter(|_| is_legible);
+    let label =
+        label.map(|it| Item::of_text("time", fitted(frame.center(), &[it], frame.width, ink)));
+    let key = format!("bar-{}-{}-{}", id.ask, id.branch, id.attempt);
+    Item::new(key, frame).shape(hull).children(label).backdrop()
+}
+
+/// Returns the line at the current time, and the one at the end of the dashed bars.
+fn marks(set: &Set<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
+    let (frame, area) = (set.layout.inset, plot.area);
+    let y = (area.bottom() + frame.bottom()) / 2.0;
+    let mut end = frame.right() - 8.0;
+    let mut item = |key: &str, time: Span, (words, color): (String, Color)| {
+        let (x, width) = (plot.x(time), text::width(&words, MIN_SIZE));
+        let center = Point::new(x.min(end - width / 2.0), y);
+        end = center.x - width / 2.0 - 8.0;
+        let line = Rect::new(x - 0.75, area.y - 3.0, 1.5, area.height + 5.0);
+        let label = plain(center, &words, Anchor::Middle, color);
+        let label = if color == Color::Soft { label } else { label.bold() };
+        Item::new(key, frame).shapes([Shape::rect(line, 0.0).solid(color), label]).backdrop()
+    };
+    let slow = one_by_one(work).map(|total| {
+        item("one-by-one", total, (format!("one by one: {}", short(total)), Color::Soft))
+    });
+    slow.into_iter().chain([item("now", work.elapsed, mark(set, work))]).collect()
+}

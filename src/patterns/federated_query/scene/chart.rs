@@ -1,0 +1,133 @@
+//! The inset with the live price of a share against its price in a replica or the central copy.
+
+use super::figures::{price, seconds};
+use super::shapes::plain;
+use super::{INSET, Set, cue};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
+use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
+use crate::patterns::federated_query::message::Note;
+use crate::sim::{LocalTime, Span};
+
+/// Only this many of the latest price changes are drawn.
+const STEPS_MAX: usize = 16;
+/// The least time that the width of the chart stands for.
+const SPAN_MIN: Span = Span::ms(4_000);
+
+/// A copied price, and the changes of the live price since.
+pub(super) struct Chart<'s> {
+    symbol: &'s str,
+    color: Color,
+    /// The word for the holder of the copy.
+    holder: &'static str,
+    copied: i64,
+    age: Span,
+    /// The live prices, with their times after the copy.
+    steps: Vec<(Span, i64)>,
+    /// Whether the copy has missed a sudden change.
+    is_alarming: bool,
+}
+
+impl<'s> Chart<'s> {
+    /// Returns the chart if there is a central copy, or if a stale replica is the latest news.
+    pub(super) fn of(set: &Set<'s>) -> Option<Chart<'s>> {
+        let (lesson, feed) = (set.lesson, set.lesson.last_feed());
+        let ticks = &set.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
+        let (holder, version, as_of, now) = if set.is_central() {
+            let copy = set.engine()?.copies.get(&(feed, "quotes".into()))?;
+            ("copy", copy.version as usize, copy.as_of, set.clock(ENGINE))
+        } else {
+            let mut replicas = (1..lesson.replicas).map(|number| lesson.replica(feed, number));
+            let node = replicas.find(|node| set.has_missed_update(*node))?;
+            let replica =
+                set.source(node).filter(|_| is_news(set, ticks.last().map(|it| it.at)))?;
+            ("replica", replica.ticks.len(), replica.as_of, set.clock(node))
+        };
+        let (symbol, copied) = set.quote(feed, version)?;
+        let step = |at: usize| Some((ticks[at].at.since(as_of), set.quote(feed, at + 1)?.1));
+        let first = version.max(ticks.len().saturating_sub(STEPS_MAX));
+        Some(Chart {
+            symbol,
+            color: set.color(feed),
+            holder,
+            copied,
+            age: now.since(as_of),
+            steps: (first..ticks.len()).filter_map(step).collect(),
+            is_alarming: set.has_jumped(feed, version as u32),
+        })
+    }
+
+    fn live(&self) -> i64 {
+        self.steps.last().map_or(self.copied, |(_, cents)| *cents)
+    }
+
+    fn ink(&self) -> Color {
+        if self.is_alarming { Color::Bad } else { Color::Soft }
+    }
+
+    fn gap(&self) -> String {
+        match self.copied - self.live() {
+            0 => "up to date".to_string(),
+            gap @ 1.. => format!("{} too high", price(gap)),
+            gap => format!("{} too low", price(-gap)),
+        }
+    }
+
+    /// Returns the chart as one line.
+    pub(super) fn conclusion(&self) -> (String, Color) {
+        (format!("{} in the {} is {}", self.symbol, self.holder, self.gap()), self.ink())
+    }
+
+    pub(super) fn inset(&self, frame: Rect) -> Item {
+        let labels = [(self.holder, self.copied), ("live", self.live())];
+        let labels = labels.map(|(name, cents)| format!("{name} {}", price(cents)));
+        let margin = labels.iter().map(|it| text::width(it, MIN_SIZE)).fold(0.0, f64::max) + 32.0;
+        let area = frame.part(14.0, 40.0, frame.width - margin, frame.height - 74.0);
+        let prices = || self.steps.iter().map(|(_, cents)| *cents).chain([self.copied]);
+        let top = prices().fold(self.copied + self.copied / 100, i64::max);
+        let range = (top - prices().fold(self.copied - self.copied / 14, i64::min)).max(1);
+        let y = |cents: i64| area.y + area.height * (top - cents) as f64 / range as f64;
+        // The lines run on a little, so that a change at this very moment is visible.
+        let scale = (area.width - 24.0) / self.age.max(SPAN_MIN).0 as f64;
+        let x = |time: Span| area.x + scale * time.min(self.age).0 as f64;
+        let end = x(self.age) + 24.0;
+        let flat = [Point::new(area.x, y(self.copied)), Point::new(end, y(self.copied))];
+        let mut line = vec![flat[0]];
+        for (time, cents) in &self.steps {
+            line.extend([
+                Point::new(x(*time), line[line.len() - 1].y),
+                Point::new(x(*time), y(*cents)),
+            ]);
+        }
+        line.push(Point::new(end, y(self.live())));
+
+        let apart = y(self.live()) - flat[0].y;
+        let shift = (16.0 - apart.abs()).max(0.0) / if apart < 0.0 { -2.0 } else { 2.0 };
+        let label = |words: &str, y: f64, ink: Color| {
+            plain(Point::new(end + 7.0, y), words, Anchor::Start, ink).bold()
+        };
+        let axis = [area.at(0.0, area.height + 10.0), area.at(area.width, area.height + 10.0)];
+        let foot = frame.at(14.0, frame.height - 13.0);
+        let age = format!("The {} is {} old", self.holder, seconds(self.age));
+        let chart = Item::new("chart", frame).backdrop().shapes([
+            Shape::polygon(&[&line[..], &flat[1..]].concat()).solid(self.ink().tint()),
+            Shape::line(&axis).stroke(Color::Edge, 1.0),
+            Shape::line(&line).stroke(self.color, 2.5),
+            Shape::line(&flat).stroke(self.ink(), 2.0).dash(Dash::Dashed),
+            label(&labels[0], flat[0].y - shift, self.ink()),
+            label(&labels[1], y(self.live()) + shift, self.color),
+            plain(foot, &age, Anchor::Start, Color::Soft),
+            plain(frame.at(frame.width - 12.0, 16.0), &self.gap(), Anchor::End, self.ink()).bold(),
+        ]);
+        things::inset(INSET, frame, &format!("Price of {}", self.symbol), Color::Edge).child(chart)
+    }
+}
+
+/// Returns whether a change of prices at `changed`, or a sale, is more recent than the last query.
+fn is_news(set: &Set<'_>, changed: Option<LocalTime>) -> bool {
+    let Some(work) = &set.work else { return true };
+    let last = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);
+    let is_selling = matches!(last, Some((.., Note::Sells { .. } | Note::Sold { .. })));
+    let is_over = |done: LocalTime| is_selling || Some(done) < changed;
+    set.shot.has_cue(cue::PRICE) || work.answer.is_some_and(|answer| is_over(answer.done))
+}

@@ -1,0 +1,252 @@
+//! The engine with its plan: a scan or a copy for each source, one step that combines their rows,
+//! and one that computes the result.
+
+use super::shapes::{self, Line, Paint};
+use super::{Set, figures, sources};
+use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
+use crate::lesson::Switch;
+use crate::patterns::federated_query::answer::Answer;
+use crate::patterns::federated_query::cast::ENGINE;
+use crate::patterns::federated_query::engine::{Branch, Stage};
+use crate::patterns::federated_query::text::{self, short};
+use crate::patterns::federated_query::{Asked, Moment};
+use crate::patterns::kit::words::many;
+
+/// The state of a step of the plan.
+enum State {
+    /// No query has been sent.
+    Idle,
+    Waiting,
+    /// It has no rows, for this reason.
+    Unused(&'static str),
+    Missing,
+    /// It has this output, longest wording first.
+    Done(Vec<String>, Color),
+}
+
+pub(super) fn engine(set: &Set<'_>) -> Item {
+    let (layout, lesson) = (&set.layout, set.lesson);
+    let name = set.shot.trace.name(ENGINE);
+    let mut item =
+        things::server("engine", layout.engine, name, Color::Ink, set.shot.status(ENGINE));
+    if let Some((word, color, sign)) = things::outage(set.shot.status(ENGINE)) {
+        // The title bar of a small engine has room only for the sign.
+        let frame =
+            Rect::around(layout.sum().center().toward(layout.join().center(), 0.5), 76.0, 22.0);
+        if item.children.iter().all(|child| child.texts().is_empty()) {
+            let chip = Item::new("outage", frame).shape(Shape::rect(frame, 7.0).tinted(color));
+            item = item.child(chip.shapes(shapes::lines(frame, &[Line::state(word, color, sign)])));
+        }
+    }
+    for source in lesson.all_sources() {
+        let state = scan_state(set, source);
+        let color = matches!(state, State::Done(..)).then(|| set.color(source));
+        let is_used = lesson.split.asked.contains(&source);
+        item = item.shapes(is_used.then(|| flow(&scan_to_join(set, source), color)));
+        item = item.child(match lesson.centralised {
+            Switch::On => copy(set, source),
+            Switch::Off => {
+                let title = scan_title(set, source);
+                step(&format!("scan-{source}"), layout.scan(source), title, state)
+            }
+        });
+    }
+    let answer = set.work.as_ref().and_then(|it| it.answer);
+    let state = |output: fn(&Set<'_>, &Answer) -> Vec<String>| match answer {
+        Some(answer) => State::Done(output(set, answer), Color::Ink),
+        None if set.work.is_some() => State::Waiting,
+        None => State::Idle,
+    };
+    let (first, last) = step_titles(set);
+    item.shapes(join_to_sum(set, answer.map(|_| Color::Ink)))
+        .child(step("join", layout.join(), vec![first.to_string()], state(joined)))
+        .child(step("sum", layout.sum(), last, state(summed)))
+        .children(tags(set))
+        .node(ENGINE)
+}
+
+fn step_titles(set: &Set<'_>) -> (&'static str, Vec<String>) {
+    match set.lesson.query {
+        Asked::Holdings => ("Join", vec!["Sum".into()]),
+        Asked::Sectors => ("Join", vec!["Sum by sector".into(), "Sum".into()]),
+        Asked::Limits => {
+            ("Join", vec!["Sum and filter".into(), "Sum, filter".into(), "Sum".into()])
+        }
+        Asked::Movers | Asked::Largest | Asked::Crowded => {
+            ("Union", vec![format!("Top {}", set.lesson.top)])
+        }
+    }
+}
+
+fn joined(set: &Set<'_>, answer: &Answer) -> Vec<String> {
+    let (input, output) =
+        (answer.reads.iter().map(|it| it.rows).sum::<u64>(), answer.rows.rows().len());
+    let words = match set.lesson.query {
+        Asked::Holdings => many(output as u64, "holding"),
+        Asked::Sectors | Asked::Limits => "done".to_string(),
+        Asked::Movers | Asked::Largest | Asked::Crowded => many(input, "row"),
+    };
+    vec![words, "done".to_string()]
+}
+
+fn summed(_: &Set<'_>, answer: &Answer) -> Vec<String> {
+    let total = answer.total.map(figures::price);
+    total.into_iter().chain([figures::rows(answer.rows.rows().len())]).collect()
+}
+
+fn scan_title(set: &Set<'_>, source: u8) -> Vec<String> {
+    let parts = set.lesson.split.parts.iter().filter(|part| part.query.source == source);
+    let tables: Vec<_> = parts.flat_map(|part| &part.query.tables).collect();
+    let long = match tables[..] {
+        [] => None,
+        [table] => Some(format!("Scan {}", text::table(table))),
+        _ => Some(format!("Scan {} tables", tables.len())),
+    };
+    long.into_iter().chain(["Scan".to_string()]).collect()
+}
+
+fn scan_state(set: &Set<'_>, source: u8) -> State {
+    let split = &set.lesson.split;
+    if !split.asked.contains(&source) {
+        return State::Unused(if split.pruned.contains(&source) { "skipped" } else { "unused" });
+    }
+    let Some(work) = &set.work else { return State::Idle };
+    let own = || work.branches.iter().filter(|branch| branch.query.source == source);
+    if own().any(|branch| branch.stage == Stage::Missing) {
+        return State::Missing;
+    }
+    if own().all(|branch| branch.stage == Stage::Waiting) {
+        let needs_keys =
+            split.parts.iter().any(|it| it.query.source == source && !it.needs.is_empty());
+        return State::Unused(if needs_keys { "needs keys" } else { "not sent" });
+    }
+    if !own().all(Branch::is_closed) {
+        return State::Waiting;
+    }
+    if own().all(|branch| branch.got().is_none()) {
+        return State::Unused("no keys");
+    }
+    let count = own().filter_map(Branch::got).map(|got| got.rows.rows().len()).sum();
+    let (rows, color) = (figures::rows(count), set.color(source));
+    if own().any(|branch| !branch.doubled.is_empty()) {
+        State::Done(vec![format!("{rows} twice"), "twice".into()], Color::Bad)
+    } else if own().filter_map(Branch::got).all(|got| got.remembered) {
+        State::Done(vec![format!("{count} cached"), "cached".into()], color)
+    } else {
+        State::Done(vec![rows, count.to_string()], color)
+    }
+}
+
+/// Returns a step of the plan: dashed until its rows are there. A flat frame has a single line.
+fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
+    let hull = Shape::rect(frame, 8.0);
+    let dashed = hull.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
+    let face = frame.part(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
+    let is_flat = frame.height < 30.0;
+    let (hull, value) = match state {
+        State::Idle => (dashed, None),
+        State::Waiting => (dashed, Some(Line::state("waiting", Color::Soft, Sign::Wait))),
+        State::Unused(why) => (dashed, Some(Line::plain(vec![why.into()], Color::Soft))),
+        State::Missing => {
+            let value = Line::state("missing", Color::Bad, Sign::Cross);
+            (hull.tinted(Color::Bad).dash(Dash::Dashed), Some(value))
+        }
+        State::Done(output, color) => {
+            let hull =
+                if color == Color::Ink { hull.fill(Color::WALL) } else { hull.tinted(color) };
+            if is_flat {
+                let name = title.last().map_or("", String::as_str);
+                let both = output.iter().map(|it| format!("{name}: {it}"));
+                let line = Line::bold(both.chain([name.to_string()]).collect(), color);
+                return Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &[line]));
+            }
+            (hull, Some(Line::bold(output, color)))
+        }
+    };
+    let title = Line::plain(title, Color::Soft);
+    let content: Vec<Line> = [title].into_iter().chain(value.filter(|_| !is_flat)).collect();
+    Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &content))
+}
+
+/// Returns the central copy of a source's tables.
+fn copy(set: &Set<'_>, source: u8) -> Item {
+    let (key, frame) = (format!("copy-{source}"), set.layout.scan(source));
+    let copies = set.engine().into_iter().flat_map(|engine| engine.copies.iter());
+    let oldest =
+        copies.filter(|((of, _), _)| *of == source).map(|(_, it)| it).min_by_key(|it| it.as_of);
+    let Some(copy) = oldest else {
+        let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
+        return shapes::cylinder(&key, frame, 0.0, Paint::dashed(Color::Edge), &[empty]);
+    };
+    let content = sources::content(set, source, copy.version as usize);
+    let age = figures::age(set.clock(ENGINE).since(copy.as_of));
+    let (paint, lines) = if set.has_jumped(source, copy.version) {
+        (Paint::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
+    } else {
+        let paint = Paint::new(set.color(source), Color::Ink);
+        (paint, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
+    };
+    shapes::cylinder(&key, frame, 0.0, paint, &lines)
+}
+
+/// Returns a line along which rows flow: solid in `color`, or dashed without one.
+fn flow(track: &Track, color: Option<Color>) -> Shape {
+    let line = track.trail(1.0, Color::Edge);
+    color
+        .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))
+}
+
+fn scan_to_join(set: &Set<'_>, source: u8) -> Track {
+    let (scan, join) = (set.layout.scan(source), set.layout.join());
+    let share = (f64::from(source) + 1.0) / (f64::from(set.lesson.sources) + 1.0);
+    if set.layout.is_narrow() {
+        let (start, end) =
+            (scan.at(scan.width / 2.0, 0.0), join.at(join.width * share, join.height));
+        return Track::from(start).curve_to(start.offset(0.0, -6.0), end.offset(0.0, 6.0), end);
+    }
+    let (start, end) = (scan.at(0.0, scan.height / 2.0), join.at(join.width, join.height * share));
+    let gap = scan.x - set.layout.sum().right();
+    Track::from(start).curve_to(start.offset(-gap, 0.0), end.offset(scan.x - end.x, 0.0), end)
+}
+
+fn join_to_sum(set: &Set<'_>, color: Option<Color>) -> [Shape; 2] {
+    let (join, sum) = (set.layout.join(), set.layout.sum());
+    let (start, end, degrees) = if set.layout.is_narrow() {
+        (join.at(join.width, join.height / 2.0), sum.at(-1.0, sum.height / 2.0), 90.0)
+    } else {
+        (join.at(join.width / 2.0, 0.0), sum.at(join.width / 2.0, sum.height + 2.0), 0.0)
+    };
+    let head = Shape::path(end, "M-5 6l5-6 5 6").rotated(degrees);
+    [flow(&Track::from(start).line_to(end), color), head.stroke(color.unwrap_or(Color::Edge), 1.8)]
+}
+
+/// Returns the settings and the load that affect a query: bound, cache and queue.
+fn tags(set: &Set<'_>) -> Vec<Item> {
+    let (lesson, mut tags) = (set.lesson, Vec::new());
+    if lesson.cut == Moment::Common {
+        tags.push((
+            ["Prices as of", "As of"],
+            format!("{} ago", short(lesson.back())),
+            Color::Warn,
+        ));
+    } else if let Some(bound) = lesson.freshness {
+        tags.push((["Maximum age", "Max age"], short(bound), Color::Warn));
+    }
+    if let Some(time) = lesson.cache.filter(|_| !set.is_central()) {
+        tags.push((["Cache for", "Cache"], short(time), Color::Request));
+    }
+    if let Some(engine) = set.engine().filter(|it| !it.queue.is_empty()) {
+        tags.push((["In the queue", "Queue"], engine.queue.len().to_string(), Color::Warn));
+    }
+    let tag = |(place, ([long, name], value, color)): (u8, ([&str; 2], String, Color))| {
+        let frame = set.layout.tag(place)?;
+        let lines = if set.layout.is_narrow() {
+            vec![Line::bold(vec![format!("{name} {value}"), value], color)]
+        } else {
+            vec![Line::plain(vec![long.into(), name.into()], color), Line::bold(vec![value], color)]
+        };
+        let hull = Shape::rect(frame, 8.0).tinted(color).stroke(color, 1.0);
+        Some(Item::new(name, frame).shape(hull).shapes(shapes::lines(frame.grown(-1.0), &lines)))
+    };
+    (0..).zip(tags).filter_map(tag).collect()
+}

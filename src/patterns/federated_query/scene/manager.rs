@@ -1,0 +1,96 @@
+//! The manager, and her comment on a result or a sale.
+
+use super::Set;
+use super::figures::price;
+use super::result::Shown;
+use crate::draw::things::{self, Mood, Outfit, Tail};
+use crate::draw::{Color, Item, Shape};
+use crate::patterns::federated_query::cast::MANAGER;
+use crate::patterns::federated_query::message::Note;
+use crate::patterns::federated_query::text::short;
+
+const COLOR: Color = Color::Id(3);
+
+/// The manager's words and expression.
+pub(super) struct Speech {
+    words: String,
+    /// The outcome of a sale, or her outage, in one line for a room that has no bubble.
+    pub(super) sale: Option<String>,
+    pub(super) color: Color,
+    mood: Mood,
+}
+
+impl Speech {
+    fn new(words: impl Into<String>, color: Color, mood: Mood) -> Speech {
+        Speech { words: words.into(), sale: None, color, mood }
+    }
+
+    fn briefly(self, line: String) -> Speech {
+        Speech { sale: Some(line), ..self }
+    }
+}
+
+/// Returns her comment on the last thing that she did or learned.
+pub(super) fn speech<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
+    if let Some((word, color, _)) = things::outage(set.shot.status(MANAGER)) {
+        let line = format!("The manager's laptop is {word}");
+        return Some(Speech::new(format!("My laptop is {word}."), color, Mood::Sad).briefly(line));
+    }
+    let open = set.manager()?.open.len();
+    let (.., note) = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;
+    Some(match note {
+        Note::Sells { shares, symbol, seen } => {
+            let order = format!("Sell {shares} {symbol} at {}", price(*seen));
+            Speech::new(format!("{order}!"), Color::Ink, Mood::Plain).briefly(order)
+        }
+        Note::Sold { shares, seen, paid, .. } => sale((seen - paid) * shares, *paid),
+        Note::NothingToSell => Speech::new("I have no price to sell at.", Color::Warn, Mood::Plain),
+        _ if open > 1 => Speech::new(format!("{open} queries are open."), Color::Ink, Mood::Plain),
+        _ => result(set, shown?)?,
+    })
+}
+
+fn sale(loss: i64, paid: i64) -> Speech {
+    let (amount, paid) = (price(loss.abs()), price(paid));
+    let (way, color, mood) = match loss {
+        0 => {
+            let speech =
+                Speech::new("I got the price\nthat my screen showed.", Color::Ink, Mood::Glad);
+            return speech.briefly(format!("Sold at {paid}, as shown"));
+        }
+        1.. => ("less", Color::Bad, Mood::Sad),
+        _ => ("more", Color::Warn, Mood::Plain),
+    };
+    Speech::new(format!("I got {amount} {way}\nthan my screen showed!"), color, mood)
+        .briefly(format!("Sold at {paid}: {amount} {way}"))
+}
+
+fn result<'s>(set: &Set<'s>, shown: &Shown<'s>) -> Option<Speech> {
+    let took = short(*set.shot.world.history().figures.took.last()?);
+    Some(if !shown.answer.missing.is_empty() {
+        Speech::new("At least I can see\nwhat is missing.", Color::Warn, Mood::Plain)
+    } else if !shown.answer.stale.is_empty() {
+        Speech::new("The result says that\nits data is too old.", Color::Warn, Mood::Plain)
+    } else if shown.is_wrong || shown.is_behind(set) {
+        Speech::new(format!("A result in {took}.\nIt looks fine to me."), Color::Ink, Mood::Glad)
+    } else {
+        Speech::new(format!("One result, in {took}."), Color::Ink, Mood::Glad)
+    })
+}
+
+pub(super) fn items(set: &Set<'_>, speech: Option<&Speech>) -> Vec<Item> {
+    let layout = &set.layout;
+    let name = if layout.is_narrow() { "" } else { "Manager" };
+    let mood = speech.map_or(Mood::Plain, |it| it.mood);
+    let mut person = things::person("manager", layout.feet, name, (COLOR, Outfit::Casual), mood);
+    let hair = Shape::path(layout.feet, "M-17-22v-17a17 17 0 0 1 34 0v17z").fill(COLOR);
+    person.shapes.insert(0, hair);
+    if layout.is_narrow() {
+        person.shapes.retain(|shape| shape.as_text().is_none());
+        person.bounds.height = 56.0;
+        return vec![person.node(MANAGER)];
+    }
+    let bubble =
+        |it: &Speech| things::bubble("bubble", layout.bubble, &it.words, it.color, Tail::Left);
+    [person.node(MANAGER)].into_iter().chain(speech.map(bubble)).collect()
+}

@@ -1,0 +1,179 @@
+//! The scene: the manager's screen, the engine with its plan, the sources with their replicas, and
+//! an inset with the time of each sub-query or with a live price against its copy.
+
+mod bars;
+mod chart;
+mod engine;
+mod figures;
+mod layout;
+mod manager;
+mod poster;
+mod result;
+mod screen;
+mod shapes;
+mod sources;
+#[cfg(test)]
+mod tests;
+mod traffic;
+mod work;
+
+pub(super) use poster::poster;
+
+use super::Federation;
+use super::cast::{ENGINE, MANAGER, Node};
+use super::engine::Engine;
+use super::manager::Manager;
+use super::message::Message;
+use super::source::Source;
+use crate::draw::{Color, Flight, Item, Room, Scene, things};
+use crate::lesson::{Sent, Shot, Switch};
+use crate::sim::{LocalTime, NodeId, Status};
+use layout::Layout;
+use result::Shown;
+use work::Work;
+
+/// The cues with which a chapter selects what is shown.
+pub(super) mod cue {
+    /// Shows the live price against its copy, even if a query has just finished.
+    pub(crate) const PRICE: &str = "price";
+}
+
+/// The key of the inset, whatever it shows.
+const INSET: &str = "inset";
+
+/// A moment of the pattern, with its layout.
+struct Set<'s> {
+    lesson: &'s Federation,
+    shot: &'s Shot<'s, Federation>,
+    layout: Layout,
+    flights: Vec<(Flight, Sent<'s, Federation>)>,
+    /// The query that the engine is running, or else the one that it finished last.
+    work: Option<Work<'s>>,
+}
+
+/// Draws a moment, or returns `None` if the room is too small for this many sources.
+pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room) -> Option<Scene> {
+    let layout = Layout::new(lesson, room)?;
+    let set = Set { lesson, shot, layout, flights: shot.flights(), work: Work::of(shot) };
+    let shown = Shown::of(&set);
+    let mut scene = Scene::new(room);
+    traffic::add_tracks(&set, &mut scene);
+    scene.add(screen::screen(&set, shown.as_ref()));
+    let speech = manager::speech(&set, shown.as_ref());
+    scene.items.extend(manager::items(&set, speech.as_ref()));
+    scene.add(engine::engine(&set));
+    scene.items.extend(sources::items(&set));
+    scene.add(set.inset(speech.as_ref()));
+    traffic::add_outcomes(&set, &mut scene);
+    traffic::add_messages(&set, &mut scene);
+    let verdict = result::verdict(&set, shown.as_ref());
+    scene.summary = set.summary(shown.as_ref(), &verdict.0);
+    scene.verdict = Some(verdict);
+    Some(scene)
+}
+
+impl<'s> Set<'s> {
+    fn is_central(&self) -> bool {
+        self.lesson.centralised == Switch::On
+    }
+
+    /// Returns the manager's state, unless she has crashed.
+    fn manager(&self) -> Option<&'s Manager> {
+        match self.shot.world.node(MANAGER) {
+            Node::Manager(manager) if self.shot.status(MANAGER) != Status::Down => Some(manager),
+            _ => None,
+        }
+    }
+
+    /// Returns the engine's state, unless it has crashed.
+    fn engine(&self) -> Option<&'s Engine> {
+        self.shot.world.node(ENGINE).engine().filter(|_| self.shot.status(ENGINE) != Status::Down)
+    }
+
+    fn source(&self, node: NodeId) -> Option<&'s Source> {
+        self.shot.world.node(node).source()
+    }
+
+    /// Returns the time on the clock of `node`.
+    fn clock(&self, node: NodeId) -> LocalTime {
+        self.shot.world.slot(node).clock.local(self.shot.now())
+    }
+
+    /// Returns the color of a source. All portfolio databases share one.
+    fn color(&self, source: u8) -> Color {
+        let lesson = self.lesson;
+        Color::Id(if lesson.has(source, "positions") {
+            0
+        } else if !lesson.is_feed(source) {
+            4
+        } else if lesson.is_feed(source - 1) {
+            1
+        } else {
+            2
+        })
+    }
+
+    /// Returns the symbol that stands for a feed, and its price in this version of the feed.
+    fn quote(&self, feed: u8, version: usize) -> Option<(&'s str, i64)> {
+        let symbol = self.lesson.shown.get(usize::from(feed))?.as_deref()?;
+        let ticks = &self.source(self.lesson.replica(feed, 0))?.ticks;
+        Some((symbol, self.lesson.price(feed, symbol, ticks.get(..version)?)?))
+    }
+
+    /// Returns whether the prices of a feed have changed suddenly since this version.
+    fn has_jumped(&self, feed: u8, version: u32) -> bool {
+        let ticks = self.source(self.lesson.replica(feed, 0)).map(|it| &it.ticks);
+        ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
+    }
+
+    /// Returns whether a replica lacks an update of prices that is no longer on its way.
+    fn has_missed_update(&self, replica: NodeId) -> bool {
+        let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
+        let next = version(replica) + 1;
+        let brings_next = |(flight, sent): &(Flight, Sent<'s, Federation>)| {
+            let is_next =
+                matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
+            is_next && sent.to == replica && flight.is_under_way()
+        };
+        let primary = self.lesson.replica(self.lesson.source_of(replica), 0);
+        version(primary) >= next && !self.flights.iter().any(brings_next)
+    }
+
+    /// Returns the inset. A phone has one line for it, in which a sale takes precedence.
+    fn inset(&self, speech: Option<&manager::Speech>) -> Item {
+        let frame = self.layout.inset;
+        let chart = chart::Chart::of(self);
+        if self.layout.is_narrow() {
+            let sale = speech.and_then(|it| Some((it.sale.clone()?, it.color)));
+            let line = sale.or_else(|| chart.map(|it| it.conclusion()));
+            let (words, color) = line.unwrap_or_else(|| bars::conclusion(self));
+            let line = shapes::fitted(frame.center(), &[&words, ""], frame.width, color);
+            return Item::new(INSET, frame).shape(line);
+        }
+        match chart {
+            Some(chart) => chart.inset(frame),
+            None => bars::inset(self),
+        }
+    }
+
+    fn summary(&self, shown: Option<&Shown<'s>>, verdict: &str) -> String {
+        let mut sentences = vec![format!("{verdict}.")];
+        if let Some(total) = shown.and_then(|it| it.answer.total) {
+            sentences.push(format!("The manager sees a total of {}.", figures::price(total)));
+        }
+        if let Some(work) = self.work.as_ref().filter(|it| it.answer.is_none()) {
+            let done = work.branches.iter().filter(|it| it.is_closed()).count();
+            sentences.push(format!("{done} of {} sub-queries are done.", work.branches.len()));
+        }
+        for (node, _) in self.shot.world.nodes() {
+            let name = self.shot.trace.name(node);
+            if let Some((word, ..)) = things::outage(self.shot.status(node)) {
+                sentences.push(format!("{name}: {word}."));
+            } else if node > ENGINE && self.has_missed_update(node) {
+                sentences.push(format!("{name} has missed an update."));
+            }
+        }
+        sentences.extend(chart::Chart::of(self).map(|it| format!("{}.", it.conclusion().0)));
+        sentences.join(" ")
+    }
+}

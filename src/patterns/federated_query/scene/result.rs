@@ -1,0 +1,148 @@
+//! The result on the manager's screen: its rows in display form, and the live verdict on it.
+
+use super::Set;
+use super::figures::price;
+use crate::draw::Color;
+use crate::patterns::federated_query::algorithm::broken;
+use crate::patterns::federated_query::answer::{Answer, Read};
+use crate::patterns::federated_query::relation::Value;
+use crate::patterns::federated_query::tables::cents;
+use crate::patterns::federated_query::text::short;
+use crate::patterns::federated_query::{Asked, Moment, Workload};
+use crate::patterns::kit::words::dollars;
+use crate::sim::Span;
+
+/// The result that the manager sees.
+pub(super) struct Shown<'s> {
+    pub(super) answer: &'s Answer,
+    /// Whether a broken rule has made it wrong or incomplete without a warning.
+    pub(super) is_wrong: bool,
+}
+
+/// A row on the screen.
+pub(super) struct Row {
+    /// The color of its source.
+    pub(super) color: Color,
+    pub(super) name: String,
+    /// A figure that is left out when the room is short.
+    pub(super) detail: String,
+    pub(super) value: String,
+    /// The age of its price, or else of its oldest input, when the result was computed.
+    pub(super) age: Option<Span>,
+    /// Red if it is out of date or missing, and green if a retry has brought it from the primary.
+    pub(super) mark: Option<Color>,
+}
+
+impl<'s> Shown<'s> {
+    /// Returns the last result, unless the manager has sent another query since. In a burst all
+    /// queries are sent at once, so each result stays until the next one.
+    pub(super) fn of(set: &Set<'s>) -> Option<Shown<'s>> {
+        let (lesson, manager) = (set.lesson, set.manager()?);
+        let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
+        let answer = manager.last.as_deref().filter(|_| is_current)?;
+        let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
+        let differs = || lesson.judge(answer, set.shot.world.history()).is_err();
+        Some(Shown { answer, is_wrong: hides_gap || (!broken(lesson).is_empty() && differs()) })
+    }
+
+    /// Returns at most `count` rows, and the number of the result's rows that they leave out. The
+    /// last one is a missing source or the holding that the story follows, if there is one.
+    pub(super) fn rows(&self, set: &Set<'s>, count: usize) -> (Vec<Row>, usize) {
+        let (answer, all) = (self.answer, self.answer.rows.rows());
+        let gap = answer.missing.first().map(|source| Row {
+            color: set.color(*source),
+            name: set.lesson.source_name(*source),
+            detail: String::new(),
+            value: "missing".to_string(),
+            age: None,
+            mark: Some(Color::Bad),
+        });
+        let count = (count - usize::from(gap.is_some())).min(all.len());
+        let mut places: Vec<usize> = (0..count).collect();
+        let followed = set.lesson.shown.get(usize::from(set.lesson.last_feed())).cloned().flatten();
+        if let Some(symbol) = followed.filter(|_| set.lesson.is_sellable())
+            && let Some(place) = all.iter().position(|row| row[0] == Value::Text(symbol.clone()))
+            && let Some(last) = places.last_mut()
+        {
+            *last = place.max(*last);
+        }
+        let rows = places.into_iter().map(|place| self.row(set, place));
+        (rows.chain(gap).collect(), all.len() - count)
+    }
+
+    fn row(&self, set: &Set<'s>, place: usize) -> Row {
+        let (answer, lesson) = (self.answer, set.lesson);
+        let cell =
+            |name: &str| Some(&answer.rows.rows()[place][answer.rows.schema().find(name).ok()?]);
+        let figure = |name: &str| cell(name).and_then(cents).unwrap_or(0);
+        let words = |name: &str| match cell(name) {
+            Some(Value::Text(text)) => text.to_string(),
+            _ => format!("No {name}"),
+        };
+        let (count, worth) = (|name: &str| figure(name) / 100, || dollars(figure("value") / 100));
+        let (name, detail, value) = match lesson.query {
+            Asked::Holdings => {
+                (words("symbol"), format!("{} ×", count("quantity")), price(figure("price")))
+            }
+            Asked::Sectors => (words("sector"), String::new(), worth()),
+            Asked::Limits => (words("name"), String::new(), worth()),
+            Asked::Movers => (words("symbol"), "by".to_string(), price(figure("moved"))),
+            Asked::Largest => {
+                let shares = format!("{} shares", count("quantity"));
+                (words("symbol"), format!("client {}", count("client_id")), shares)
+            }
+            Asked::Crowded => {
+                let mean = (figure("mean") + 5) / 10;
+                let mean = format!("avg {}.{}", mean / 10, mean % 10);
+                (words("symbol"), format!("{} ×", count("positions")), mean)
+            }
+        };
+        let read = answer.reads_of(place).min_by_key(|it| (!lesson.is_feed(it.source), it.as_of));
+        let mark = |read: &Read| {
+            if set.has_jumped(read.source, read.version) {
+                Some(Color::Bad)
+            } else if answer.stale.contains(&read.source) {
+                Some(Color::Warn)
+            } else {
+                (lesson.replicas > 1 && lesson.replica_of(read.from) == 0).then_some(Color::Answer)
+            }
+        };
+        Row {
+            color: read.map_or(Color::Edge, |it| set.color(it.source)),
+            name,
+            detail,
+            value,
+            age: read.map(|it| answer.done.since(it.as_of)),
+            mark: read.and_then(mark),
+        }
+    }
+
+    /// Returns whether it lacks a change of prices that had time to reach the engine.
+    pub(super) fn is_behind(&self, set: &Set<'s>) -> bool {
+        let is_behind = |read: &Read| {
+            let (_, replaced) = set.shot.world.history().stood(read.source, read.version);
+            replaced < self.answer.asked && self.answer.asked.since(replaced) > set.lesson.lag
+        };
+        set.lesson.cut == Moment::Latest && self.answer.reads.iter().any(is_behind)
+    }
+}
+
+/// Returns the verdict on the result that the manager sees.
+pub(super) fn verdict<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
+    let Some(shown) = shown else {
+        let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());
+        let words = if is_waiting { "Waiting for the result" } else { "No result yet" };
+        return (words.to_string(), Color::Soft);
+    };
+    let (answer, age) = (shown.answer, short(shown.answer.age()));
+    match answer.named(&answer.missing)[..] {
+        _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
+        [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
+        [] => {
+            let color = if shown.is_behind(set) { Color::Warn } else { Color::Answer };
+            (format!("Complete, data up to {age} old"), color)
+        }
+        [one] => (format!("Partial: {one} is missing"), Color::Warn),
+        _ => (format!("Partial: {} sources are missing", answer.missing.len()), Color::Warn),
+    }
+}

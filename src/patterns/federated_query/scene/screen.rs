@@ -1,0 +1,144 @@
+//! The manager's screen: the question, the first rows of the result, and the total.
+
+use super::result::{Row, Shown};
+use super::shapes::{self, plain};
+use super::{Set, figures};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
+use crate::patterns::federated_query::Federation;
+use crate::patterns::federated_query::cast::MANAGER;
+use crate::patterns::federated_query::queries::Question;
+
+/// The width of the column of ages.
+const AGES: f64 = 74.0;
+
+pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
+    let (layout, frame) = (&set.layout, set.layout.screen);
+    let (top, pitch) = (layout.pick([33.0, 27.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
+    let line = |row: f64| frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0);
+    let count: u8 = if layout.is_narrow() { 1 } else { 3 };
+    let foot = layout.pick([42.0, 31.0, 23.0]);
+    let foot = frame.part(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
+    let mut screen = shapes::laptop("screen", frame).part_of(MANAGER);
+    let wordings = question(set.lesson);
+    if !layout.is_narrow() {
+        let title = text::first_fitting(&wordings, 14.0, foot.width);
+        let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]);
+        let title = Shape::text(frame.at(14.0, top - 10.0), title, 14.0).bold();
+        screen = screen.shapes([title, rule.stroke(Color::Edge, 1.0)]);
+    }
+    let Some(shown) = shown else {
+        let blank = |row: u8| {
+            let line = line(f64::from(row));
+            Shape::rect(Rect::around(line.center(), foot.width, 12.0), 6.0).solid(Color::METAL)
+        };
+        let blanks = Item::new("blank", line(0.0).union(line(f64::from(count - 1))));
+        let blanks = if layout.is_narrow() {
+            blanks.shape(shapes::fitted(line(0.0).center(), &wordings, foot.width, Color::Ink))
+        } else {
+            Item { opacity: 0.5, ..blanks.shapes((0..count).map(blank)) }
+        };
+        return screen.child(blanks).child(waiting(set, foot));
+    };
+    let (rows, more) = shown.rows(set, count.into());
+    let rest = match more {
+        _ if layout.is_narrow() => None,
+        0 => rows.is_empty().then(|| "no rows".to_string()),
+        _ => Some(format!("{more} more")),
+    };
+    let rest = rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::Soft));
+    screen
+        .children((0..).zip(&rows).map(|(at, it): (u8, _)| row(at, it, line(f64::from(at)))))
+        .children(rest.map(|it| Item::of_text("more", it)))
+        .child(total(shown, foot, layout.pick([22.0, 19.0, 16.0])))
+}
+
+/// Returns the wordings of the query, longest first.
+fn question(lesson: &Federation) -> [String; 2] {
+    match &lesson.question {
+        Question::Holdings { client } | Question::Portfolio { client } => [
+            format!("What are client {client}'s holdings worth?"),
+            format!("Value of client {client}'s holdings"),
+        ],
+        Question::Exposure { sector: None } => {
+            ["How much is in each sector?", "Holdings by sector"].map(String::from)
+        }
+        Question::Exposure { sector: Some(sector) } => {
+            [format!("How much is invested in {sector}?"), format!("Holdings in {sector}")]
+        }
+        Question::OverLimit { risk } => {
+            [format!("Which {risk} clients are over the limit?"), "Clients over their limit".into()]
+        }
+        Question::Movers { limit, .. } => {
+            [format!("Which {limit} prices moved most?"), format!("Top {limit} price moves")]
+        }
+        Question::Largest { limit } => {
+            [format!("Which {limit} positions are largest?"), format!("Top {limit} positions")]
+        }
+        Question::Crowded { limit } => {
+            [format!("Which {limit} shares are held most?"), format!("{limit} most held shares")]
+        }
+    }
+}
+
+/// Returns a row. If the frame is too narrow, the detail goes first and then the age.
+fn row(place: u8, row: &Row, frame: Rect) -> Item {
+    let width = |words: &str| text::width(words, MIN_SIZE);
+    let at = |x: f64| frame.at(x, frame.height / 2.0);
+    let emphasized = |shape: Shape| row.mark.map_or(shape.clone(), |it| shape.fill(it).bold());
+    let (left, right) = (21.0 + width(&row.name), frame.width - 6.0);
+    let age = row.age.filter(|_| left + width(&row.value) + AGES <= right);
+    let value_end = right - if age.is_some() { AGES } else { 0.0 };
+    let detail_end = value_end - width(&row.value).max(52.0) - 7.0;
+    let age = age.map(|age| {
+        let wordings = figures::age(age);
+        let words = text::first_fitting(&wordings, MIN_SIZE, AGES - 4.0);
+        emphasized(plain(at(right), words, Anchor::End, Color::Soft))
+    });
+    let has_detail = !row.detail.is_empty() && left + width(&row.detail) <= detail_end;
+    Item::new(format!("row-{place}"), frame)
+        .shapes([
+            Shape::rect(frame, 5.0).solid(row.mark.map_or(Color::Panel, Color::tint)),
+            Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).solid(row.color),
+            emphasized(plain(at(17.0), &row.name, Anchor::Start, Color::Ink).bold()),
+        ])
+        .shapes(has_detail.then(|| plain(at(detail_end), &row.detail, Anchor::End, Color::Soft)))
+        .shape(emphasized(plain(at(value_end), &row.value, Anchor::End, Color::Ink)))
+        .shapes(age)
+}
+
+fn waiting(set: &Set<'_>, frame: Rect) -> Item {
+    let (start, end) =
+        (frame.at(0.0, frame.height / 2.0), frame.at(frame.width, frame.height / 2.0));
+    let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());
+    let words = if is_waiting { "waiting" } else { "no result yet" };
+    Item::new(words, frame)
+        .shape(plain(start, "Result", Anchor::Start, Color::Soft))
+        .shape(plain(end, words, Anchor::End, Color::Soft))
+        .shapes(is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::Soft, 0.9)))
+}
+
+fn total(shown: &Shown<'_>, frame: Rect, size: f64) -> Item {
+    let answer = shown.answer;
+    let (label, value) = match answer.total {
+        Some(total) => (["Total", "Partial total", "Wrong total"], figures::price(total)),
+        None => {
+            (["Result", "Partial result", "Wrong result"], figures::rows(answer.rows.rows().len()))
+        }
+    };
+    let start = frame.at(0.0, frame.height / 2.0);
+    let (label, ink) = match label {
+        [.., wrong] if shown.is_wrong => (wrong, Color::Bad),
+        [_, partial, _] if !answer.missing.is_empty() => (partial, Color::Warn),
+        [whole, ..] => (whole, Color::Ink),
+    };
+    let room = frame.width - text::width(label, MIN_SIZE) - 4.0;
+    let wordings = [value.as_str(), value.split('.').next().unwrap_or_default()];
+    let value = text::first_fitting(&wordings, MIN_SIZE, room);
+    let value = Shape::label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
+    let label = match ink {
+        Color::Ink => plain(start, label, Anchor::Start, Color::Soft),
+        _ => plain(start, label, Anchor::Start, ink).bold(),
+    };
+    Item::new("total", frame).shapes([label, value.fit(room).fill(ink)])
+}

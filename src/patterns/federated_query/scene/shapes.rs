@@ -1,0 +1,120 @@
+//! The shapes that several things share: fitted text, database cylinders and the laptop.
+
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+
+/// The least height of a line of text.
+const LINE: f64 = 15.0;
+
+/// Returns the first of `wordings` that fits into `room`, as bold text around `center`.
+pub(super) fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, ink: Color) -> Shape {
+    Shape::label(center, text::first_fitting(wordings, MIN_SIZE, room), MIN_SIZE).fill(ink)
+}
+
+/// Returns regular text that is centered vertically on `at`.
+pub(super) fn plain(at: Point, words: &str, anchor: Anchor, ink: Color) -> Shape {
+    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).anchor(anchor).fill(ink)
+}
+
+/// A line of text in a box or a cylinder.
+pub(super) struct Line {
+    /// Its wordings, longest first.
+    wordings: Vec<String>,
+    ink: Color,
+    is_bold: bool,
+    /// A sign before the words. It is left out if the words need its room.
+    sign: Option<Sign>,
+}
+
+impl Line {
+    pub(super) fn plain(wordings: Vec<String>, ink: Color) -> Line {
+        Line { wordings, ink, is_bold: false, sign: None }
+    }
+
+    pub(super) fn bold(wordings: Vec<String>, ink: Color) -> Line {
+        Line { is_bold: true, ..Line::plain(wordings, ink) }
+    }
+
+    pub(super) fn state(word: &str, ink: Color, sign: Sign) -> Line {
+        Line { sign: Some(sign), ..Line::bold(vec![word.to_string()], ink) }
+    }
+
+    fn shapes(&self, center: Point, room: f64) -> Vec<Shape> {
+        let words = text::first_fitting(&self.wordings, MIN_SIZE, room);
+        let width = text::width(words, MIN_SIZE);
+        let sign = self.sign.filter(|_| width + 16.0 <= room);
+        let shift = if sign.is_some() && width > 0.0 { 8.0 } else { 0.0 };
+        let label = plain(center.offset(shift, 0.0), words, Anchor::Middle, self.ink).counting();
+        let sign = sign.map(|it| it.shape(center.offset(-width / 2.0, 0.0), self.ink, 0.75));
+        [if self.is_bold { label.bold() } else { label }].into_iter().chain(sign).collect()
+    }
+}
+
+/// Returns `lines`, centered in `frame`.
+pub(super) fn lines(frame: Rect, lines: &[Line]) -> Vec<Shape> {
+    let count = lines.len() as f64;
+    let pitch = (frame.height / count).clamp(LINE, 18.0);
+    let line = |(row, line): (u8, &Line)| {
+        let down = pitch * (f64::from(row) - (count - 1.0) / 2.0);
+        line.shapes(frame.center().offset(0.0, down), frame.width)
+    };
+    (0..).zip(lines).flat_map(line).collect()
+}
+
+/// Returns the number of lines that a cylinder in `frame` holds.
+pub(super) fn capacity(frame: Rect) -> usize {
+    (((frame.height - 6.0) / LINE) as usize).max(1)
+}
+
+/// The paint of a cylinder.
+#[derive(Copy, Clone)]
+pub(super) struct Paint {
+    pub(super) lid: Color,
+    pub(super) edge: Color,
+    pub(super) dash: Dash,
+}
+
+impl Paint {
+    pub(super) fn new(lid: Color, edge: Color) -> Paint {
+        Paint { lid, edge, dash: Dash::Solid }
+    }
+
+    /// Returns the paint of data that is out of date.
+    pub(super) fn stale() -> Paint {
+        Paint::new(Color::Bad, Color::Bad)
+    }
+
+    /// Returns the paint of something that is absent or not running.
+    pub(super) fn dashed(color: Color) -> Paint {
+        Paint { lid: color, edge: color, dash: Dash::Dashed }
+    }
+}
+
+/// Returns a database with `content` in `frame`. It reaches `tuck` units further to the right,
+/// behind its neighbor.
+pub(super) fn cylinder(key: &str, frame: Rect, tuck: f64, paint: Paint, content: &[Line]) -> Item {
+    let spare = frame.height - 16.0 * content.len() as f64;
+    let bulge = ((spare - 2.0) / 2.0).clamp(2.0, 7.0) as i32;
+    let (radius, side) = ((frame.width + tuck) as i32 / 2, frame.height as i32 - 2 * bulge);
+    let (top, across) = (frame.at(0.0, f64::from(bulge)), 2 * radius);
+    let arc = format!("a{radius} {bulge} 0 0 0");
+    let body = Shape::path(top, format!("M0 0v{side}{arc} {across} 0v-{side}z"));
+    let lid = Shape::path(top, format!("M0 0{arc} {across} 0{arc} -{across} 0z"));
+    let outlined = |shape: Shape| shape.stroke(paint.edge, 1.5).dash(paint.dash);
+    let below = 2.0 * f64::from(bulge) - 1.0;
+    let face = frame.part(2.0, below, frame.width - 4.0, frame.height - below - 2.0);
+    Item::new(key, frame)
+        .shapes([outlined(body.fill(paint.edge.tint())), outlined(lid.fill(paint.lid.tint()))])
+        .shapes(lines(face, content))
+}
+
+/// Returns a laptop whose screen is `frame`. Its base is 7 units high and 6 wider on each side.
+pub(super) fn laptop(key: &str, frame: Rect) -> Item {
+    let base = frame.part(-6.0, frame.height, frame.width + 12.0, 7.0);
+    let width = base.width as i32;
+    let outline = format!("M0 0h{width}q0 7-9 7h-{}q-9 0-9-7z", width - 18);
+    Item::new(key, frame.part(0.0, 0.0, frame.width, frame.height + 7.0)).shapes([
+        Shape::rect(frame, 9.0).stroke(Color::Ink, 2.4),
+        Shape::path(base.at(0.0, 0.0), outline).fill(Color::METAL),
+    ])
+}

@@ -1,0 +1,118 @@
+//! The sources: each primary is live, and its replicas show the age of their data.
+
+use super::shapes::{self, Line, Paint, plain};
+use super::{Set, figures};
+use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
+use crate::patterns::federated_query::relation::Tables;
+use crate::sim::NodeId;
+
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let (lesson, layout) = (set.lesson, &set.layout);
+    let mut items = Vec::new();
+    for source in lesson.all_sources() {
+        items.extend((1..lesson.replicas).map(|number| replica(set, source, number)));
+        items.push(primary(set, source));
+    }
+    if lesson.replicas > 1 && !layout.is_narrow() {
+        let behind = layout.replica(0, 1);
+        let heading = |x: f64, words: &str| {
+            let at = Point::new(x, behind.y - 11.0);
+            Item::of_text(words, plain(at, words, Anchor::Middle, Color::Soft))
+        };
+        let replicas = if lesson.replicas > 2 { "Replicas" } else { "Replica" };
+        items.push(heading(behind.center().x + 4.0, replicas));
+        items.push(heading(layout.primary(0).center().x + 6.0, "Primary"));
+    }
+    items
+}
+
+/// Returns the wordings of a source's data in this version: a price, or its main table.
+pub(super) fn content(set: &Set<'_>, source: u8, version: usize) -> Vec<String> {
+    if let Some((symbol, cents)) = set.quote(source, version) {
+        let price = figures::price(cents);
+        return vec![format!("{symbol} {price}"), price, "prices".into()];
+    }
+    let tables = set.lesson.data.sources.get(usize::from(source));
+    match tables.and_then(|it| it.table("positions")).map(|it| it.rows().len()) {
+        Some(count) => vec![format!("{count} positions"), figures::rows(count), "positions".into()],
+        None if set.lesson.is_feed(source) => vec!["prices".into()],
+        None => vec!["risk profiles".into(), "profiles".into()],
+    }
+}
+
+/// Returns the state of a node that is overloaded or slow.
+fn load(set: &Set<'_>, node: NodeId) -> Option<Line> {
+    let source = set.source(node)?;
+    if !source.queue.is_empty() {
+        Some(Line::bold(vec![format!("{} queued", source.queue.len()), "busy".into()], Color::Warn))
+    } else {
+        (1..100).contains(&source.speed).then(|| Line::state("slow", Color::Warn, Sign::Wait))
+    }
+}
+
+fn primary(set: &Set<'_>, source: u8) -> Item {
+    let (node, frame) = (set.lesson.replica(source, 0), set.layout.primary(source));
+    let (name, color) = (set.lesson.source_name(source), set.color(source));
+    let names = vec![name.clone(), name.replace(" DB", "")];
+    let (paint, mut lines) = match things::outage(set.shot.status(node)) {
+        Some((word, ink, sign)) => {
+            (Paint::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, sign)])
+        }
+        None => {
+            let version = set.source(node).map_or(0, |it| it.ticks.len());
+            let live = || Line::state("live", Color::Answer, Sign::Check);
+            let lines = vec![
+                Line::bold(names, color),
+                Line::plain(content(set, source, version), Color::Ink),
+                load(set, node).unwrap_or_else(live),
+            ];
+            (Paint::new(color, Color::Ink), lines)
+        }
+    };
+    lines.truncate(shapes::capacity(frame));
+    let item = shapes::cylinder(&format!("primary-{source}"), frame, 0.0, paint, &lines);
+    item.children(cut_marks(set, source)).node(node)
+}
+
+/// Returns a cross on each cut connection to a replica where no arrow is visible between them.
+fn cut_marks(set: &Set<'_>, source: u8) -> Vec<Item> {
+    let node = |number| set.lesson.replica(source, number);
+    let is_marked = |it: &u16| set.layout.is_narrow() && set.shot.is_cut(node(0), node(*it));
+    let mark = |number: u16| {
+        let arrow = set.layout.arrow(source, number);
+        let (center, mut item) = (arrow.at(0.5), arrow.idle(format!("cut-{number}")));
+        item.shapes = vec![
+            Shape::circle(center, 7.0).tinted(Color::Bad),
+            Sign::Cross.shape(center, Color::Bad, 0.55),
+        ];
+        item
+    };
+    (1..set.lesson.replicas).filter(is_marked).map(mark).collect()
+}
+
+fn replica(set: &Set<'_>, source: u8, number: u16) -> Item {
+    let (node, frame) = (set.lesson.replica(source, number), set.layout.replica(source, number));
+    let (version, age) = match set.source(node) {
+        Some(state) => (state.ticks.len(), set.clock(node).since(state.as_of)),
+        None => Default::default(),
+    };
+    // A replica leaves the symbol and the table's name to its primary.
+    let mut content = content(set, source, version);
+    content.drain(..usize::from(content.len() > 2));
+    let (paint, mut lines) = if let Some((word, ink, sign)) = things::outage(set.shot.status(node))
+    {
+        (Paint::dashed(ink), vec![Line::state(word, ink, sign)])
+    } else if set.has_missed_update(node) {
+        let stale = Line::state("stale", Color::Bad, Sign::Alert);
+        let lines = [content, figures::age(age)].map(|it| Line::bold(it, Color::Bad));
+        (Paint::stale(), [stale].into_iter().chain(lines).collect())
+    } else {
+        let is_over = set.lesson.freshness.is_some_and(|bound| age > bound);
+        let first = load(set, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
+        let age = Line::bold(figures::age(age), if is_over { Color::Warn } else { Color::Ink });
+        (Paint::new(set.color(source), Color::Soft), vec![first, age])
+    };
+    lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
+    let tuck = if set.layout.is_stacked() { 12.0 } else { 0.0 };
+    shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, paint, &lines).node(node)
+}

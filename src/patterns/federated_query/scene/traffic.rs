@@ -1,0 +1,117 @@
+//! Tracks, the messages on them, and the outcomes that stay on a track until the next query.
+
+use super::shapes::plain;
+use super::work::{Outcome, Request};
+use super::{Set, figures};
+use crate::draw::{Anchor, Cargo, Color, Item, Progress, Scene, Shape, Sign, things};
+use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
+use crate::patterns::federated_query::engine::COPY_EVERY;
+use crate::patterns::federated_query::message::{Message, Note, Why};
+use crate::patterns::federated_query::text;
+use crate::sim::{NodeId, Span};
+
+pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
+    let (lesson, layout) = (set.lesson, &set.layout);
+    let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
+    // A track that is seldom used appears only while it is used or cut.
+    let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
+        let key = format!("track-{}-{}", from.0, to.0);
+        let mut ends = set.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
+        let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
+        let request = requests.iter().rfind(|it| from == ENGINE && it.to == to);
+        if set.shot.is_cut(from, to) {
+            scene.add_cut(&key, &layout.track(lesson, from, to));
+        } else if request.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
+            scene.add(layout.track(lesson, from, to).used(key, Color::Answer));
+        } else if usual == Some(to) || is_busy || request.is_some() {
+            scene.add(layout.track(lesson, from, to).idle(key));
+        }
+    };
+    add(MANAGER, ENGINE, Some(ENGINE));
+    for source in lesson.all_sources() {
+        let node = |number| lesson.replica(source, number);
+        for number in 0..lesson.replicas {
+            add(ENGINE, node(number), Some(node(number.max(1).min(lesson.replicas - 1))));
+        }
+        if lesson.is_feed(source) && lesson.is_sellable() {
+            add(MANAGER, node(0), None);
+        }
+    }
+    for source in lesson.all_sources().filter(|_| !layout.is_narrow()) {
+        for number in 1..lesson.replicas {
+            let (key, arrow) = (format!("arrow-{source}-{number}"), layout.arrow(source, number));
+            if set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, number)) {
+                scene.add_cut(&key, &arrow);
+            } else {
+                let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::Edge, 1.5);
+                let mut item = arrow.idle(key);
+                item.shapes = vec![arrow.trail(1.0, Color::Edge).stroke(Color::Edge, 1.5), head];
+                scene.add(item);
+            }
+        }
+    }
+}
+
+/// Adds rejections, timeouts and successful retries, newest first, as far as there is room.
+pub(super) fn add_outcomes(set: &Set<'_>, scene: &mut Scene) {
+    let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
+    let outcomes = requests.iter().rev().filter_map(|request| outcome(set, request));
+    for item in outcomes.chain(next_copy(set)) {
+        let covers =
+            |it: &Item| it.key == item.key || (!it.is_backdrop && it.bounds.overlaps(item.bounds));
+        if scene.room.area().contains(item.bounds) && !scene.items.iter().any(covers) {
+            scene.add(item);
+        }
+    }
+}
+
+fn outcome(set: &Set<'_>, request: &Request) -> Option<Item> {
+    let (words, color, sign) = match (request.outcome, request.why) {
+        (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
+        (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
+        (Outcome::Rows, Why::Rejected) => ("fresh", Color::Answer, Sign::Check),
+        _ => return None,
+    };
+    let to = request.to;
+    if set.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
+        return None;
+    }
+    let center = set.layout.lane(set.lesson.source_of(to), set.lesson.replica_of(to));
+    Some(things::chip(&format!("outcome-{}", to.0), center, words, color, Some(sign)))
+}
+
+/// Returns the time until the central database loads its next copy.
+fn next_copy(set: &Set<'_>) -> Option<Item> {
+    let engine = set.engine().filter(|it| set.is_central() && !it.running.contains_key(&0))?;
+    let mut notes = set.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
+    let (event, _, note) = notes.find(|(.., note)| match note {
+        Note::Sent { id, why: Why::First, .. } => id.ask == 0,
+        _ => matches!(note, Note::LastCopy),
+    })?;
+    let waited = set.shot.now().since(set.shot.trace.record(*event).time);
+    let left = COPY_EVERY.0.checked_sub(waited.0).filter(|_| *note != Note::LastCopy)?;
+    let words = format!("next copy in {}", figures::seconds(Span(left)));
+    let lane = set.layout.lane(set.lesson.last_feed(), set.lesson.replicas.min(2) - 1);
+    let center = lane.offset(0.0, set.layout.pick([-16.0, -14.0, 8.0]));
+    Some(Item::of_text("next-copy", plain(center, &words, Anchor::Middle, Color::Soft)))
+}
+
+pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
+    for (flight, sent) in &set.flights {
+        let track = set.layout.track(set.lesson, sent.from, sent.to);
+        let (label, short) = text::capsule(set.lesson, sent.message);
+        let cargo = Cargo::new(label, short);
+        match sent.message {
+            Message::Sold { .. } => scene.send(*flight, track, cargo),
+            // The cross on the arrow already shows why the update is lost.
+            Message::Replicate { .. }
+                if flight.progress == Progress::Lost && set.shot.is_cut(sent.from, sent.to) => {}
+            Message::Replicate { .. } => scene.deliver(*flight, track, cargo.colored(Color::Soft)),
+            Message::TooOld { .. } => scene.deliver(*flight, track, cargo.colored(Color::Bad)),
+            Message::Answer(answer) if !answer.missing.is_empty() => {
+                scene.deliver(*flight, track, cargo.colored(Color::Warn));
+            }
+            _ => scene.deliver(*flight, track, cargo),
+        }
+    }
+}

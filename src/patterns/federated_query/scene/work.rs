@@ -1,0 +1,134 @@
+//! The query on display in the engine, with the start and the end of each request for its rows.
+
+use crate::lesson::Shot;
+use crate::patterns::federated_query::Federation;
+use crate::patterns::federated_query::answer::Answer;
+use crate::patterns::federated_query::cast::ENGINE;
+use crate::patterns::federated_query::engine::Branch;
+use crate::patterns::federated_query::message::{Note, SubId, Why};
+use crate::sim::{NodeId, Span, Status};
+
+/// The state of a request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Running,
+    Rows,
+    TooOld,
+    TimedOut,
+    /// Another request for the same rows was faster.
+    Overtaken,
+}
+
+/// One sending of a sub-query. Times count from the start of the query.
+#[derive(Copy, Clone)]
+pub(super) struct Request {
+    pub(super) id: SubId,
+    pub(super) to: NodeId,
+    pub(super) why: Why,
+    pub(super) start: Span,
+    /// Its end, or the current time while it runs.
+    pub(super) end: Span,
+    pub(super) outcome: Outcome,
+    /// Whether its receiver has rejected it. The engine may not know that yet.
+    is_rejected: bool,
+}
+
+/// A query that is running or finished.
+pub(super) struct Work<'s> {
+    pub(super) branches: &'s [Branch],
+    pub(super) answer: Option<&'s Answer>,
+    pub(super) requests: Vec<Request>,
+    /// Time from its start until now, or until its result.
+    pub(super) elapsed: Span,
+}
+
+impl<'s> Work<'s> {
+    /// Returns the oldest running query, or else the one that finished last.
+    pub(super) fn of(shot: &Shot<'s, Federation>) -> Option<Work<'s>> {
+        let is_alive = shot.status(ENGINE) != Status::Down;
+        let engine = shot.world.node(ENGINE).engine().filter(|_| is_alive)?;
+        let (number, running, answer) = match engine.running.iter().find(|(it, _)| **it > 0) {
+            Some((number, running)) => (*number, running, None),
+            None => {
+                engine.last.as_ref().map(|it| (it.answer.number, &it.running, Some(&*it.answer)))?
+            }
+        };
+        let notes = shot.notes();
+        let is_start =
+            |note: &Note| matches!(note, Note::Planned { number: it, .. } if *it == number);
+        let notes = &notes[notes.iter().rposition(|(.., note)| is_start(note))?..];
+        let begun = shot.trace.record(notes[0].0).time;
+        let elapsed = shot.now().since(begun);
+        let mut work = Work { branches: &running.branches, answer, requests: Vec::new(), elapsed };
+        for (event, _, note) in notes {
+            let time = shot.trace.record(*event).time.since(begun);
+            match note {
+                Note::Answered { answer } if answer.number == number => {
+                    work.elapsed = time;
+                    break;
+                }
+                Note::Sent { id, .. }
+                | Note::Got { id, .. }
+                | Note::TooOld { id, .. }
+                | Note::Missing { id, .. }
+                    if id.ask == number =>
+                {
+                    work.apply(*id, note, time);
+                }
+                _ => {}
+            }
+        }
+        Some(work)
+    }
+
+    fn apply(&mut self, id: SubId, note: &Note, time: Span) {
+        let mut has_closed_one = false;
+        for request in self.requests.iter_mut().filter(|it| it.id.branch == id.branch) {
+            let outcome = match note {
+                Note::TooOld { .. } => {
+                    request.is_rejected |= request.id == id;
+                    continue;
+                }
+                Note::Got { .. } if request.id == id => Outcome::Rows,
+                _ if request.outcome != Outcome::Running => continue,
+                Note::Got { .. } => Outcome::Overtaken,
+                Note::Missing { .. } if request.is_rejected => Outcome::TooOld,
+                Note::Missing { .. } => Outcome::TimedOut,
+                _ if has_closed_one => continue,
+                Note::Sent { why: Why::Rejected, .. } if request.is_rejected => Outcome::TooOld,
+                Note::Sent { why: Why::Silent, .. } => Outcome::TimedOut,
+                _ => continue,
+            };
+            (request.outcome, request.end, has_closed_one) = (outcome, time, true);
+        }
+        if let Note::Sent { to, why, .. } = *note {
+            let (end, outcome) = (self.elapsed, Outcome::Running);
+            self.requests.push(Request {
+                id,
+                to,
+                why,
+                start: time,
+                end,
+                outcome,
+                is_rejected: false,
+            });
+        }
+    }
+
+    /// Returns whether every sub-query has been sent only once and has not failed.
+    pub(super) fn is_smooth(&self) -> bool {
+        let is_fine = |it: &Request| matches!(it.outcome, Outcome::Running | Outcome::Rows);
+        self.requests.iter().all(|it| it.why == Why::First && is_fine(it))
+    }
+
+    /// Returns the sum of the times of all requests.
+    pub(super) fn total(&self) -> Span {
+        Span(self.requests.iter().map(|it| it.took().0).sum())
+    }
+}
+
+impl Request {
+    pub(super) fn took(&self) -> Span {
+        Span(self.end.0.saturating_sub(self.start.0))
+    }
+}

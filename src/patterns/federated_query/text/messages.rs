@@ -1,0 +1,70 @@
+//! The names of messages, for capsules in the scene and for titles in the diagram and the captions.
+
+use super::money;
+use crate::patterns::federated_query::Federation;
+use crate::patterns::federated_query::message::Message;
+use crate::patterns::federated_query::queries::Question;
+use crate::patterns::federated_query::split::Request;
+use crate::patterns::kit::words::many;
+
+/// Returns the content of a table in one word.
+pub fn table(name: &str) -> &str {
+    match name {
+        "quotes" => "prices",
+        "ticks" => "history",
+        other => other,
+    }
+}
+
+/// Returns the rows that a sub-query asks for, in a long and a short form.
+fn wanted(lesson: &Federation, query: &Request) -> (String, String) {
+    let both = |words: String| (words.clone(), words);
+    let table = query.tables.last().map_or("rows", |name| table(name));
+    match (query.keys, &lesson.question) {
+        (Some(keys), _) => both(many(keys, "key")),
+        (None, Question::Portfolio { client }) if query.text.contains("client_id = ") => {
+            (format!("client {client} only"), format!("client {client}"))
+        }
+        _ if query.text.contains("LIMIT") => both(format!("top {}", lesson.top)),
+        _ if query.text.contains("GROUP BY") => ("subtotals".to_string(), "sums".to_string()),
+        _ if query.text.contains("WHERE") => (format!("some {table}"), table.to_string()),
+        _ => (format!("all {table}"), table.to_string()),
+    }
+}
+
+/// Returns the long and the short label of a message in the scene. An update has none.
+pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
+    let pair = |long: String, short: &str| (long, short.to_string());
+    match message {
+        Message::Ask { .. } => pair("Query".into(), "Query"),
+        Message::Query { id, query, .. } if id.ask == 0 => {
+            let table = query.tables.last().map_or("rows", |name| table(name));
+            pair(format!("Copy {table}"), "Copy")
+        }
+        Message::Query { query, .. } => wanted(lesson, query),
+        Message::Rows { rows, .. } => {
+            let rows = many(rows.rows().len() as u64, "row");
+            (rows.clone(), rows)
+        }
+        Message::TooOld { .. } => pair("too old".into(), "too old"),
+        Message::Answer(answer) if answer.missing.is_empty() => pair("Result".into(), "Result"),
+        Message::Answer(_) => pair("Partial result".into(), "Partial"),
+        Message::Replicate { .. } => Default::default(),
+        Message::Sell { symbol, shares, .. } => pair(format!("Sell {shares} {symbol}"), "Sell"),
+        Message::Sold { paid, .. } => pair(format!("Sold at {}", money(*paid)), "Sold"),
+    }
+}
+
+/// Returns the name of a message in the diagram and the captions.
+pub fn message_title(lesson: &Federation, message: &Message) -> String {
+    let (label, _) = capsule(lesson, message);
+    match message {
+        Message::Ask { number } => format!("{label} {number}"),
+        Message::Answer(answer) => format!("{label} {}", answer.number),
+        Message::Query { id, .. } if id.attempt > 1 => format!("Retry ({label})"),
+        Message::Query { id, .. } if id.ask > 0 => format!("Sub-query ({label})"),
+        Message::TooOld { .. } => format!("Rejection ({label})"),
+        Message::Replicate { as_of, .. } => format!("Update (as of {as_of})"),
+        _ => label,
+    }
+}

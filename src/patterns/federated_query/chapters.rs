@@ -1,5 +1,7 @@
 //! The three chapters: a central copy is out of date, a federated query reads the sources, and a
 //! source can be stale or missing.
+//!
+//! A run of this pattern opens at its first query or copy, and so does each chapter.
 
 use super::scene::cue::PRICE;
 use crate::draw::Color;
@@ -47,20 +49,11 @@ const PROBLEM: Chapter = Chapter {
     hides_mechanism: true,
     parts: &[
         Part::new(
-            "four-systems",
-            0,
-            "One question, four systems",
-            "A [[manager]] needs the value of a client's holdings. The positions are in \
-             [[Portfolio DB]], the prices in [[Feed A]] and [[Feed B]], and the risk profiles in \
-             [[Analytics]].",
-        )
-        .about(&["primary-0", "primary-1", "primary-2", "primary-3"]),
-        Part::new(
             "one-copy",
             24,
-            "Copy everything to one place",
-            "To query the four systems together, the firm copies every table into a \
-             [[central database]] every 10 seconds. Right now, the copy matches the sources.",
+            "Four systems, one copy",
+            "A client's positions, prices and risk profile are kept in four systems. To query them \
+             together, the firm copies every table into a [[central database]] every 10 seconds.",
         )
         .about(ENGINE)
         .detailed(
@@ -97,7 +90,8 @@ const PROBLEM: Chapter = Chapter {
             48,
             "The manager sells",
             "The [[manager]] sells 135 shares of SAGE, expecting [[$180.00]] each. She gets \
-             [[$165.36]], which is $1,976.40 less in all. A copy is only as fresh as its last load.",
+             [[$165.36]], which is $1,976.40 less in all. A copy is only as fresh as its last \
+             load.",
         )
         .about(&["manager", "inset"]),
     ],
@@ -112,11 +106,11 @@ const PATTERN: Chapter = Chapter {
     parts: &[
         Part::new(
             "data-stays",
-            0,
+            9,
             "Leave the data where it is",
-            "This time there is no central copy. A [[query engine]] fetches rows from the sources \
-             for each query. Every source has a primary and a replica, which gets an update every \
-             2 seconds.",
+            "The [[manager]] asks the same question, but now there is no central copy. A \
+             [[query engine]] fetches the rows from the sources for each query. Every source has a \
+             primary and a replica.",
         )
         .about(ENGINE),
         Part::new(
@@ -230,7 +224,7 @@ const LIMIT: Chapter = Chapter {
     parts: &[
         Part::new(
             "set-bound",
-            0,
+            9,
             "Set a freshness bound",
             "This time every sub-query carries a [[freshness bound]]: its data must be at most 3 \
              seconds old. A replica that gets an update every 2 seconds stays within it.",
@@ -296,7 +290,7 @@ const LIMIT: Chapter = Chapter {
         .offering(&[
             (
                 "Play it with a second replica that stays fresh",
-                "freshness=3s&replicas=3&skip=2&do=2.8s.cut.FB1-FB2~6s.crash.FB1",
+                "freshness=3s&replicas=3&skip=2~6&do=2.8s.cut.FB1-FB2~8.2s.crash.FB1",
             ),
             ("Leave the source out silently", "freshness=3s&off=say-missing&do=7.5s.crash.FB1"),
         ]),

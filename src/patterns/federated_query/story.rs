@@ -370,7 +370,7 @@ fn turns(now: &Now, result: &Answer) -> Turns {
         (None, _) => Turns::Unsaid,
         (Some(_), Execution::Sequential) => Turns::Taken,
         (Some((together, waited)), Execution::Parallel) => {
-            Turns::Spared(Span(took(now).0 + together.0.saturating_sub(waited.0)))
+            Turns::Spared(together, Span(took(now).0 + together.0.saturating_sub(waited.0)))
         }
     }
 }

@@ -152,10 +152,14 @@ fn marks(set: &Set<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
     let (frame, area) = (set.layout.inset, plot.area);
     let y = (area.bottom() + frame.bottom()) / 2.0;
     let mut end = frame.right() - 8.0;
+    let now = mark(set, work);
+    // The labels are placed from the right, so the first one leaves room for the second.
+    let reserved = one_by_one(work).map_or(0.0, |_| 8.0 + text::width(&now.0, MIN_SIZE));
+    let mut start = frame.x + 8.0 + reserved;
     let mut item = |key: &str, time: Span, (words, color): (String, Color)| {
         let (x, width) = (plot.x(time), text::width(&words, MIN_SIZE));
-        let center = Point::new(x.min(end - width / 2.0), y);
-        end = center.x - width / 2.0 - 8.0;
+        let center = Point::new(x.max(start + width / 2.0).min(end - width / 2.0), y);
+        (start, end) = (frame.x + 8.0, center.x - width / 2.0 - 8.0);
         let line = Rect::new(x - 0.75, area.y - 3.0, 1.5, area.height + 5.0);
         let label = plain(center, &words, Anchor::Middle, color);
         let label = if color == Color::Soft { label } else { label.bold() };
@@ -164,5 +168,5 @@ fn marks(set: &Set<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
     let slow = one_by_one(work).map(|total| {
         item("one-by-one", total, (format!("one by one: {}", short(total)), Color::Soft))
     });
-    slow.into_iter().chain([item("now", work.elapsed, mark(set, work))]).collect()
+    slow.into_iter().chain([item("now", work.elapsed, now)]).collect()
 }

@@ -123,6 +123,20 @@ impl<'s> Chart<'s> {
     }
 }
 
+/// Returns the live price alone, while the central database has no copy of it.
+pub(super) fn before_copy(set: &Set<'_>) -> Option<Item> {
+    let (lesson, frame, feed) = (set.lesson, set.layout.inset, set.lesson.last_feed());
+    let primary =
+        set.source(lesson.replica(feed, 0)).filter(|_| set.is_central() && lesson.is_priced())?;
+    let (symbol, live) = set.quote(feed, primary.ticks.len())?;
+    let center = frame.center().offset(0.0, 4.0);
+    let prices = Item::new("live", frame).backdrop().shapes([
+        Shape::label(center, format!("live {}", price(live)), 20.0).fill(set.color(feed)),
+        plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::Soft),
+    ]);
+    Some(things::inset(INSET, frame, &format!("Price of {symbol}"), Color::Edge).child(prices))
+}
+
 /// Returns whether a change of prices at `changed`, or a sale, is more recent than the last query.
 fn is_news(set: &Set<'_>, changed: Option<LocalTime>) -> bool {
     let Some(work) = &set.work else { return true };

@@ -156,7 +156,7 @@ fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
                 if color == Color::Ink { hull.fill(Color::WALL) } else { hull.tinted(color) };
             if is_flat {
                 let name = title.last().map_or("", String::as_str);
-                let both = output.iter().map(|it| format!("{name}: {it}"));
+                let both = output.iter().map(|it| format!("{name} {it}"));
                 let line = Line::bold(both.chain([name.to_string()]).collect(), color);
                 return Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &[line]));
             }
@@ -180,13 +180,15 @@ fn copy(set: &Set<'_>, source: u8) -> Item {
     };
     let content = sources::content(set, source, copy.version as usize);
     let age = figures::age(set.clock(ENGINE).since(copy.as_of));
-    let (paint, lines) = if set.has_jumped(source, copy.version) {
+    let is_stale = set.has_jumped(source, copy.version);
+    let (paint, lines) = if is_stale {
         (Paint::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
         let paint = Paint::new(set.color(source), Color::Ink);
         (paint, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
     };
     shapes::cylinder(&key, frame, 0.0, paint, &lines)
+        .children(is_stale.then(|| shapes::warning(frame)))
 }
 
 /// Returns a line along which rows flow: solid in `color`, or dashed without one.

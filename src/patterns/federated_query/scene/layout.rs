@@ -244,7 +244,7 @@ impl Layout {
     /// [arrow](Layout::arrow) between them.
     fn update_track(&self, source: u8, replica: u16) -> Track {
         let (primary, frame) = (self.primary(source), self.replica(source, replica));
-        let rest = self.arrow(source, replica).at(0.5);
+        let rest = self.arrow(source, replica).at(if self.is_stacked() { 0.15 } else { 0.5 });
         let end = if self.is_narrow() { frame.center() } else { frame.at(8.0, frame.height / 2.0) };
         let track = Track::from(primary.center()).line_to(rest);
         let track = track.line_to(Point::new(frame.center().x, rest.y)).line_to(end);
@@ -256,7 +256,7 @@ impl Layout {
     pub(super) fn arrow(&self, source: u8, replica: u16) -> Track {
         let (primary, frame) = (self.primary(source), self.replica(source, replica));
         if self.is_narrow() {
-            let x = frame.x + 4.0;
+            let x = frame.x + 1.0;
             return Track::from(Point::new(x, primary.y + 4.0))
                 .line_to(Point::new(x, frame.bottom() - 4.0));
         }
@@ -275,7 +275,9 @@ impl Layout {
     pub(super) fn lane(&self, source: u8, replica: u16) -> Point {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {
-            return Point::new(self.slot(source).center().x, self.engine.bottom() + 24.0);
+            // An outcome at a replica leaves the track to the primary free.
+            let x = self.slot(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
+            return Point::new(x.max(44.0), self.engine.bottom() + 24.0);
         }
         let end = if self.replicas == 0.0 { self.primaries.x } else { self.replica(source, 1).x };
         Point::new((self.engine.right() + end) / 2.0, track.at(0.8).y)

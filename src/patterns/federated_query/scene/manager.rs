@@ -33,8 +33,8 @@ impl Speech {
 /// Returns her comment on the last thing that she did or learned.
 pub(super) fn speech<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
     if let Some((word, color, _)) = things::outage(set.shot.status(MANAGER)) {
-        let line = format!("The manager's laptop is {word}");
-        return Some(Speech::new(format!("My laptop is {word}."), color, Mood::Sad).briefly(line));
+        let line = format!("The manager's laptop has {word}");
+        return Some(Speech::new(format!("My laptop has {word}."), color, Mood::Sad).briefly(line));
     }
     let open = set.manager()?.open.len();
     let (.., note) = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;

@@ -152,7 +152,7 @@ impl<'s> Set<'s> {
         }
         match chart {
             Some(chart) => chart.inset(frame),
-            None => bars::inset(self),
+            None => chart::before_copy(self).unwrap_or_else(|| bars::inset(self)),
         }
     }
 

@@ -86,7 +86,7 @@ impl<'s> Shown<'s> {
             }
             Asked::Sectors => (words("sector"), String::new(), worth()),
             Asked::Limits => (words("name"), String::new(), worth()),
-            Asked::Movers => (words("symbol"), "by".to_string(), price(figure("moved"))),
+            Asked::Movers => (words("symbol"), "moved".to_string(), price(figure("moved"))),
             Asked::Largest => {
                 let shares = format!("{} shares", count("quantity"));
                 (words("symbol"), format!("client {}", count("client_id")), shares)

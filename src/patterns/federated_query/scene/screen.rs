@@ -14,7 +14,7 @@ const AGES: f64 = 74.0;
 
 pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
     let (layout, frame) = (&set.layout, set.layout.screen);
-    let (top, pitch) = (layout.pick([33.0, 27.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
+    let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
     let line = |row: f64| frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0);
     let count: u8 = if layout.is_narrow() { 1 } else { 3 };
     let foot = layout.pick([42.0, 31.0, 23.0]);

@@ -40,6 +40,8 @@ impl Line {
     }
 
     fn shapes(&self, center: Point, room: f64) -> Vec<Shape> {
+        // Regular text is narrower than the bold text that is measured.
+        let room = if self.is_bold { room } else { room / 0.96 };
         let words = text::first_fitting(&self.wordings, MIN_SIZE, room);
         let width = text::width(words, MIN_SIZE);
         let sign = self.sign.filter(|_| width + 16.0 <= room);
@@ -106,6 +108,13 @@ pub(super) fn cylinder(key: &str, frame: Rect, tuck: f64, paint: Paint, content:
     Item::new(key, frame)
         .shapes([outlined(body.fill(paint.edge.tint())), outlined(lid.fill(paint.lid.tint()))])
         .shapes(lines(face, content))
+}
+
+/// Returns a warning sign on the top left corner of a cylinder whose data is out of date.
+pub(super) fn warning(frame: Rect) -> Item {
+    let center = frame.at(4.0, 3.0);
+    let sign = Sign::Alert.shape(center, Color::Bad, 0.8).fill(Color::Panel);
+    Item::new("warning", Rect::around(center, 16.0, 16.0)).shape(sign).backdrop()
 }
 
 /// Returns a laptop whose screen is `frame`. Its base is 7 units high and 6 wider on each side.

@@ -99,11 +99,12 @@ fn replica(set: &Set<'_>, source: u8, number: u16) -> Item {
     // A replica leaves the symbol and the table's name to its primary.
     let mut content = content(set, source, version);
     content.drain(..usize::from(content.len() > 2));
-    let (paint, mut lines) = if let Some((word, ink, sign)) = things::outage(set.shot.status(node))
-    {
+    let outage = things::outage(set.shot.status(node));
+    let is_stale = outage.is_none() && set.has_missed_update(node);
+    let (paint, mut lines) = if let Some((word, ink, sign)) = outage {
         (Paint::dashed(ink), vec![Line::state(word, ink, sign)])
-    } else if set.has_missed_update(node) {
-        let stale = Line::state("stale", Color::Bad, Sign::Alert);
+    } else if is_stale {
+        let stale = Line::bold(vec!["stale".into()], Color::Bad);
         let lines = [content, figures::age(age)].map(|it| Line::bold(it, Color::Bad));
         (Paint::stale(), [stale].into_iter().chain(lines).collect())
     } else {
@@ -114,5 +115,7 @@ fn replica(set: &Set<'_>, source: u8, number: u16) -> Item {
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
     let tuck = if set.layout.is_stacked() { 12.0 } else { 0.0 };
-    shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, paint, &lines).node(node)
+    shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, paint, &lines)
+        .children(is_stale.then(|| shapes::warning(frame)))
+        .node(node)
 }

@@ -37,7 +37,7 @@ fn words(scene: &Scene, prefix: &str) -> String {
 
 /// A part, the key of an item, and words that the item shows there.
 const CLAIMS: &[(&str, &str, &str)] = &[
-    ("four-systems", "primary-0", "Portfolio DB 200 positions"),
+    ("one-copy", "primary-0", "Portfolio DB 200 positions"),
     ("one-copy", "engine", "SAGE $180.00"),
     ("one-copy", "primary-2", "SAGE $180.00"),
     ("market-drops", "inset", "copy $180.00 live $166.24"),
@@ -78,6 +78,13 @@ fn every_part_shows_the_figures_that_its_text_states() {
             let shown = words(&part(id, room), key);
             assert!(shown.contains(claim), "{id} ({room:?}): {shown}");
         }
+    }
+}
+
+#[test]
+fn each_chapter_begins_where_its_link_opens() {
+    for chapter in STORYBOARD.chapters {
+        assert_eq!(chapter.parts[0].event, run::<Federation>(chapter.query).opening);
     }
 }
 

@@ -103,9 +103,10 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
         let cargo = Cargo::new(label, short);
         match sent.message {
             Message::Sold { .. } => scene.send(*flight, track, cargo),
-            // The cross on the arrow already shows why the update is lost.
+            // An update would cover the cross on the arrow, which already shows its fate.
             Message::Replicate { .. }
-                if flight.progress == Progress::Lost && set.shot.is_cut(sent.from, sent.to) => {}
+                if set.shot.is_cut(sent.from, sent.to)
+                    && (flight.progress == Progress::Lost || !set.layout.is_stacked()) => {}
             Message::Replicate { .. } => scene.deliver(*flight, track, cargo.colored(Color::Soft)),
             Message::TooOld { .. } => scene.deliver(*flight, track, cargo.colored(Color::Bad)),
             Message::Answer(answer) if !answer.missing.is_empty() => {

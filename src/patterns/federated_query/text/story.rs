@@ -296,8 +296,8 @@ pub enum Turns {
     Unsaid,
     /// They were asked one after another.
     Taken,
-    /// They were not: that would have taken so long.
-    Spared(Span),
+    /// They were not. Holds the time that the sub-queries and the result would then have taken.
+    Spared(Span, Span),
 }
 
 /// A result that the manager has.
@@ -327,9 +327,10 @@ pub fn result(it: &Arrives) -> String {
     match it.turns {
         Turns::Unsaid => {}
         Turns::Taken => text += " The sources were asked one after another.",
-        Turns::Spared(whole) => {
-            let whole = short(whole);
-            text += &format!(" Asking one source after another would have taken about {whole}.");
+        Turns::Spared(parts, whole) => {
+            let (parts, whole) = (short(parts), short(whole));
+            text +=
+                &format!(" One by one, the sub-queries would take {parts} and the result {whole}.");
         }
     }
     if let Some(age) = it.age {

@@ -122,7 +122,7 @@ const ON_SELL: &str = "
 on Sell(order):
   if order.id not in sold:                  # sell-once
     sold[order.id] = current price          # ~sell-once
-  sold[order.id] = current price            # -sell-once
+  sold[order.id] = price                    # -sell-once
   reply Sold(sold[order.id])";
 
 const REPLICA: &str = "

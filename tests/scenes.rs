@@ -14,6 +14,8 @@ use support::Rules;
 
 /// Long runs are checked up to this event.
 const EVENTS: u32 = 80;
+/// A larger cast than this may be shown as a ring of cards instead of a scene.
+const CROWD: usize = 24;
 
 fn storyboards() -> Vec<(&'static dyn AnyLesson, &'static Storyboard)> {
     let catalog = catalog();
@@ -56,6 +58,7 @@ impl Problems {
             for event in (first % stride as u32..=trace.last()).step_by(stride) {
                 match stage::scene(&trace, event, room, &Direction::default()) {
                     Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
+                    None if trace.cast.len() > CROWD => {}
                     None => assert_ne!(room, Room::Wide, "{link} has no scene"),
                 }
             }

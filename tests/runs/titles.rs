@@ -20,7 +20,9 @@ fn json_has_the_released_label_and_the_title() {
         ("quorum?anti_entropy=40ms", "SYNC v2A", "AntiEntropy: Penicillin, v2"),
         ("quorum?handoff=hints", "REPLAY v2A", "HintDelivery: Penicillin"),
         ("vector-clock", "STATE [1, 0] 1 like", "State: 1 like, [1, 0]"),
-        ("failure-detector", "START", "START"),
+        ("failure-detector", "START", "Start"),
+        ("failure-detector", "FAIL OVER S3", "Fail over Service 3"),
+        ("failure-detector?detector=swim", "PING +M8 suspect(0)", "Ping + “8 is suspect”"),
     ] {
         let trace = run(link);
         let json = serde_json::to_value(Document::new(&Link::parse(link), &trace)).expect("JSON");

@@ -1,4 +1,4 @@
-//! The listings beside the run: the lines that the engine asks for, and which of them are rules.
+//! The ids of the lines that the engine runs, and the rules among them. `listing.rs` has the text.
 //!
 //! Each detector has a listing of its own. Their lines have one enum, because links name them in
 //! one parameter.
@@ -8,9 +8,9 @@ use super::guarantees::{
 };
 use super::swim::guarantees::{FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT};
 use super::swim::{self, Order};
-use super::{Action, Detector, FailureDetector, Mistake, Model, SIGMA_LEAST, text};
-use crate::lesson::algorithm::{Named, Row, words};
-use crate::lesson::{Algorithm, Bounds, Rule, lines};
+use super::{FailureDetector, Mistake, SIGMA_LEAST, text};
+use crate::lesson::algorithm::words;
+use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
@@ -65,146 +65,6 @@ lines! {
         NewInstance = "new-instance",
         JoinAgain = "join-again",
     }
-}
-
-/// Lines of the same number stand in for each other: a timeout has a limit and no φ.
-const LISTING: &str = "\
-Service: every service that is watched
- 1    every {heartbeat}:
- 2      send ♥: my instance and a number
-Monitor: one for all services
- 3  ● on start: expect ♥ from every service
- 4    on ♥ from a service:
- 5  ●   ignore it unless it is a newer one
- 6  ●   if it was down: do not learn the gap
- 7      else learn the gap, keep the last {window}
- 8      trust it again: silence and φ are 0
- 9    while a service is silent:
-10      limit ← {timeout}
-10  ●   σ ← spread of the gaps, ≥ {sigma_min}
-11  ●   φ ← −log10 P(gap > silence)
-12      at φ = {alert}: alert the on-call team
-13      at φ = {phi}: suspect the service
-14  ● if I was paused: do not count that time
-Dispatcher: the part of the monitor that acts
-15  ● on a suspicion, never on an alert:
-16      tell the gateway to FAIL OVER
-17      tell the orchestrator to REPLACE it
-18  ●   repeat this until it is done
-19    on ♥ from a new instance: FAIL BACK
-Gateway: routes the traffic of the clients
-20  ● ignore orders older than the last one
-21    on FAIL OVER: send SERVE to the standby
-22  ● on READY: move the traffic there
-23    on FAIL BACK: move the traffic back
-Orchestrator: keeps the services running
-24    on REPLACE: START a new instance
-Every member: watches the others
- 1    every {period}: PING one other member
- 2      if the last one sent no ACK: suspect it
- 3  ●   choose in turns, in a shuffled order
- 4  ●   now and then also PING a dead one
- 5    no ACK after a third of that time:
- 6  ●   ask {k} others to PING it: PING-REQ
- 2      send HEARTBEAT to all of them
- 3      more than 3 are missing: declare it dead
-Every member: answers, and passes news on
- 7    on PING: send ACK
- 8    on PING-REQ: PING it, pass its ACK on
- 9  ● add news to them, ≥ {gossip} times each
-10  ●   first: what I think of the receiver
-Every member: judges the others
-11  ● keep news only if it is later than mine
-12  ● a suspect has ≥ {suspicion} periods to refute
-13      after that: declare it dead
-14  ● if I was paused: blame no other member
-The member itself: on news of itself
-15  ● only I raise my incarnation
-16  ●   I am suspected: raise it, say I am alive
-17    I am dead to them, or was down:
-18  ●   save a new instance number to disk
-19      then JOIN, or say that I am alive";
-
-/// The listing under these settings.
-pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
-    let asides = all([Line::ShuffledRound, Line::SpreadNews, Line::TellSuspect]);
-    let mut listing = Algorithm::read::<Line>(LISTING, &RULES, switched_off(detector), asides);
-    match detector.model {
-        Model::Normal | Model::Logistic => {}
-        Model::Exponential => listing.reword(Line::TrueTail, "φ ← 0.43 · silence ÷ mean gap"),
-        Model::Timeout | Model::Adaptive => {
-            listing.reword(Line::TrustAgain, "trust it again: its silence is over");
-            listing.reword(Line::Suspect, "after that: suspect the service");
-        }
-    }
-    if detector.model == Model::Adaptive {
-        listing.reword(Line::Limit, "limit ← longest usual gap + {margin}");
-    }
-    if !detector.keeps(Line::TimeToRefute) {
-        listing.reword(Line::SuspectSilent, "if the last one sent no ACK: declare it dead");
-    }
-    if detector.swim.probe == Order::Everybody {
-        listing.reword(Line::ProbePeriod, "every {period}:");
-    }
-    let mut algorithm = listing.without(hidden(detector));
-    for row in &mut algorithm.rows {
-        // In other models the tail is computed in another way, and its rule changes nothing.
-        if let Row::Line(line) = row
-            && line.line.meets(Line::TrueTail.into())
-            && detector.model != Model::Normal
-        {
-            line.rule = None;
-        }
-    }
-    algorithm
-}
-
-/// These lines together.
-fn all<const N: usize>(lines: [Line; N]) -> Lines {
-    lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
-}
-
-/// The lines that mean nothing under these settings.
-fn hidden(detector: &FailureDetector) -> Lines {
-    let first = Line::ProbePeriod as u8;
-    let (monitor, members) = (between(0, first), between(first, Line::ALL.len() as u8));
-    let all_to_all = all([Line::HeartbeatAll, Line::DeclareMissing]);
-    match (detector.detector, detector.swim.probe) {
-        (Detector::Phi, _) => members.with(hidden_of_monitor(detector)),
-        (Detector::Swim, Order::Everybody) => {
-            let both = all([Line::ProbePeriod, Line::BlameNoOther]);
-            monitor.with(members).without(all_to_all).without(both)
-        }
-        (Detector::Swim, _) if detector.keeps(Line::TimeToRefute) => monitor.with(all_to_all),
-        (Detector::Swim, _) => monitor.with(all_to_all).with(Line::DeclareDead.into()),
-    }
-}
-
-/// The lines from this place to before that one.
-fn between(first: u8, end: u8) -> Lines {
-    (first..end).map(Lines::at).fold(Lines::NONE, Lines::with)
-}
-
-fn hidden_of_monitor(detector: &FailureDetector) -> Lines {
-    let by_model = match detector.model {
-        Model::Normal | Model::Logistic => Line::Limit.into(),
-        Model::Exponential => all([Line::Limit, Line::SigmaFloor]),
-        Model::Timeout | Model::Adaptive => all([Line::SigmaFloor, Line::TrueTail, Line::Alert]),
-    };
-    let gateway = all([
-        Line::FailOver,
-        Line::FailBack,
-        Line::LatestOrder,
-        Line::AskStandby,
-        Line::ReadyFirst,
-        Line::MoveBack,
-    ]);
-    let rest = [Line::TwoThresholds, Line::Replace, Line::RepeatOrders, Line::StartInstance];
-    by_model.with(match detector.action {
-        Action::Failover => Lines::NONE,
-        Action::Restart => gateway,
-        Action::Alert => gateway.with(all(rest)),
-    })
 }
 
 /// The lines that do not run under these settings, by whatever words they are switched off.

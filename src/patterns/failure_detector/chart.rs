@@ -1,7 +1,7 @@
 //! φ over time, continuous between heartbeats, and the gaps that it is judged by.
 
 use super::gaps::Gaps;
-use super::message::{FIRST, MONITOR, Message, code};
+use super::message::{FIRST, MONITOR, Message, name};
 use super::text::{card, chart as words};
 use super::watch::Watch;
 use super::{FailureDetector, Model, phi};
@@ -20,7 +20,7 @@ type Cluster = World<FailureDetector>;
 
 pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
     let line = |service: NodeId| Line {
-        name: code(service),
+        name: name(service),
         node: Some(service),
         shades: vec![Shade { node: MONITOR, words: card::suspected(service) }],
     };

@@ -27,16 +27,19 @@
 
 pub mod algorithm;
 mod cards;
+mod chapters;
 mod chart;
 pub mod dispatcher;
 pub mod gaps;
 pub mod guarantees;
 pub mod history;
+mod listing;
 mod measures;
 pub mod message;
 pub mod monitor;
 pub mod phi;
 pub mod protocol;
+mod scene;
 pub mod service;
 #[doc(hidden)]
 pub mod story;
@@ -48,12 +51,14 @@ mod text;
 mod verdicts;
 pub mod watch;
 
+use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::statement::Statements;
+use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Chart, Check, Choice, CommandSpec, Cue,
     Distribution, Elsewhere, Group, Kind, Lasting, Lesson, Look, Metric, Moment, Param, Params,
-    Phrases, Preset, Run, Study, Sweep, Theory, Tone, Value, Values, choice,
+    Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values, choice,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -462,6 +467,26 @@ impl Lesson for FailureDetector {
         PRESETS
     }
 
+    fn topics() -> &'static [Phrase] {
+        text::TOPICS
+    }
+
+    fn storyboard() -> Option<&'static Storyboard> {
+        Some(&chapters::STORYBOARD)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        scene::draw(self, shot, room)
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(shot)
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        Some(text::message_title(message))
+    }
+
     fn study() -> Study {
         Study { compare: Some("model"), measure: "workload=probe" }
     }
@@ -510,7 +535,7 @@ impl Lesson for FailureDetector {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        listing::algorithm(self)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {

@@ -14,7 +14,7 @@ const MONITOR: &[Fact] = &[
     ("late", |trace| announced(trace, "heard-late").next()),
     ("crash", |trace| counted(trace, "failures")),
     ("suspected", |trace| announced(trace, "suspects").next()),
-    ("failover", |trace| bar(trace, |words| words.ends_with("→ B"))),
+    ("failover", |trace| bar(trace, |words| words.ends_with("on standby"))),
     ("start", |trace| {
         let mut starts = arrivals(trace).filter(|(_, letter)| letter.label == "START");
         starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)

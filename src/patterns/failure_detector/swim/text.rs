@@ -53,7 +53,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "constant-load",
         "With SWIM, a member sends two messages per period",
-        "A PING and an ACK, in a group of 20 as in a group of 200. Change the number of members, \
+        "A ping and an ack, in a group of 20 as in a group of 200. Change the number of members, \
          and look at the messages per member and period.",
     ),
     phrase(
@@ -72,13 +72,13 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "to-the-last",
         "From a crash to the last member that hears of it",
         "One member finds no answer and suspects a crash, and others confirm it. The news travels \
-         on PINGs and ACKs, until all members know.",
+         on pings and acks, until all members know.",
     ),
     phrase(
         "others-reach-it",
         "If a connection is broken, other members still reach it",
         "Members 1 and 2 cannot talk to each other, and there is no time to refute. Watch the \
-         PING-REQ: others pass the PING on, and the ACK back.",
+         ping-req: others pass the ping on, and the ack back.",
     ),
     phrase(
         "nobody-asked",
@@ -140,12 +140,12 @@ pub const PARTS: &[Phrase] = &[
     phrase(
         "ask-others",
         "Others are asked to try",
-        "It takes a PING without an ACK, and other members that can be asked.",
+        "It takes a ping without an ack, and other members that can be asked.",
     ),
     phrase(
         "suspect",
         "A member is suspected",
-        "It takes a member that answers neither a PING nor those of others.",
+        "It takes a member that answers neither a ping nor those of others.",
     ),
     phrase(
         "second",
@@ -235,7 +235,7 @@ pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
 /// Who is told of a suspicion.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// All members, by news on PINGs and ACKs.
+    /// All members, by news on pings and acks.
     Everybody,
     /// Only the suspect.
     Suspect,
@@ -246,7 +246,7 @@ pub enum Told {
 pub fn suspect(who: NodeId, about: NodeId, time: Span, told: Told) -> String {
     let (who, about) = (member(who), member(about));
     let news = match told {
-        Told::Everybody => "The news rides on PINGs and ACKs.",
+        Told::Everybody => "The news rides on pings and acks.",
         Told::Suspect => "The news rides only on messages to the suspect itself.",
         Told::Nobody => "No other member is told.",
     };
@@ -261,7 +261,7 @@ pub fn second(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
     let found = match who == by {
         true => format!(
-            "{} had heard that {about} is suspected, and now its own PING gets no answer either.",
+            "{} had heard that {about} is suspected, and now its own ping gets no answer either.",
             member(who)
         ),
         false => {
@@ -272,7 +272,7 @@ pub fn second(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
         Span(0) => ", and it is already over".to_string(),
         _ => format!(", with {left} left"),
     };
-    format!("{found} Two members are hardly both wrong, so the time to refute gets shorter{left}.")
+    format!("{found} Two members are rarely both wrong, so the time to refute gets shorter{left}.")
 }
 
 pub fn unrefuted(who: NodeId, about: NodeId, after: Span) -> String {
@@ -306,7 +306,7 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
 pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
     let since = periods.map(|periods| format!(", {} after the crash", many(periods, "period")));
     format!(
-        "No other running member of the group takes {} for alive any more{}.",
+        "No other running member of the group lists {} as alive any more{}.",
         member(about),
         since.unwrap_or_default()
     )
@@ -323,7 +323,7 @@ pub fn new_instance(who: NodeId, life: u32) -> String {
 pub fn joins(who: NodeId, about: NodeId, is_news: bool) -> String {
     let news = match is_news {
         true => {
-            " The news rides on PINGs and ACKs, and a member that hears it adds it to its round."
+            " The news rides on pings and acks, and a member that hears it adds it to its round."
         }
         false => "",
     };
@@ -342,7 +342,7 @@ pub fn pause(who: NodeId) -> String {
 pub fn refutes(who: NodeId, of: Incarnation, answers_clear: bool) -> String {
     let why = match answers_clear {
         true => "",
-        false => " An ACK alone would not clear it: only a higher incarnation does.",
+        false => " An ack alone would not clear it: only a higher incarnation does.",
     };
     format!(
         "{0} hears that it is suspected. It raises its incarnation to {of} and says that it is \
@@ -353,8 +353,8 @@ pub fn refutes(who: NodeId, of: Incarnation, answers_clear: bool) -> String {
 
 pub fn false_death(who: NodeId, about: NodeId) -> String {
     format!(
-        "{} has declared {} dead, which is alive. No detector can rule that out, it can only make \
-         it rare.",
+        "{} has declared {} dead, although it is alive. A detector can make that rare, but cannot \
+         rule it out.",
         member(who),
         member(about)
     )
@@ -410,15 +410,15 @@ pub fn on_disk(who: NodeId, life: u64) -> String {
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
-            Some(format!("{}?", code(*about)))
+            Some(format!("suspects {}", member(*about)))
         }
         Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. }
             if is.state == State::Dead =>
         {
-            Some(format!("{} dead", code(*about)))
+            Some(format!("{} dead", member(*about)))
         }
-        Note::Misses { about, .. } => Some(format!("{} dead", code(*about))),
-        Note::Refutes { of } => Some(format!("alive({})", of.number)),
+        Note::Misses { about, .. } => Some(format!("{} dead", member(*about))),
+        Note::Refutes { .. } => Some("refutes".to_string()),
         Note::Begins { of } => Some(format!("instance {}", of.life)),
         Note::Joined { .. } => Some("joined".to_string()),
         Note::Asleep { .. } | Note::Overlooks { .. } => Some("was paused".to_string()),
@@ -464,6 +464,42 @@ impl fmt::Display for News {
     }
 }
 
+/// Returns the name of a message's kind.
+pub fn message_name(message: &Message) -> &'static str {
+    match message {
+        Message::Ping { .. } => "Ping",
+        Message::Ack { .. } => "Ack",
+        Message::PingReq { .. } => "Ping-req",
+        Message::Join { .. } => "Join",
+        Message::Welcome { .. } => "Welcome",
+        Message::Leave { .. } => "Leave",
+        Message::Heartbeat { .. } => "Heartbeat",
+    }
+}
+
+/// Returns the name of a message on the page, with the first piece of news that it carries.
+pub fn message_title(message: &Message) -> String {
+    let name = message_name(message);
+    let [first, rest @ ..] = message.news() else { return name.to_string() };
+    let verb = if first.standing.state == State::Left { "has" } else { "is" };
+    let more = if rest.is_empty() { String::new() } else { format!(" + {} more", rest.len()) };
+    format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
+}
+
+/// Returns a member's state in words, with its incarnation unless that is the first.
+fn standing(is: Standing) -> String {
+    let state = match is.state {
+        State::Alive => "alive",
+        State::Suspect => "a suspect",
+        State::Dead => "dead",
+        State::Left => "gone",
+    };
+    if is.incarnation == Incarnation::FIRST {
+        return state.to_string();
+    }
+    format!("{state} (incarnation {})", is.incarnation)
+}
+
 /// `PING`, `PING +M8 suspect(0)`, `PING +M8 suspect(0) +2`.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -488,7 +524,7 @@ impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Timer::Period => f.write_str("a new period begins"),
-            Timer::Answer => f.write_str("no ACK has come yet"),
+            Timer::Answer => f.write_str("no ack has come yet"),
             Timer::Suspicion(who) => {
                 write!(f, "the time of {} to refute is over", member(*who))
             }
@@ -537,7 +573,7 @@ impl fmt::Display for Note {
             Note::Founds => f.write_str("No member lets it in, so it starts a group of its own."),
             Note::Asleep { late } => write!(
                 f,
-                "Its own timer is {late} late, so it was paused itself and blames no other member."
+                "Its own timer is {late} late, so it was paused itself and suspects no other member."
             ),
             Note::Overlooks { late } => {
                 write!(f, "Its own timer is {late} late, but it blames the others.")
@@ -569,9 +605,9 @@ fn learns(f: &mut fmt::Formatter<'_>, about: &str, is: Standing, from: Source) -
             let of = is.incarnation;
             write!(f, "{about} answers, so it raises the incarnation of {about} to {of}.")
         }
-        (_, Source::Joins) => write!(f, "It lets {about} in: {is}."),
-        (_, Source::Told(_)) => write!(f, "It hears that {about} is {is}."),
-        _ => write!(f, "{about} says that it is {is}."),
+        (_, Source::Joins) => write!(f, "It lets {about} in as instance {}.", is.incarnation.life),
+        (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", standing(is)),
+        _ => write!(f, "{about} says that it is {}.", standing(is)),
     }
 }
 
@@ -741,7 +777,7 @@ pub mod broken {
     }
 
     pub fn live(who: NodeId, about: NodeId) -> String {
-        format!("{} declares {} dead, which is alive", member(who), member(about))
+        format!("{} declares {} dead, although it is alive", member(who), member(about))
     }
 }
 
@@ -764,7 +800,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "spread-news",
-        "News that travels on PINGs and ACKs costs no extra message, and the time it takes grows \
+        "News that travels on pings and acks costs no extra message, and the time it takes grows \
          only with the logarithm of the group (SWIM 2002, section 4.1).",
     ),
     (
@@ -820,7 +856,7 @@ pub const fn check(id: &str) -> &'static str {
 
 /// Names of rows, and what stands in them.
 pub mod card {
-    use super::{NodeId, Span, Standing, State, code, many, member};
+    use super::{NodeId, Span, Standing, State, many, member};
 
     pub const JOINS: &str = "joins";
     pub const OUT: &str = "out";
@@ -842,7 +878,7 @@ pub mod card {
     }
 
     pub fn suspects(who: NodeId) -> String {
-        format!("suspects {}", code(who))
+        format!("suspects {}", member(who))
     }
 
     pub fn incarnation(of: impl std::fmt::Display) -> String {
@@ -872,7 +908,7 @@ pub mod card {
     }
 
     pub fn waits(target: NodeId, others_try: bool) -> String {
-        let how = if others_try { "others ping it, too" } else { "pinged, no ACK yet" };
+        let how = if others_try { "others ping it, too" } else { "pinged, no ack yet" };
         format!("{}: {how}", member(target))
     }
 

@@ -1,6 +1,7 @@
 //! The listing and the engine say the same.
 
 use super::{events, run};
+use crate::lesson::{Lesson, Link};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::algorithm::RULES;
 use crate::patterns::testing::rules;
@@ -80,17 +81,18 @@ fn so_it_is_with_members() {
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<FailureDetector>;
-    assert!(text("phi=9").contains("at φ = 9: suspect the service"));
-    assert!(text("model=exponential").contains("φ ← 0.43 · silence ÷ mean gap"));
-    assert!(text("model=timeout").contains("limit ← 5s"));
-    assert!(!text("model=timeout").contains("on-call team"));
-    assert!(text("model=adaptive").contains("limit ← longest usual gap + 50%"));
-    assert!(!text("").contains("limit ←"));
+    assert!(text("phi=9").contains("when phi reaches 9: suspect(s)"));
+    assert!(text("model=exponential").contains("exp(-silence / average(s.gaps))"));
+    assert!(text("model=timeout").contains("if silence >= 5s:"));
+    assert!(!text("model=timeout").contains("on-call"));
+    assert!(text("model=adaptive").contains("usual + 50% of it"));
+    assert!(!text("").contains("if silence >="));
     assert!(!text("action=restart").contains("Gateway") && text("").contains("Gateway"));
-    assert!(!text("action=alert").contains("REPLACE"));
-    assert!(text("").contains("11 ●   φ ← −log10") && text("off=true-tail").contains("11 ○"));
-    assert!(text("model=logistic").contains("11     φ ← −log10"), "no rule of this model");
-    assert!(text("sigma_min=1ms").contains("10 ○   σ ←"));
+    assert!(!text("action=alert").contains("Replace"));
+    assert_eq!(switch("", "true-tail"), Some(true));
+    assert_eq!(switch("off=true-tail", "true-tail"), Some(false));
+    assert_eq!(switch("model=logistic", "true-tail"), None, "no rule of this model");
+    assert_eq!(switch("sigma_min=1ms", "sigma-floor"), Some(false));
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = ["", "detector=swim"].map(|query| run(query).algorithm);
     let lines = listed.iter().flat_map(|listed| listed.lines());
@@ -101,12 +103,62 @@ fn the_listing_follows_the_settings() {
 #[test]
 fn members_have_a_listing_of_their_own() {
     let text = |query: &str| rules::listing::<FailureDetector>(&format!("detector=swim&{query}"));
-    assert!(!text("").contains("Monitor") && !text("").contains("HEARTBEAT"));
-    assert!(text("k=2").contains("6 ●   ask 2 others to PING it"));
-    assert!(text("k=0").contains("6 ○") && text("off=ask-others").contains("6 ○"));
-    assert!(text("probe=random").contains("3 ○") && text("gossip=0").contains("9 ○"));
-    assert!(text("suspicion=0").contains("sent no ACK: declare it dead"));
-    assert!(text("off=time-to-refute").contains("sent no ACK: declare it dead"));
+    assert!(!text("").contains("Monitor") && !text("").contains("Heartbeat"));
+    assert!(text("k=2").contains("send PingReq(target) to 2 others"));
+    for (query, id) in [
+        ("k=0", "ask-others"),
+        ("off=ask-others", "ask-others"),
+        ("probe=random", "shuffled-round"),
+        ("gossip=0", "spread-news"),
+    ] {
+        assert_eq!(switch("detector=swim", id), Some(true));
+        assert_eq!(switch(&format!("detector=swim&{query}"), id), Some(false));
+    }
+    assert!(text("suspicion=0").contains("view[target] = dead"));
+    assert!(text("off=time-to-refute").contains("view[target] = dead"));
     let heartbeats = text("probe=everybody");
-    assert!(heartbeats.contains("HEARTBEAT") && !heartbeats.contains("PING"), "{heartbeats}");
+    assert!(heartbeats.contains("Heartbeat") && !heartbeats.contains("Ping"), "{heartbeats}");
+}
+
+/// Returns whether a listed line is switched on, or `None` if it has no switch.
+fn switch(query: &str, id: &str) -> Option<bool> {
+    let link = Link::parse(&format!("failure-detector?{query}"));
+    let values = FailureDetector::params().resolve(&link.params).0;
+    let algorithm = FailureDetector::new(&values).algorithm();
+    let line = algorithm.line(id).expect("a listed line");
+    line.rule.map(|_| !algorithm.is_off(line))
+}
+
+#[test]
+fn every_variant_lists_its_own_lines_within_the_column() {
+    let hear = "every-period send-heartbeat first-heartbeat on-heartbeat newer-only skip-outage \
+                learn-gap trust-again while-silent";
+    let failover = "two-thresholds fail-over replace repeat-orders fail-back latest-order \
+                    ask-standby ready-first move-back start-instance";
+    for (model, judge) in [
+        ("normal", "sigma-floor true-tail alert"),
+        ("logistic", "sigma-floor true-tail alert"),
+        ("exponential", "true-tail alert"),
+        ("timeout", "limit"),
+        ("adaptive", "limit"),
+    ] {
+        for (action, act) in [
+            ("failover", failover),
+            ("restart", "two-thresholds replace repeat-orders start-instance"),
+            ("alert", ""),
+        ] {
+            let ids = format!("{hear} {judge} suspect own-pause {act}");
+            rules::lists::<FailureDetector>(&format!("model={model}&action={action}"), &ids);
+        }
+    }
+    rules::lists::<FailureDetector>(
+        "detector=swim",
+        "probe-period suspect-silent shuffled-round look-again no-ack ask-others send-ack \
+         on-ping-req spread-news tell-the-suspect later-wins time-to-refute declare-dead \
+         blame-no-other own-incarnation refute was-down new-instance join-again",
+    );
+    rules::lists::<FailureDetector>(
+        "detector=swim&probe=everybody",
+        "probe-period heartbeat-all declare-missing blame-no-other",
+    );
 }

@@ -10,11 +10,11 @@ pub mod chart {
     /// What φ is stands where it is drawn.
     pub const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
     pub const SILENCE: &str = "Silence";
-    pub const SHARE: &str = "Silence, in percent of the timeout learnt from the gaps";
+    pub const SHARE: &str = "Silence, in percent of the timeout learned from the gaps";
     pub const ALERT: &str = "alert";
     pub const FAILOVER: &str = "failover";
     pub const TIMEOUT: &str = "timeout";
-    pub const LEARNT: &str = "learnt timeout";
+    pub const LEARNT: &str = "learned timeout";
 
     pub fn gaps(service: NodeId) -> String {
         format!("Gaps between heartbeats of {}", name(service))
@@ -64,7 +64,7 @@ pub mod chart {
 /// Names of rows, and what stands in them.
 pub mod card {
     use crate::patterns::failure_detector::FailureDetector;
-    use crate::patterns::failure_detector::message::{Level, Since, Site, Weather, code};
+    use crate::patterns::failure_detector::message::{Level, Since, Site, Weather, name};
     use crate::patterns::failure_detector::monitor::{Back, Case, Confirmed};
     use crate::patterns::failure_detector::service::Process;
     use crate::patterns::failure_detector::text::digits;
@@ -101,15 +101,15 @@ pub mod card {
 
     /// What bars and shades call it.
     pub fn suspected(service: NodeId) -> String {
-        format!("{} suspected", code(service))
+        format!("{} suspected", name(service))
     }
 
     pub fn late(service: NodeId) -> String {
-        format!("{} late", code(service))
+        format!("{} late", name(service))
     }
 
     pub fn moved(service: NodeId) -> String {
-        format!("{} → B", code(service))
+        format!("{} on standby", name(service))
     }
 
     /// φ, or how much of a timeout is up.
@@ -147,7 +147,7 @@ pub mod card {
     }
 
     pub fn all_moved(count: usize) -> String {
-        format!("{count} → B")
+        format!("{count} on standby")
     }
 
     pub fn at_the_standby(count: usize) -> String {
@@ -196,7 +196,7 @@ pub mod card {
     }
 
     pub fn orders_for(service: NodeId) -> String {
-        format!("orders for {}", code(service))
+        format!("orders for {}", name(service))
     }
 
     /// What is under way for a service: "failover done; waits for instance 2".

@@ -5,6 +5,7 @@ use super::story::silent;
 use crate::patterns::failure_detector::message::{
     Command, Learning, Level, MONITOR, Message, Note, Since, Site, Timer, Weather, code, name,
 };
+use crate::patterns::failure_detector::swim::text as swim;
 use crate::patterns::kit::words::many;
 use crate::sim::{NodeId, Span};
 use std::fmt;
@@ -45,11 +46,11 @@ pub fn asked(who: NodeId, command: &Command) -> String {
 
 pub fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Alerted { service, .. } => Some(format!("{} late", code(*service))),
+        Note::Alerted { service, .. } => Some(format!("{} late", name(*service))),
         Note::Suspected { service, .. } => Some(card::suspected(*service)),
         Note::Slept { .. } => Some("was paused".to_string()),
         Note::Moved { service, to: Site::Standby } => Some(card::moved(*service)),
-        Note::Moved { service, to: Site::Own } => Some(format!("{} is back", code(*service))),
+        Note::Moved { service, to: Site::Own } => Some(format!("{} is back", name(*service))),
         _ => None,
     }
 }
@@ -74,6 +75,33 @@ pub fn not_counted(service: NodeId, number: u32) -> String {
         "Heartbeat {number} of {} is a repeat or out of date, so it does not count.",
         name(service)
     )
+}
+
+/// Returns the name of a message's kind.
+pub fn message_name(message: &Message) -> &'static str {
+    match message {
+        Message::Heartbeat { .. } => "Heartbeat",
+        Message::Route { to: Site::Standby, .. } => "Fail over",
+        Message::Route { to: Site::Own, .. } => "Fail back",
+        Message::Routed { .. } => "Moved",
+        Message::Serve { .. } => "Serve",
+        Message::Ready { .. } => "Ready",
+        Message::Replace { .. } => "Replace",
+        Message::Start { .. } => "Start",
+        Message::Started { .. } => "Started",
+        Message::Swim(message) => swim::message_name(message),
+    }
+}
+
+/// Returns the name of a message on the page. Its `Display` is the released label.
+pub fn message_title(message: &Message) -> String {
+    match message {
+        Message::Route { service, .. } | Message::Replace { service, .. } => {
+            format!("{} {}", message_name(message), name(*service))
+        }
+        Message::Swim(message) => swim::message_title(message),
+        _ => message_name(message).to_string(),
+    }
 }
 
 impl fmt::Display for Message {
@@ -233,7 +261,7 @@ fn heard(
         (Learning::Outage, _) => write!(
             f,
             "Heartbeat of {service}, {gap} after the last. The gap counts as an outage and is not \
-             learnt."
+             recorded."
         ),
         (Learning::Asleep, _) => write!(
             f,

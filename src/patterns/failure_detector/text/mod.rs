@@ -43,7 +43,7 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     bad(4, "Fast detection costs false alarms"),
     bad(6, "Lost heartbeats make the detection slower"),
     bad(7, "Outages must be kept out of the statistics"),
-    bad(8, "A monitor that was paused can blame live services"),
+    bad(8, "A monitor that was paused can suspect live services"),
 ];
 
 // Settings: what the form calls them, and what they control.
@@ -51,14 +51,14 @@ pub const TRADE_OFFS: &[TradeOff] = &[
 pub const SETTINGS: &[Phrase] = &[
     phrase("detector", "Detector", "Which nodes watch which others, and how"),
     phrase("model", "Model", "How the silence of a service becomes suspicion"),
-    phrase("phi", "Failover at φ", "How high φ must be until the monitor suspects a crash"),
-    phrase("alert", "Alert at φ", "How high φ must be until the on-call team is alerted"),
+    phrase("phi", "Failover at φ", "How high φ must rise before the monitor suspects a crash"),
+    phrase("alert", "Alert at φ", "How high φ must rise before the on-call team is alerted"),
     phrase("heartbeat", "Heartbeat", "How often a service sends a heartbeat"),
     phrase("services", "Services", "How many services the monitor watches"),
     phrase("action", "Action", "What happens when the monitor suspects a crash"),
     phrase("pause", "Acceptable pause", "How much silence is accepted beyond the mean gap"),
     phrase("window", "Window", "How many recent gaps the monitor uses for its statistics"),
-    phrase("sigma_min", "Least σ", "How small the standard deviation σ may get at least"),
+    phrase("sigma_min", "Minimum σ", "How small the standard deviation σ may get"),
     phrase("timeout", "Timeout", "How long a service may be silent"),
     phrase("margin", "Margin", "How much is added to the longest usual gap (99% quantile)"),
     phrase("start", "Start", "How long a service needs to start"),
@@ -195,7 +195,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "monitor-paused",
-        "A monitor that was paused for 5 s blames no service",
+        "A monitor that was paused for 5 s suspects no service",
         "Watch the monitor resume at 10.2 s. It finds its own timers late, so it knows that it was \
          paused itself, and it suspects no service.",
     ),
@@ -220,7 +220,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
     phrase(
         "own-pause",
-        "Broken rule: a paused monitor blames the services",
+        "Broken rule: a paused monitor suspects every service",
         "The monitor resumes at 10.2 s and looks at its clock before it reads its messages. Watch \
          it suspect all four services at once.",
     ),
@@ -242,6 +242,33 @@ pub const EXPERIMENTS: &[Phrase] = &[
         "The connection of Service 2 is only slow. Watch the monitor at 4.9 s: it moves the \
          traffic of a live service and has it restarted.",
     ),
+];
+
+/// Headings of the experiments, each with the id of its first one.
+pub const TOPICS: &[Phrase] = &[
+    phrase(
+        "crash-found",
+        "Timeouts and thresholds",
+        "Every detector trades fast detection against false alarms.",
+    ),
+    phrase(
+        "unlike-connections",
+        "Bad connections, outages and pauses",
+        "A monitor can learn from some gaps, and has to ignore others.",
+    ),
+    phrase(
+        "constant-load",
+        "SWIM: large groups without a monitor",
+        "Members ping each other and pass the news on.",
+    ),
+    phrase(
+        "others-reach-it",
+        "SWIM: avoiding false alarms",
+        "Other members try too, and a suspect gets time to answer.",
+    ),
+    phrase("with-failover", "Failover", "A standby shortens the time that clients have to wait."),
+    phrase("skip-outage", "Break a rule of the monitor", "Each run switches off one line."),
+    phrase("own-incarnation", "Break a rule of SWIM", "Each run switches off one line."),
 ];
 
 // Rules of the algorithm: why each line exists.
@@ -288,7 +315,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "latest-order",
-        "Messages overtake each other. Without a number, a late FAIL OVER would take the traffic \
+        "Messages overtake each other. Without a number, a late Fail over would take the traffic \
          away again.",
     ),
     (

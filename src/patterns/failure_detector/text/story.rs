@@ -3,7 +3,7 @@
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::gaps::Gaps;
-use crate::patterns::failure_detector::message::{Learning, Level, Since, code, name};
+use crate::patterns::failure_detector::message::{Learning, Level, Since, name};
 use crate::patterns::failure_detector::{Action, FailureDetector, Model};
 use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::words::dollars;
@@ -207,7 +207,7 @@ pub fn suspected(
 ) -> String {
     let limit = detector.crossing(gaps, detector.threshold());
     let of = match since {
-        Since::Heard => "learnt from its gaps",
+        Since::Heard => "learned from its gaps",
         Since::Due => "for the assumed gaps",
     };
     let why = match detector.model {
@@ -291,7 +291,7 @@ pub fn stays(service: NodeId) -> String {
 /// service crashes later, so it names its time.
 pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
-        waited.iter().map(|(service, span)| format!("{} {span}", code(*service))).collect();
+        waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();
     match waited.is_empty() {
         true => format!(
             "At {at}, all services answer their own clients. Until then, no client had to wait."

@@ -21,7 +21,7 @@ fn a_member_does_not_hear_its_own_suspicion() {
             let Some(text) = second(&trace) else { continue };
             let (who, rest) = text.split_once(" hears that ").unwrap_or(("nobody", text));
             assert!(!rest.starts_with(&format!("{who} ")), "{query}: {text}");
-            own += u32::from(text.contains("its own PING"));
+            own += u32::from(text.contains("its own ping"));
             told += u32::from(who != "nobody");
         }
     }

@@ -1,0 +1,314 @@
+//! The three chapters: a timeout restarts a healthy service, φ adapts, and no threshold can tell a
+//! pause from a crash.
+
+use super::scene::cue::{SCALE, SERVICE_2, THRESHOLDS};
+use crate::draw::Color;
+use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
+
+pub(super) static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[PROBLEM, PATTERN, LIMIT],
+    settings: &[
+        ("detector", "Detector"),
+        ("model", "Model"),
+        ("alert", "Alert at φ"),
+        ("phi", "Fail over at φ"),
+        ("timeout", "Timeout"),
+        ("margin", "Margin"),
+        ("members", "Members"),
+        ("k", "Indirect pings"),
+    ],
+    value_names: &[
+        ("phi", "Monitor"),
+        ("swim", "SWIM"),
+        ("normal", "φ accrual"),
+        ("logistic", "φ, logistic"),
+        ("exponential", "φ, exponential"),
+        ("timeout", "Fixed timeout"),
+        ("adaptive", "Adaptive timeout"),
+    ],
+    words: &[
+        Word::node("Service 2", Color::Id(1), "S2"),
+        Word::node("Service 3", Color::Id(2), "S3"),
+        Word::node("monitor", Color::Ink, "M"),
+        Word::node("gateway", Color::Ink, "G"),
+        Word::node("orchestrator", Color::Ink, "O"),
+        Word::node("standby", Color::Answer, "B"),
+        Word::new("heartbeat", Color::Request),
+        Word::new("heartbeats", Color::Request),
+        Word::new("on-call engineer", Color::Id(4)),
+        Word::new("φ", Color::Answer),
+        Word::new("φ = 3", Color::Warn),
+        Word::new("8", Color::Bad),
+        Word::new("dead", Color::Bad),
+        Word::new("crashed", Color::Bad),
+        Word::new("paused", Color::Warn),
+    ],
+    suggested: &["jitter-phi", "own-pause", "slow-refutes"],
+};
+
+const INSET: &[&str] = &["inset"];
+const MONITOR: &[&str] = &["monitor"];
+const SECOND: &[&str] = &["service-2"];
+const THIRD: &[&str] = &["service-3"];
+const BOTH: &[&str] = &["service-2", "service-3"];
+
+const PROBLEM: Chapter = Chapter {
+    title: "The problem",
+    query: "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2",
+    cues: &[SERVICE_2],
+    hidden_settings: &["detector", "model"],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "four-services",
+            0,
+            "Four services and a monitor",
+            "Clients reach four services through a [[gateway]]. If a service crashes, the \
+             [[monitor]] has to notice, so that the [[standby]] can take over.",
+        )
+        .about(MONITOR),
+        Part::new(
+            "still-alive",
+            16,
+            "Is it still alive?",
+            "Each service sends a [[heartbeat]] every second. If the [[monitor]] hears nothing for \
+             1.5\u{a0}s, it declares the service dead and has it replaced.",
+        )
+        .about(MONITOR),
+        Part::new(
+            "slow-network",
+            20,
+            "The network slows down",
+            "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
+        )
+        .about(SECOND)
+        .asking(Quiz {
+            question: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What \
+                       will the monitor do?",
+            options: &[
+                "Wait for the heartbeat",
+                "Ask Service 2 whether it is alive",
+                "Declare Service 2 dead",
+            ],
+            answer: 2,
+            reason: "The gap grows from 1\u{a0}s to 1.6\u{a0}s, and the timeout is 1.5\u{a0}s. The \
+                     monitor sees only the silence, not its cause.",
+        }),
+        Part::new(
+            "declared-dead",
+            24,
+            "The monitor decides",
+            "[[Service 2]] is still answering its clients, and its [[heartbeat]] is almost there. \
+             But the 1.5\u{a0}s are up, so the monitor declares it [[dead]].",
+        )
+        .about(INSET),
+        Part::new(
+            "needless-restart",
+            32,
+            "The late heartbeat arrives",
+            "The [[heartbeat]] arrives 0.1\u{a0}s too late, and a healthy service is restarting. A \
+             5\u{a0}s timeout would avoid this, but after a real crash, clients would wait up to \
+             5\u{a0}s.",
+        )
+        .about(&["service-2", "inset"]),
+    ],
+};
+
+const PATTERN: Chapter = Chapter {
+    title: "The pattern",
+    query: "",
+    cues: &[],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "no-fixed-timeout",
+            0,
+            "No fixed timeout",
+            "This time the [[monitor]] has no fixed timeout. It learns how long the gaps between \
+             [[heartbeats]] usually are, starting from a rough guess of 1\u{a0}s.",
+        )
+        .about(INSET)
+        .cued(&[SERVICE_2])
+        .detailed(
+            "A gap is also called an inter-arrival time. Before the monitor has measured any, it \
+             assumes two gaps for each service: 0.75\u{a0}s and 1.25\u{a0}s.",
+        ),
+        Part::new(
+            "learn-normal",
+            28,
+            "Learn what is normal",
+            "Each measured gap of [[Service 2]] becomes a dot. They are all close to 1\u{a0}s, so \
+             the bell curve that the monitor fits to them gets narrower.",
+        )
+        .about(INSET)
+        .cued(&[SERVICE_2]),
+        Part::new(
+            "suspicion-number",
+            32,
+            "Suspicion is a number",
+            "The monitor keeps asking how rare the current silence would be for a live service. \
+             The answer is [[φ]] (phi): 1 means one gap in 10, and 2 means one in 100.",
+        )
+        .about(INSET)
+        .cued(&[SERVICE_2, SCALE])
+        .detailed(
+            "φ is −log₁₀ of the share of gaps that last longer than the current silence, which is \
+             the tail of the curve. It is not the probability that the service has crashed. This \
+             method is called a φ accrual failure detector.",
+        ),
+        Part::new(
+            "slow-again",
+            36,
+            "The network slows down",
+            "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
+        )
+        .about(SECOND)
+        .asking(Quiz {
+            question: "The heartbeat will be 0.6\u{a0}s late, as in chapter 1. What will the \
+                       monitor do this time?",
+            options: &["Send an alert, but move no traffic", "Fail over to the standby", "Nothing"],
+            answer: 0,
+            reason: "φ rises to about 4 before the heartbeat arrives. That is above the alert \
+                     threshold of 3 and below the failover threshold of 8.",
+        }),
+        Part::new(
+            "suspicious",
+            41,
+            "The silence grows long",
+            "Only 1 gap in 1,000 should last 1.49\u{a0}s. That is three zeros, so [[φ = 3]]. The \
+             monitor alerts the [[on-call engineer]] but moves no traffic.",
+        )
+        .about(&["inset", "on-call"]),
+        Part::new(
+            "adapts",
+            42,
+            "The monitor adapts",
+            "The heartbeat arrives, and φ drops to 0. The long gap widens the curve, so \
+             [[Service 2]] may now be silent for 2.59\u{a0}s before a failover, up from \
+             1.89\u{a0}s.",
+        )
+        .about(INSET)
+        .detailed(
+            "φ reaches 8 at the mean gap plus 5.61 standard deviations. The gap of 1.60\u{a0}s \
+             raises both figures. Each service has its own curve, so a jittery connection gets \
+             more time than a steady one.",
+        ),
+        Part::new(
+            "real-crash",
+            74,
+            "A real crash",
+            "[[Service 3]] crashes, and its clients get no answers. The monitor cannot see the \
+             crash. It only sees that no heartbeat arrives.",
+        )
+        .about(THIRD),
+        Part::new(
+            "sure-enough",
+            86,
+            "Sure enough to act",
+            "After 1.63\u{a0}s of silence from [[Service 3]], φ reaches [[8]]. The monitor tells \
+             the [[gateway]] to fail over to the standby, and the [[orchestrator]] to replace the \
+             service.",
+        )
+        .about(INSET),
+        Part::new(
+            "standby-serves",
+            91,
+            "The standby takes over",
+            "The gateway sends the clients of [[Service 3]] to the [[standby]]. They had no \
+             answers for 1.65\u{a0}s. Meanwhile, a new instance of the service is starting.",
+        )
+        .about(&["standby"]),
+        Part::new(
+            "back-to-normal",
+            104,
+            "Back to normal",
+            "The new instance of [[Service 3]] has sent its first heartbeat, so the traffic moves \
+             back. The monitor does not add this gap to the curve, because it was an outage.",
+        )
+        .about(THIRD),
+    ],
+};
+
+const LIMIT: Chapter = Chapter {
+    title: "Where it breaks",
+    query: "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
+    cues: &[],
+    hidden_settings: &[],
+    hides_mechanism: false,
+    parts: &[
+        Part::new(
+            "same-monitor",
+            0,
+            "The same monitor, a harder case",
+            "All four services are running, and the [[monitor]] fails over at φ = 8, as before. \
+             Watch [[Service 2]] and [[Service 3]].",
+        )
+        .about(BOTH)
+        .cued(&[SERVICE_2]),
+        Part::new(
+            "crash-and-pause",
+            32,
+            "One crashes, one pauses",
+            "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for \
+             2\u{a0}s to collect garbage. Both stop sending heartbeats.",
+        )
+        .about(BOTH)
+        .asking(Quiz {
+            question: "Which services will the monitor treat as dead?",
+            options: &["Only Service 2", "Both", "Neither"],
+            answer: 1,
+            reason: "φ depends only on the silence and on past gaps. It reaches 8 after \
+                     1.89\u{a0}s for both, before the pause is over.",
+        }),
+        Part::new(
+            "same-silence",
+            50,
+            "What the monitor sees",
+            "[[Service 2]] has [[crashed]]. [[Service 3]] is only [[paused]] and would resume in \
+             0.17\u{a0}s. The monitor sees the same silence and treats both as dead.",
+        )
+        .about(BOTH),
+        Part::new(
+            "no-right-threshold",
+            55,
+            "Would another threshold help?",
+            "A threshold of 16 would have saved [[Service 3]], but the clients of [[Service 2]] \
+             would have waited 2.06\u{a0}s instead of 1.64\u{a0}s. A longer pause beats any \
+             threshold.",
+        )
+        .about(INSET)
+        .cued(&[THRESHOLDS])
+        .detailed(
+            "A low threshold finds crashes early but restarts healthy services, and a high one \
+             leaves clients waiting. Start with φ = 8, the default in Pekko, and adjust it to the \
+             false alarms that you see. The monitor can pause too, and then every service seems \
+             silent. A careful monitor notices that its own timer is late and does not count that \
+             time.",
+        )
+        .offering(&[(
+            "Play it with a threshold of 16",
+            "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
+        )]),
+        Part::new(
+            "plan-for-false-alarms",
+            64,
+            "Plan for false alarms",
+            "No detector can tell slow from dead. So systems let a suspect prove that it is alive, \
+             as SWIM does, and use leases with fencing tokens to make a wrong verdict harmless.",
+        )
+        .about(THIRD)
+        .detailed(
+            "SWIM has no monitor and scales to hundreds of nodes. Each node pings one other node \
+             per period, so 20 nodes send 40 messages, where heartbeats from all to all would take \
+             380. A node that gets no ack asks a few others to try. Then it suspects the silent \
+             node, which has time to refute that. This news travels on the same pings and acks. A \
+             fencing token is a number that lets storage reject late writes from a node that has \
+             been replaced.",
+        )
+        .offering(&[
+            ("See SWIM survive a pause", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
+            ("See SWIM find a crash", "detector=swim"),
+        ]),
+    ],
+};

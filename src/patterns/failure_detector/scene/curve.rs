@@ -1,0 +1,158 @@
+//! The distribution of the gaps, with the current silence as a line and the tail beyond it.
+
+use super::fleet::Fleet;
+use super::monitor::threshold;
+use super::row::View;
+use super::{caption, cue, label, seconds};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::patterns::failure_detector::suspicion::Fit;
+use crate::patterns::failure_detector::{FailureDetector, Model, phi};
+use crate::sim::Span;
+
+/// Number of line segments in the curve.
+const SEGMENTS: u32 = 48;
+/// Number of recent gaps that are drawn as dots.
+const DOTS: usize = 24;
+/// From this φ on, the tail is too thin to see without the lens.
+const LENS_PHI: f64 = 2.0;
+const LENS_RADIUS: f64 = 25.0;
+
+/// The curve of one service within a box, whose bottom edge is the axis.
+struct Plot {
+    model: Model,
+    fit: Fit,
+    frame: Rect,
+    /// The gap at the right end of the axis, in microseconds.
+    end: f64,
+    /// The silence at which the upper threshold is reached.
+    limit: Span,
+}
+
+impl Plot {
+    fn new(detector: &FailureDetector, view: &View<'_>, frame: Rect) -> Plot {
+        let limit = detector.crossing(&view.watch.gaps, detector.threshold());
+        // The axis changes only by doubling, so that a wider curve looks wider.
+        let mut end = 2.8 * detector.heartbeat.0 as f64;
+        while end < limit.0 as f64 {
+            end *= 2.0;
+        }
+        Plot { model: detector.model, fit: detector.fit(&view.watch.gaps), frame, end, limit }
+    }
+
+    fn on_axis(&self, us: f64) -> Point {
+        self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
+    }
+
+    /// Returns the height of the curve at a gap of `us`, as a share of the box.
+    fn height(&self, us: f64) -> f64 {
+        let y = (us - self.fit.mean_us) / self.fit.sigma_us;
+        let peak = (0.06 * self.end / self.fit.sigma_us).clamp(0.3, 1.0);
+        match self.model {
+            Model::Exponential => libm::exp(-us / self.fit.mean_us),
+            Model::Logistic => peak * phi::logistic_density(y) / phi::logistic_density(0.0),
+            _ => peak * phi::normal_density(y) / phi::normal_density(0.0),
+        }
+    }
+
+    /// Returns the area under the curve for gaps longer than `from`.
+    fn area(&self, from: f64) -> Shape {
+        let Fit { mean_us, sigma_us, .. } = self.fit;
+        let reach = if self.model == Model::Exponential { self.end } else { 4.0 * sigma_us };
+        let to = (mean_us + reach).min(self.end);
+        let from = from.max(mean_us - reach).min(to);
+        let gap = |step: u32| from + (to - from) * f64::from(step) / f64::from(SEGMENTS);
+        let top = |us: f64| self.on_axis(us).offset(0.0, -self.frame.height * self.height(us));
+        let mut points = vec![self.on_axis(from)];
+        points.extend((0..=SEGMENTS).map(gap).map(top));
+        points.push(self.on_axis(to));
+        Shape::polygon(&points)
+    }
+
+    fn upright(&self, span: Span, height: f64) -> Shape {
+        Shape::path(self.on_axis(span.0 as f64), format!("M0 2V-{}", height as u32))
+    }
+}
+
+/// Returns the curve, its gaps and the silence without any text, filling `frame`.
+pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
+    let (plot, gaps) = (Plot::new(fleet.detector, view, frame), &view.watch.gaps);
+    let (silence, color) = (view.silence.0 as f64, view.alarm().unwrap_or(Color::Answer));
+    // Before the usual gap is over, the tail would be most of the curve and hide it.
+    let tail = if silence > plot.fit.mean_us { silence } else { plot.end };
+    let start = plot.on_axis(tail);
+    let underline = Rect::new(start.x, start.y - 1.5, frame.right() - start.x, 3.0);
+    let radius = (frame.height / 12.0).min(2.8);
+    let older = gaps.iter().len().saturating_sub(DOTS);
+    let dots = gaps.iter().enumerate().skip(older).map(|(index, gap)| {
+        let at = plot.on_axis(gap.0 as f64).offset(0.0, -2.0 * radius * (1 + index % 3) as f64);
+        let dot = Shape::circle(at, radius).solid(Color::Request);
+        Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).backdrop()
+    });
+    let limit = plot.upright(plot.limit, frame.height.min(16.0));
+    Item::new("sketch", frame)
+        .shapes([
+            Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::Edge, 1.5),
+            plot.area(0.0).tinted(Color::Request),
+            plot.area(tail).solid(color),
+            Shape::rect(underline, 0.0).solid(color),
+            limit.stroke(Color::Bad, 1.5).dash(Dash::Dashed),
+            plot.upright(view.silence, frame.height).stroke(color, 2.2),
+        ])
+        .children(dots)
+        .backdrop()
+}
+
+/// Returns the sketch with its labels, and with a lens once the tail is too thin to see.
+pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
+    let detector = fleet.detector;
+    let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
+    let plot = Plot::new(detector, view, frame);
+    let (cut, color) = (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));
+    let within = |x: f64, words: &str, right: f64| {
+        let half = text::width(words, MIN_SIZE) / 2.0;
+        x.min(right - half).max(space.x + half)
+    };
+    let has_lens = view.suspicion >= LENS_PHI;
+    let words = format!("silent {}", seconds(view.silence));
+    let free = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
+    let silence = label(Point::new(within(cut.x, &words, free), space.y + 7.0), words, color);
+    let words = format!("{} at {}", fleet.action(), seconds(plot.limit));
+    let x = within(plot.on_axis(plot.limit.0 as f64).x + 20.0, &words, space.right());
+    let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), words, Color::Bad));
+    let below = plot.on_axis(detector.heartbeat.0 as f64).offset(0.0, 11.0);
+    let period = caption(below, detector.heartbeat.to_string()).anchor(Anchor::Middle);
+    let period = Item::of_text("period", period);
+    let has_room =
+        space.contains(period.bounds) && !period.bounds.grown(3.0).overlaps(limit.bounds);
+    let shows_scale = fleet.shot.has_cue(cue::SCALE) && !has_lens;
+    let scale = [(1.0, 40.0), (2.0, 24.0)].into_iter().filter(|_| shows_scale).map(|(phi, up)| {
+        let (span, words) = (detector.crossing(&view.watch.gaps, phi), threshold(phi));
+        let at = plot.on_axis(span.0 as f64).offset(4.0, 4.0 - up);
+        let text = label(at, format!("φ = {words}"), Color::Ink).anchor(Anchor::Start);
+        Item::of_text(format!("phi-{words}"), text).shape(plot.upright(span, up)).backdrop()
+    });
+    Item::new("curve", space)
+        .shape(silence)
+        .child(sketch(fleet, view, frame))
+        .child(limit)
+        .children(has_room.then_some(period))
+        .children(scale)
+        .children(has_lens.then(|| lens(space, cut, color)))
+}
+
+/// Returns an enlarged sketch of the tail at `cut`.
+fn lens(plot: Rect, cut: Point, color: Color) -> Item {
+    let center = plot.at(plot.width - LENS_RADIUS, LENS_RADIUS);
+    let part = |d: &'static str| Shape::path(center, d);
+    Item::new("lens", Rect::around(center, 2.0 * LENS_RADIUS, 2.0 * LENS_RADIUS))
+        .shapes([
+            Shape::line(&[cut.offset(4.0, -2.0), center]).stroke(Color::Soft, 1.2),
+            Shape::circle(center, LENS_RADIUS).stroke(Color::Soft, 1.5),
+            part("M-11-3Q-2 10 20 11v2h-31z").solid(color),
+            part("M-18-16Q-15-9-11-3-2 10 20 11M-21 13h42").stroke(Color::Request, 1.5),
+            part("M-11 13v-30").stroke(color, 2.2),
+            label(center.offset(7.0, -8.0), "tail", color),
+        ])
+        .backdrop()
+}

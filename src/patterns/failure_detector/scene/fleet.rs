@@ -1,0 +1,139 @@
+//! Assembles the scene of the services and their monitor.
+
+use super::layout::Layout;
+use super::row::{Row, monitor_status};
+use super::{Take, cargo, cue, inset, latest_outage, machines, monitor, seconds, traffic};
+use crate::draw::{Color, Room, Scene, things};
+use crate::patterns::failure_detector::message::{
+    FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
+};
+use crate::patterns::failure_detector::{Action, FailureDetector};
+use crate::sim::NodeId;
+
+/// A moment of the run, with its layout.
+pub(super) struct Fleet<'s> {
+    pub(super) detector: &'s FailureDetector,
+    pub(super) shot: &'s Take<'s>,
+    pub(super) layout: Layout,
+    pub(super) rows: Vec<Row<'s>>,
+}
+
+pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+    let layout = Layout::new(detector.services, room)?;
+    let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
+    let fleet = Fleet { detector, shot, layout, rows };
+    let subject = fleet.subject();
+    let mut scene = Scene::new(room);
+    scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::spot(&fleet, row)));
+    scene.add(machines::gateway_floor(&fleet));
+    fleet.add_tracks(&mut scene);
+    traffic::add(&fleet, &mut scene);
+    machines::add(&fleet, &mut scene);
+    scene.add(monitor::monitor(&fleet));
+    scene.add(inset::inset(&fleet, subject).part_of(subject.id));
+    for (flight, sent) in shot.flights() {
+        let track = fleet.layout.track(sent.from, sent.to);
+        let cargo = cargo::cargo(&fleet.layout, sent.message);
+        if matches!(sent.message, Message::Heartbeat { .. }) {
+            scene.deliver(flight, track, cargo);
+        } else {
+            scene.send(flight, track, cargo);
+        }
+    }
+    scene.summary = fleet.summary(subject);
+    scene.verdict = Some(fleet.verdict(subject));
+    Some(scene)
+}
+
+/// Returns the service that a note singles out. Routine heartbeats single out none.
+fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
+    match note {
+        Note::Heard { was: Level::Trusted, .. } => None,
+        Note::Heard { service, .. }
+        | Note::Alerted { service, .. }
+        | Note::Suspected { service, .. }
+        | Note::Orders { service, .. }
+        | Note::Moved { service, .. } => Some(*service),
+        _ => (node.0 >= FIRST).then_some(node),
+    }
+}
+
+impl<'s> Fleet<'s> {
+    /// Returns the service in the inset: the one to which something happened last, or else the
+    /// one that was heard first.
+    fn subject(&self) -> &Row<'s> {
+        let notes = self.shot.notes();
+        let noted =
+            notes.iter().rev().find_map(|(at, node, note)| Some((*at, concerned(*node, note)?)));
+        let latest = noted.max(latest_outage(self.shot, FIRST)).map(|(_, id)| id);
+        let first_heard = || {
+            notes.iter().find_map(|(.., note)| match note {
+                Note::Heard { service, .. } => Some(*service),
+                _ => None,
+            })
+        };
+        let cued = self.shot.has_cue(cue::SERVICE_2).then_some(NodeId(FIRST + 1));
+        let id = cued.or(latest).or_else(first_heard);
+        self.rows.iter().find(|row| Some(row.id) == id).unwrap_or(&self.rows[0])
+    }
+
+    /// Returns the name of what happens at the upper threshold.
+    pub(super) fn action(&self) -> &'static str {
+        match self.detector.action {
+            Action::Failover => "failover",
+            Action::Restart => "restart",
+            Action::Alert => "suspect",
+        }
+    }
+
+    fn add_tracks(&self, scene: &mut Scene) {
+        let orders = [(MONITOR, GATEWAY), (MONITOR, ORCHESTRATOR), (GATEWAY, STANDBY)];
+        let of_services = self.rows.iter().flat_map(|it| [(it.id, MONITOR), (it.id, ORCHESTRATOR)]);
+        for (a, b) in orders.into_iter().chain(of_services) {
+            let (key, track) = (format!("track-{}-{}", a.0, b.0), self.layout.track(a, b));
+            if self.shot.is_cut(a, b) {
+                scene.add_cut(&key, &track);
+            } else if b == MONITOR || (a.0 < FIRST && !self.layout.is_narrow()) {
+                scene.add(track.idle(key));
+            }
+        }
+    }
+
+    fn verdict(&self, subject: &Row<'_>) -> (String, Color) {
+        let Some(view) = &subject.view else {
+            return ("No service is being watched".to_string(), Color::Bad);
+        };
+        let limit = seconds(self.detector.crossing(&view.watch.gaps, self.detector.threshold()));
+        let words = format!("{}: {} after {limit}", name(subject.id), self.action());
+        (words, view.alarm().unwrap_or(Color::Soft))
+    }
+
+    fn summary(&self, subject: &Row<'_>) -> String {
+        let mut sentences = Vec::new();
+        for id in [MONITOR, GATEWAY, ORCHESTRATOR, STANDBY] {
+            let status =
+                if id == MONITOR { monitor_status(self.shot) } else { self.shot.status(id) };
+            let outage = things::outage(status);
+            sentences.extend(outage.map(|it| format!("{}: {}.", self.shot.trace.name(id), it.0)));
+        }
+        for row in &self.rows {
+            let is_unusual = row.outage.is_some() || row.alarm().is_some();
+            if row.id != subject.id && !is_unusual && row.site == Site::Own {
+                continue;
+            }
+            let state = row.outage.map_or("running", |it| it.0);
+            let view = row.view.as_ref().map(|view| {
+                let reading = monitor::reading(self.detector, view);
+                format!(", silent for {} (monitor: {reading})", seconds(view.silence))
+            });
+            let clients = match (row.waiting, row.site) {
+                (Some(_), _) => "get no answers",
+                (None, Site::Own) => "get answers",
+                (None, Site::Standby) => "get answers from the standby",
+            };
+            let (name, view) = (name(row.id), view.unwrap_or_default());
+            sentences.push(format!("{name}: {state}{view}. Its clients {clients}."));
+        }
+        sentences.join(" ")
+    }
+}

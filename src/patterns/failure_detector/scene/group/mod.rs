@@ -1,0 +1,254 @@
+//! The scene of SWIM and of all-to-all heartbeats: members on an ellipse, the trail of one probe,
+//! and an inset that shows what the members think of one of them.
+
+mod beliefs;
+mod probe;
+mod ring;
+
+use super::{Outage, Take, label, latest_outage};
+use crate::draw::{
+    Capsule, Cargo, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Sign,
+    things,
+};
+use crate::patterns::failure_detector::protocol::Node;
+use crate::patterns::failure_detector::swim::member::Phase;
+use crate::patterns::failure_detector::swim::standing::State;
+use crate::patterns::failure_detector::swim::text::{
+    member as member_name, message_name, message_title,
+};
+use crate::patterns::failure_detector::swim::{Member, Message, Note, Order, Source};
+use crate::patterns::failure_detector::{FailureDetector, message};
+use crate::sim::{NodeId, Status};
+use probe::Probe;
+use ring::Ring;
+
+/// More cut connections than this are drawn as one shape, without crosses.
+const CUTS_MAX: usize = 16;
+
+/// The words, color and sign of a chip.
+type Chip<'w> = (&'w str, Color, Option<Sign>);
+
+/// A moment of the run, with its layout.
+struct Group<'s> {
+    detector: &'s FailureDetector,
+    shot: &'s Take<'s>,
+    ring: Ring,
+}
+
+pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+    let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
+    let subject = group.subject();
+    let probe = Probe::open(&group, subject);
+    let mut scene = Scene::new(room);
+    for (id, member) in group.members() {
+        let is_prober = probe.as_ref().is_some_and(|probe| probe.prober == id);
+        scene.add(group.member(id, member, if is_prober { Color::Request } else { Color::Ink }));
+    }
+    scene.add(beliefs::inset(&group, subject).part_of(subject));
+    group.add_cuts(&mut scene);
+    group.add_decision(&mut scene);
+    let mut busy = Vec::new();
+    for (flight, sent) in shot.flights() {
+        let message::Message::Swim(message) = sent.message else { continue };
+        let ends = (sent.from, sent.to);
+        let is_probe = probe.as_ref().is_some_and(|it| it.includes(sent.sent_by, ends, message));
+        let is_current =
+            sent.sent_by == shot.event || shot.trace.record(shot.event).message == Some(flight.id);
+        let is_labeled = match message {
+            Message::Heartbeat { .. } => false,
+            Message::Ping { .. } | Message::Ack { .. } | Message::PingReq { .. } => {
+                is_current || (is_probe && flight.is_under_way())
+            }
+            Message::Join { .. } | Message::Welcome { .. } | Message::Leave { .. } => true,
+        };
+        let track = group.ring.track(sent.from, sent.to);
+        if is_labeled || flight.progress == Progress::Held {
+            busy.push(ends);
+            scene.send(flight, track, Cargo::new(message_title(message), message_name(message)));
+        } else if !(is_probe && flight.progress == Progress::Lost) {
+            scene.deliver(flight, track, Cargo::default());
+        }
+    }
+    if let Some(probe) = &probe {
+        // The labels of the trail give way to the messages.
+        scene.place_capsules();
+        probe.add_trail(&group, &busy, &mut scene);
+    }
+    scene.summary = group.summary(subject);
+    scene.verdict = Some(group.verdict());
+    Some(scene)
+}
+
+fn swim_note(note: &message::Note) -> Option<&Note> {
+    match note {
+        message::Note::Swim(note) => Some(note),
+        _ => None,
+    }
+}
+
+/// Adds a chip at the first of `places` where it covers nothing, if there is one.
+fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign): Chip<'_>) {
+    let is_free = |chip: &Item| {
+        let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);
+        let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+        let mut taken = solid.chain(labeled.map(Capsule::bounds));
+        scene.room.area().contains(chip.bounds)
+            && !taken.any(|bounds| bounds.grown(2.0).overlaps(chip.bounds))
+    };
+    let chip = places.iter().map(|at| things::chip(key, *at, words, color, sign)).find(is_free);
+    scene.items.extend(chip);
+}
+
+/// Returns what a member has decided by itself, in words.
+fn decision(note: &Note) -> Option<(String, Color, Sign)> {
+    let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
+    Some(match note {
+        Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. } => {
+            if is.state == State::Dead {
+                dead(*about)
+            } else {
+                (format!("Suspects {}", member_name(*about)), Color::Warn, Sign::Alert)
+            }
+        }
+        Note::Misses { about, .. } => dead(*about),
+        Note::Confirmed { .. } => ("Suspicion confirmed".to_string(), Color::Warn, Sign::Alert),
+        Note::Refutes { of } => {
+            (format!("Refutes: incarnation {}", of.number), Color::Answer, Sign::Check)
+        }
+        Note::Begins { of } => (format!("Instance {}", of.life), Color::Answer, Sign::Disk),
+        Note::Asleep { .. } => ("Was paused itself".to_string(), Color::Warn, Sign::Pause),
+        _ => return None,
+    })
+}
+
+impl<'s> Group<'s> {
+    fn members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> + use<'s> {
+        self.shot.world.nodes().filter_map(|(id, node)| match node {
+            Node::Member(member) => Some((id, member)),
+            _ => None,
+        })
+    }
+
+    /// Returns the members whose lists count: those that are in the group and have not crashed.
+    fn listeners(&self) -> impl Iterator<Item = (NodeId, &'s Member)> {
+        let is_down = |id: NodeId| self.shot.status(id) == Status::Down;
+        self.members().filter(move |(id, member)| member.phase == Phase::In && !is_down(*id))
+    }
+
+    /// Returns the member in the inset: the one that failed or was doubted last.
+    fn subject(&self) -> NodeId {
+        let noted = self.shot.notes().iter().rev().find_map(|(event, node, note)| {
+            let id = match swim_note(note)? {
+                Note::AsksOthers { target, .. } => *target,
+                Note::Learns { about, is, .. } if is.state != State::Alive => *about,
+                Note::Misses { about, .. } | Note::Confirmed { about, .. } => *about,
+                Note::Refutes { .. } | Note::Leaves { .. } | Note::Begins { .. } => *node,
+                _ => return None,
+            };
+            Some((*event, id))
+        });
+        let last = NodeId(self.detector.swim.members - 1);
+        noted.max(latest_outage(self.shot, 0)).map_or(last, |(_, id)| id)
+    }
+
+    fn outage(&self, id: NodeId, member: &Member) -> Option<Outage> {
+        things::outage(self.shot.status(id)).or(match member.phase {
+            Phase::In => None,
+            Phase::Starting | Phase::Joining(_) => Some(("joining", Color::Request, Sign::Wait)),
+            Phase::Out => Some(("left", Color::Soft, Sign::Cross)),
+        })
+    }
+
+    /// Returns a disc with the member's number. It widens to name a state other than running.
+    fn member(&self, id: NodeId, member: &Member, color: Color) -> Item {
+        let (center, radius) = (self.ring.place(id), self.ring.radius);
+        let (key, number) = (format!("member-{}", id.0 + 1), (id.0 + 1).to_string());
+        let Some((word, color, _)) = self.outage(id, member) else {
+            let disc = Shape::circle(center, radius).tinted(color);
+            let disc = if color == Color::Ink { disc.fill(Color::METAL) } else { disc };
+            return Item::new(key, Rect::around(center, 2.0 * radius, 2.0 * radius))
+                .shapes([disc, Shape::label(center, number, radius / 2.0 + 7.0).fill(color)])
+                .node(id);
+        };
+        let frame = Rect::around(center, 58.0, 2.0 * radius);
+        let state = label(center.offset(0.0, 7.5), word, color);
+        Item::new(key, frame)
+            .shape(Shape::rect(frame, 12.0).tinted(color).dash(Dash::Dashed))
+            .shape(label(center.offset(0.0, -7.5), number, color))
+            .child(Item::of_text(word, state))
+            .node(id)
+    }
+
+    fn add_cuts(&self, scene: &mut Scene) {
+        let members = self.detector.swim.members;
+        let pairs =
+            (0..members).flat_map(|a| (a + 1..members).map(move |b| (NodeId(a), NodeId(b))));
+        let cuts: Vec<_> = pairs.filter(|(a, b)| self.shot.is_cut(*a, *b)).collect();
+        if cuts.len() <= CUTS_MAX {
+            for (a, b) in cuts {
+                scene.add_cut(&format!("{}-{}", a.0, b.0), &self.ring.track(a, b));
+            }
+            return;
+        }
+        let mut path = String::new();
+        for (a, b) in &cuts {
+            for (command, at) in [('M', self.ring.place(*a)), ('L', self.ring.place(*b))] {
+                path.push_str(&format!("{command}{} {}", at.x as i64, at.y as i64));
+            }
+        }
+        let lines = Shape::path(Point::default(), path).stroke(Color::Bad, 1.0).dash(Dash::Dashed);
+        let lines = Item::new("cuts", scene.room.area()).shape(lines).backdrop();
+        scene.add(Item { opacity: 0.4, ..lines });
+        let words = format!("{} connections cut", cuts.len());
+        add_chip(scene, "cut-count", &[self.ring.center], (&words, Color::Bad, Some(Sign::Cross)));
+    }
+
+    /// Adds a chip beside the member that has just decided something.
+    fn add_decision(&self, scene: &mut Scene) {
+        let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
+        let decided = latest.filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?)?)));
+        let Some((id, (words, color, sign))) = decided.last() else { return };
+        let is_narrow = self.ring.room == Room::Narrow;
+        let words = if is_narrow { words.replace("Member ", "") } else { words };
+        let (at, center) = (self.ring.place(id), self.ring.center);
+        let half = things::chip_width(&words, Some(sign)) / 2.0;
+        let (beside, apart) = (half + self.ring.radius + 10.0, self.ring.radius + 18.0);
+        let (inward, outward) = ((center.x - at.x).signum(), (at.y - center.y).signum());
+        let mut places = Vec::new();
+        let outside = [(0.0, apart), (half - 20.0, apart), (-beside, 0.0), (-30.0, -apart)];
+        for (dx, dy) in outside.into_iter().chain([(beside, 0.0), (0.0, -apart)]) {
+            places.push(at.offset(dx * inward, dy * outward));
+        }
+        places.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
+        add_chip(scene, "decision", &places, (&words, color, Some(sign)));
+    }
+
+    fn verdict(&self) -> (String, Color) {
+        let members = u32::from(self.detector.swim.members);
+        let words = match self.detector.swim.probe {
+            Order::Everybody => format!("{} heartbeats a period", members * (members - 1)),
+            Order::RoundRobin | Order::Random => {
+                format!("{} messages in a quiet period", 2 * members)
+            }
+        };
+        match self.shot.world.history().swim.false_deaths {
+            0 => (words, Color::Soft),
+            count => (format!("Live members declared dead: {count}"), Color::Bad),
+        }
+    }
+
+    fn summary(&self, subject: NodeId) -> String {
+        let mut summary = format!("{} members watch each other.", self.detector.swim.members);
+        for (id, member) in self.members() {
+            if let Some((word, ..)) = self.outage(id, member) {
+                summary.push_str(&format!(" {}: {word}.", member_name(id)));
+            }
+        }
+        let [alive, suspect, dead] = beliefs::sorted(self, subject).map(|ids| ids.len());
+        let name = member_name(subject);
+        format!(
+            "{summary} {name} is listed as alive by {alive}, as a suspect by {suspect}, and as \
+                 dead or gone by {dead}."
+        )
+    }
+}

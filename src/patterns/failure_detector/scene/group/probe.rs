@@ -1,0 +1,124 @@
+//! The trail of a probe that got no ack: the direct ping, and the pings through other members.
+
+use super::{Group, swim_note};
+use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
+use crate::lesson::trace::Ending;
+use crate::patterns::failure_detector::message;
+use crate::patterns::failure_detector::swim::{Message, Note};
+use crate::sim::NodeId;
+
+/// Places along a hop at which its label is tried.
+const PLACES: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];
+
+/// A probe for which other members were asked.
+pub(super) struct Probe<'s> {
+    /// The event at which they were asked.
+    event: u32,
+    pub(super) prober: NodeId,
+    target: NodeId,
+    relays: &'s [NodeId],
+}
+
+/// One finished message of a probe.
+struct Hop {
+    from: NodeId,
+    to: NodeId,
+    words: &'static str,
+    color: Color,
+}
+
+impl<'s> Probe<'s> {
+    /// Returns the oldest such probe of `target` whose period has not ended before now.
+    pub(super) fn open(group: &Group<'s>, target: NodeId) -> Option<Probe<'s>> {
+        let (shot, config) = (group.shot, &group.detector.swim);
+        let lasts = config.period.0 - config.answer().0 + config.period.0 / 100;
+        let is_recent = |event: u32| shot.now().since(shot.trace.record(event).time).0 <= lasts;
+        let recent = shot.notes().iter().rev().take_while(|(event, ..)| is_recent(*event));
+        let probes = recent.filter_map(|(event, prober, note)| match swim_note(note)? {
+            Note::AsksOthers { target: asked, relays } if *asked == target => {
+                Some(Probe { event: *event, prober: *prober, target, relays })
+            }
+            _ => None,
+        });
+        probes.last()
+    }
+
+    /// Returns whether a message that was sent by this event belongs to the probe.
+    pub(super) fn includes(&self, sent_by: u32, ends: (NodeId, NodeId), message: &Message) -> bool {
+        let is_relay = |id: NodeId| self.relays.contains(&id);
+        match message {
+            _ if sent_by < self.event => false,
+            Message::PingReq { .. } => sent_by == self.event,
+            Message::Ping { .. } => is_relay(ends.0) && ends.1 == self.target,
+            Message::Ack { by, .. } => {
+                *by == self.target && (is_relay(ends.1) || ends.1 == self.prober)
+            }
+            _ => false,
+        }
+    }
+
+    fn hops(&self, group: &Group<'_>) -> Vec<Hop> {
+        let shot = group.shot;
+        let hop = |from, to, words, color| Hop { from, to, words, color };
+        let mut hops = vec![hop(self.prober, self.target, "Ping: no ack", Color::Bad)];
+        let mut add = |new: Hop| {
+            // An ack replaces the request that it answers, which has the same track.
+            let ends = [(new.from, new.to), (new.to, new.from)];
+            hops.retain(|old| !ends.contains(&(old.from, old.to)));
+            hops.push(new);
+        };
+        let since: Vec<_> = shot.deliveries().rev().take_while(|it| it.0 > self.event).collect();
+        for (event, sent) in since.iter().rev() {
+            let message::Message::Swim(message) = sent.message else { continue };
+            if !self.includes(sent.sent_by, (sent.from, sent.to), message) {
+                continue;
+            }
+            let color =
+                if matches!(message, Message::Ack { .. }) { Color::Answer } else { Color::Request };
+            add(hop(sent.from, sent.to, super::message_name(message), color));
+            let is_lost = |id: &u32| {
+                let ending = shot.trace.letters[*id as usize].ending;
+                matches!(ending, Ending::Lost(at, _) if at <= shot.event)
+            };
+            if sent.sent_by == self.event && shot.trace.record(*event).sent.iter().any(is_lost) {
+                add(hop(sent.to, self.target, "Ping", Color::Bad));
+            }
+        }
+        hops
+    }
+
+    /// Draws the hops, and labels those that have room and no message on them.
+    pub(super) fn add_trail(
+        &self,
+        group: &Group<'_>,
+        busy: &[(NodeId, NodeId)],
+        scene: &mut Scene,
+    ) {
+        for Hop { from, to, words, color } in self.hops(group) {
+            let track = group.ring.track(from, to);
+            let key = format!("hop-{}-{}", from.0, to.0);
+            scene.add(arrow(&key, &track, color));
+            if !busy.contains(&(from, to)) && !busy.contains(&(to, from)) {
+                let places = PLACES.map(|share| track.at(share));
+                super::add_chip(scene, &format!("{key}-label"), &places, (words, color, None));
+            }
+        }
+    }
+}
+
+/// Returns a line with an arrowhead, or a dashed one with a cross if the color is red.
+fn arrow(key: &str, track: &Track, color: Color) -> Item {
+    let before_end = |distance: f64| 1.0 - distance / track.length();
+    let shapes = if color == Color::Bad {
+        let line = track.trail(before_end(32.0), color).dash(Dash::Dashed);
+        [line.stroke(color, 2.0), Sign::Cross.shape(track.at(before_end(20.0)), color, 1.0)]
+    } else {
+        let (tip, along) = (track.at(1.0), track.direction(1.0));
+        let corner = |side: f64| -> Point {
+            tip.offset(-10.0 * along.x - side * along.y, -10.0 * along.y + side * along.x)
+        };
+        let head = Shape::polygon(&[tip, corner(6.0), corner(-6.0)]).solid(color);
+        [track.trail(before_end(8.0), color).stroke(color, 2.0), head]
+    };
+    Item { shapes: shapes.into(), ..track.idle(key) }
+}

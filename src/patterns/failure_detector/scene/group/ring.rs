@@ -1,0 +1,62 @@
+//! Positions of the members on an ellipse, and the tracks between them.
+
+use crate::draw::{Point, Rect, Room, Track};
+use crate::sim::NodeId;
+
+/// Number of steps in which the ellipse is measured.
+const STEPS: u32 = 240;
+
+pub(super) struct Ring {
+    pub(super) room: Room,
+    /// The radius of a member.
+    pub(super) radius: f64,
+    /// The space for the inset.
+    pub(super) inset: Rect,
+    pub(super) center: Point,
+    places: Vec<Point>,
+}
+
+impl Ring {
+    /// Returns `None` for a group whose members would touch.
+    pub(super) fn new(members: u16, room: Room) -> Option<Ring> {
+        let (center, radii, inset, most) = match room {
+            Room::Wide => ((396.0, 220.0), (356.0, 190.0), Rect::new(804.0, 8.0, 228.0, 424.0), 24),
+            Room::Presenting => {
+                ((321.0, 176.0), (286.0, 152.0), Rect::new(650.0, 3.0, 211.0, 346.0), 20)
+            }
+            Room::Narrow => ((180.0, 112.0), (146.0, 92.0), Rect::new(3.0, 232.0, 354.0, 86.0), 10),
+        };
+        if members > most {
+            return None;
+        }
+        let center = Point::new(center.0, center.1);
+        let at = |step: u32| {
+            let unit = Point::default().polar(1.0, 360.0 * f64::from(step) / f64::from(STEPS));
+            center.offset(unit.x * radii.0, unit.y * radii.1)
+        };
+        // Equal angles would crowd the ends of a flat ellipse, so distances are made equal.
+        let outline = (1..=STEPS).map(at).fold(Track::from(at(0)), Track::line_to);
+        let places = (0..members).map(|id| outline.at(f64::from(id) / f64::from(members)));
+        let radius = if room == Room::Narrow || members > 12 { 16.0 } else { 22.0 };
+        Some(Ring { room, radius, inset, center, places: places.collect() })
+    }
+
+    pub(super) fn place(&self, id: NodeId) -> Point {
+        self.places[id.index()]
+    }
+
+    /// Returns the track between two members. Between close neighbors it bends toward the center,
+    /// so that a message has room.
+    pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
+        let (a, b) = (self.place(from), self.place(to));
+        let step =
+            |from: Point, to: Point, by: f64| from.toward(to, by / from.distance(to).max(1.0));
+        let margin = self.radius + 4.0;
+        let shortest = if self.room == Room::Narrow { 60.0 } else { 90.0 };
+        if a.distance(b) >= shortest + 2.0 * margin + 1.0 {
+            return Track::from(step(a, b, margin)).line_to(step(b, a, margin));
+        }
+        let bend = step(a.toward(b, 0.5), self.center, 0.7 * shortest + margin);
+        Track::from(step(a, bend, margin)).curve_to(bend, bend, step(b, bend, margin))
+    }
+}

@@ -1,0 +1,191 @@
+//! The inset: how the monitor judges the silence of one service.
+
+use super::fleet::Fleet;
+use super::layout::BRIEF;
+use super::monitor::{reading, threshold};
+use super::row::{Row, View};
+use super::{INSET, caption, cue, curve, label, seconds};
+use crate::draw::text::{MIN_SIZE, first_fitting};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use crate::patterns::failure_detector::message::{Learning, Level, Note, name};
+use crate::patterns::failure_detector::text::odds;
+use crate::sim::Span;
+
+/// The failover thresholds that are compared with the run's own.
+const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
+/// Larger odds than these are not written out.
+const ODDS_PHI_MAX: f64 = 9.5;
+
+/// The conclusion at the bottom of the inset: wordings from long to short, and their color.
+type Conclusion = (Vec<String>, Color);
+
+pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
+    let (frame, service) = (fleet.layout.inset, name(row.id));
+    let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
+    let mut title = format!("Heartbeat gaps of {service}");
+    let (picture, (wordings, color)) = match &row.view {
+        None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
+        Some(view) => match expected_silence(fleet, row, view) {
+            Some(back) => {
+                title = "Silence before failover".to_string();
+                let words = format!("Would be heard after {}", seconds(back));
+                let long = format!("{service} would be heard after {}", seconds(back));
+                (Some(thresholds(fleet, view, back, plot)), (vec![long, words], Color::Request))
+            }
+            None if fleet.detector.model.is_graded() => {
+                (Some(curve::curve(fleet, view, plot)), by_phi(fleet, view))
+            }
+            None => {
+                let gap = last_gap(fleet, row, view);
+                (Some(timeout_bars(fleet, view, gap, plot)), by_timeout(fleet, view, gap))
+            }
+        },
+    };
+    if fleet.layout.is_narrow() {
+        let has_curve = fleet.detector.model.is_graded() && color != Color::Request;
+        let view = row.view.as_ref().filter(|_| has_curve);
+        let sketch = view.map(|view| curve::sketch(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
+        let taken = if sketch.is_some() { 92.0 } else { 0.0 };
+        let room = frame.part(taken, 0.0, frame.width - taken, frame.height);
+        let named = |words: &String| {
+            if words.starts_with(&service) { words.clone() } else { format!("{service}: {words}") }
+        };
+        let wordings: Vec<String> = wordings.iter().map(named).collect();
+        let words = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
+        let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        return Item::new(INSET, frame)
+            .shapes([plate, label(room.center(), words, color)])
+            .children(sketch);
+    }
+    let words = first_fitting(&wordings, MIN_SIZE, plot.width);
+    let result = Shape::text(frame.at(12.0, frame.height - 11.0), words, 16.0).bold();
+    things::inset(INSET, frame, &title, Color::Edge)
+        .shape(result.fit(plot.width).fill(color))
+        .children(picture.filter(|_| frame.height > BRIEF))
+}
+
+fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
+    let phi = reading(fleet.detector, view).replace("φ ", "φ = ").replace("= >", ">");
+    let wordings = match view.suspicion {
+        _ if fleet.shot.has_cue(cue::SCALE) && view.alarm().is_none() => {
+            let short = "φ = 1 is 1 gap in 10".to_string();
+            vec!["φ = 1: 1 gap in 10 · φ = 2: 1 in 100".to_string(), short]
+        }
+        ..0.3 => {
+            let limit = fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold());
+            let short = format!("{} after {}", fleet.action(), seconds(limit));
+            let long = (!fleet.layout.is_narrow()).then(|| format!("A normal silence, so {phi}"));
+            long.into_iter().chain([short]).collect()
+        }
+        ..ODDS_PHI_MAX => {
+            // Rounding φ as it is displayed keeps the two figures consistent.
+            let odds = odds(libm::round(view.suspicion * 10.0) / 10.0);
+            vec![format!("1 gap in {odds}, so {phi}"), format!("1 in {odds}, {phi}")]
+        }
+        _ => vec![format!("Under 1 gap in a billion, so {phi}"), format!("far too long, {phi}")],
+    };
+    (wordings, view.alarm().unwrap_or(Color::Answer))
+}
+
+/// Returns the latest gap that the monitor measured within one instance of the service.
+fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
+    let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
+        Note::Heard { service, gap, learning, newest, .. } if *service == row.id => {
+            Some((*learning != Learning::Invents && newest.1 > 1).then_some(*gap))
+        }
+        _ => None,
+    });
+    latest.flatten().filter(|_| view.watch.is_heard())
+}
+
+fn by_timeout(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>) -> Conclusion {
+    let limit = fleet.detector.crossing(&view.watch.gaps, 1.0);
+    match (view.watch.level, gap) {
+        (Level::Suspected, _) => (vec!["Timed out, declared dead".to_string()], Color::Bad),
+        (_, Some(gap)) if gap > limit => {
+            (vec![format!("Alive, but {} too late", seconds(Span(gap.0 - limit.0)))], Color::Bad)
+        }
+        _ => {
+            let left = seconds(Span(limit.0.saturating_sub(view.silence.0)));
+            (vec![format!("{left} until the timeout")], Color::Answer)
+        }
+    }
+}
+
+/// Returns a duration as a bar from `start` to the right, with its length in or beside it.
+fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
+    let frame = Rect::new(start.x, start.y - 10.0, width.max(2.0), 20.0);
+    let at = start.offset(if width < 56.0 { width + 6.0 } else { 8.0 }, 0.0);
+    Item::new(key, Rect { width: width.max(112.0), ..frame })
+        .shape(Shape::rect(frame, 4.0).tinted(color).stroke(color, 1.2))
+        .shape(label(at, seconds(span), color).anchor(Anchor::Start))
+        .backdrop()
+}
+
+/// Returns the last gap and the current silence as bars that grow toward the timeout.
+fn timeout_bars(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>, plot: Rect) -> Item {
+    let limit = fleet.detector.crossing(&view.watch.gaps, 1.0);
+    let (left, full) = (plot.x + 60.0, plot.width - 110.0);
+    let width = |span: Span| (span.0 as f64 / limit.0.max(1) as f64).min(1.15) * full;
+    let row = |index: f64| Point::new(left, plot.center().y - 24.0 + 27.0 * index);
+    let name = |index: f64, words: &str| caption(Point::new(plot.x, row(index).y), words);
+    let color = view.alarm().unwrap_or(Color::Answer);
+    let last = gap.map(|gap| {
+        let color = if gap > limit { Color::Bad } else { Color::Request };
+        let heart = row(0.0).offset(width(gap) + if width(gap) < 56.0 { 66.0 } else { 11.0 }, 0.0);
+        bar("gap", row(0.0), width(gap), gap, color).shape(Sign::Heart.shape(
+            heart,
+            Color::Request,
+            1.0,
+        ))
+    });
+    let top = row(0.0).offset(full, -14.0);
+    let line = Shape::path(top, "M0 0v56").stroke(Color::Bad, 2.2);
+    let words = label(top.offset(0.0, 66.0), format!("timeout {}", seconds(limit)), Color::Bad);
+    Item::new("timeout", plot)
+        .shapes([name(0.0, "last gap"), name(1.0, "silence")])
+        .children(last)
+        .child(bar("silence", row(1.0), width(view.silence), view.silence, color))
+        .child(Item::new("limit", plot).shapes([line, words]).backdrop())
+}
+
+/// Returns the silence after which a paused service would be heard if it were left alone, where
+/// the story asks for that comparison.
+fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
+    let Fleet { shot, detector, .. } = fleet;
+    if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
+        return None;
+    }
+    let resumes = shot.notes().iter().rev().find_map(|(event, node, note)| match note {
+        Note::Collecting { span } if *node == row.id => {
+            Some(shot.trace.record(*event).time.after(*span))
+        }
+        _ => None,
+    })?;
+    let left = resumes.0.checked_sub(shot.now().0)?;
+    Some(Span(view.silence.0 + left + detector.delay.0))
+}
+
+/// Returns one bar for each of three thresholds, against the line at which the service is `back`.
+fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Item {
+    let own = fleet.detector.threshold();
+    let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);
+    let longest = limit(OTHER_THRESHOLDS.1).max(back).0 as f64;
+    let width = |span: Span| span.0 as f64 / longest * (plot.width - 128.0);
+    let left = plot.x + 48.0;
+    let mut item = Item::new("thresholds", plot);
+    for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, own, OTHER_THRESHOLDS.1]) {
+        let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
+        let (result, color) =
+            if limit < back { ("false alarm", Color::Bad) } else { ("slowest", Color::Warn) };
+        let name = caption(Point::new(plot.x, y), format!("φ = {}", threshold(phi)));
+        let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
+        item = item
+            .shapes([name, label(Point::new(plot.right(), y), result, color).anchor(Anchor::End)])
+            .child(bar(&format!("bar-{row}"), Point::new(left, y), width(limit), limit, color));
+    }
+    let top = Point::new(left + width(back), plot.y - 8.0);
+    let line = Shape::path(top, "M0 0v86").stroke(Color::Request, 2.0).dash(Dash::Dashed);
+    let heart = Sign::Heart.shape(top.offset(0.0, -4.0), Color::Request, 1.0);
+    item.child(Item::new("back", plot).shapes([line, heart]).backdrop())
+}

@@ -1,0 +1,85 @@
+//! The scenes: clients, services and their monitor, or the members of a SWIM group.
+
+mod cargo;
+mod curve;
+mod fleet;
+mod group;
+mod inset;
+mod layout;
+mod machines;
+mod monitor;
+mod poster;
+mod row;
+#[cfg(test)]
+mod tests;
+mod traffic;
+
+use super::{Detector, FailureDetector};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Point, Room, Scene, Shape, Sign};
+use crate::lesson::Shot;
+use crate::lesson::trace::StretchKind;
+use crate::sim::{NodeId, Span};
+
+pub(super) use poster::poster;
+
+/// The cues with which a chapter selects what is shown.
+pub(super) mod cue {
+    /// Keeps the inset on Service 2.
+    pub(crate) const SERVICE_2: &str = "service-2";
+    /// Marks the silences at which φ is 1 and 2.
+    pub(crate) const SCALE: &str = "scale";
+    /// Compares three failover thresholds for a paused service.
+    pub(crate) const THRESHOLDS: &str = "thresholds";
+}
+
+/// The key of the inset, whatever it shows.
+const INSET: &str = "inset";
+
+type Take<'s> = Shot<'s, FailureDetector>;
+
+/// The word, color and sign of a node that is not working.
+type Outage = (&'static str, Color, Sign);
+
+/// Draws a moment, or returns `None` if the room is too small for the cast.
+pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+    match detector.detector {
+        Detector::Phi => fleet::draw(detector, shot, room),
+        Detector::Swim => group::draw(detector, shot, room),
+    }
+}
+
+/// Returns small bold text that is centered on `center`.
+fn label(center: Point, words: impl Into<String>, color: Color) -> Shape {
+    Shape::label(center, words, MIN_SIZE).fill(color)
+}
+
+/// Returns small, quiet, left-aligned text that is vertically centered on `at`.
+fn caption(at: Point, words: impl Into<String>) -> Shape {
+    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).fill(Color::Soft)
+}
+
+/// Formats a duration with at most three digits, so that its width is bounded.
+fn seconds(span: Span) -> String {
+    let rounded = |unit: u64| span.0.saturating_add(unit / 2) / unit;
+    match (rounded(10_000), rounded(100_000), rounded(1_000_000)) {
+        (hundredths @ ..1_000, ..) => {
+            format!("{}.{:02}\u{a0}s", hundredths / 100, hundredths % 100)
+        }
+        (_, tenths @ ..1_000, _) => format!("{}.{}\u{a0}s", tenths / 10, tenths % 10),
+        (.., whole @ ..1_000) => format!("{whole}\u{a0}s"),
+        (.., ..5_970) => format!("{}\u{a0}min", rounded(60_000_000)),
+        (.., ..3_500_000) => format!("{}\u{a0}h", rounded(3_600_000_000)),
+        _ => "weeks".to_string(),
+    }
+}
+
+/// Returns the latest crash or pause so far of a node from `first` on, with its event.
+fn latest_outage(shot: &Take<'_>, first: u16) -> Option<(u32, NodeId)> {
+    let begun = shot.trace.stretches.iter().filter(|stretch| stretch.from <= shot.event);
+    let outages = begun.filter_map(|stretch| match stretch.kind {
+        StretchKind::Down(node) | StretchKind::Paused(node) => Some((stretch.from, node)),
+        _ => None,
+    });
+    outages.filter(|(_, node)| node.0 >= first).max()
+}

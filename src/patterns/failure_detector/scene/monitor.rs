@@ -1,0 +1,238 @@
+//! The monitor: for each service, the heartbeats as they age and a gauge of suspicion.
+//!
+//! It shows nothing that the monitor cannot know.
+
+use super::fleet::Fleet;
+use super::row::{Row, View, monitor_status};
+use super::{caption, label, seconds};
+use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use crate::patterns::failure_detector::message::{Level, MONITOR};
+use crate::patterns::failure_detector::text::digits;
+use crate::patterns::failure_detector::{FailureDetector, Model};
+use crate::sim::Span;
+
+/// The end of the φ scale. It is fixed, so that the marks move with the settings.
+const PHI_MAX: f64 = 17.0;
+/// The position of a timeout on its gauge.
+const TIMEOUT_SHARE: f64 = 0.8;
+/// The distance that a heartbeat slides in one period, in a row and in a column.
+const PERIOD: (f64, f64) = (56.0, 34.0);
+/// The thickness of a gauge, which is also the length of an empty one.
+const GAUGE: f64 = 12.0;
+
+/// A threshold on the gauges.
+struct Mark {
+    name: &'static str,
+    value: String,
+    share: f64,
+    color: Color,
+}
+
+/// Formats a threshold without a trailing zero.
+pub(super) fn threshold(level: f64) -> String {
+    digits(level).trim_end_matches(".0").to_string()
+}
+
+/// Returns the text beside a gauge.
+pub(super) fn reading(detector: &FailureDetector, view: &View<'_>) -> String {
+    match view.watch.level {
+        _ if detector.model.is_graded() && view.suspicion >= 99.9 => "φ > 99".to_string(),
+        // The absolute value turns a negative zero into zero.
+        _ if detector.model.is_graded() => format!("φ {}", digits(view.suspicion.abs())),
+        Level::Suspected => "dead".to_string(),
+        Level::Trusted | Level::Alerted => "alive".to_string(),
+    }
+}
+
+fn share(detector: &FailureDetector, suspicion: f64) -> f64 {
+    let scale = if detector.model.is_graded() { 1.0 / PHI_MAX } else { TIMEOUT_SHARE };
+    (suspicion * scale).clamp(0.0, 1.0)
+}
+
+/// Returns the thresholds, highest first.
+fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
+    let detector = fleet.detector;
+    let (name, value) = match detector.model {
+        Model::Timeout => ("timeout", detector.timeout.to_string()),
+        Model::Adaptive => ("timeout", "(learned)".to_string()),
+        _ => (fleet.action(), threshold(detector.threshold())),
+    };
+    let upper =
+        Mark { name, value, share: share(detector, detector.threshold()), color: Color::Bad };
+    let alert = detector.alert_threshold().map(|level| Mark {
+        name: "alert",
+        value: threshold(level),
+        share: share(detector, level),
+        color: Color::Warn,
+    });
+    [upper].into_iter().chain(alert).collect()
+}
+
+/// Returns the band that links a service to its row in the monitor while there is an alarm.
+pub(super) fn spot(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
+    let (color, layout) = (row.alarm()?, &fleet.layout);
+    let service = layout.service(row.id);
+    let band = if layout.is_narrow() {
+        service.part(0.0, 0.0, service.width, layout.monitor.y + 16.0 - service.y)
+    } else {
+        let (y, width) = (service.center().y, layout.monitor.x + 24.0 - service.x);
+        Rect::new(service.x - 6.0, y - layout.pitch / 2.0, width, layout.pitch)
+    };
+    let item = Item::new(row.key("spot"), band).shape(Shape::rect(band, 12.0).solid(color));
+    Some(Item { opacity: 0.15, ..item.backdrop() })
+}
+
+pub(super) fn monitor(fleet: &Fleet<'_>) -> Item {
+    let item = if fleet.layout.is_narrow() { with_columns(fleet) } else { with_rows(fleet) };
+    item.node(MONITOR)
+}
+
+/// Returns how far a heartbeat of this age has slid, in periods.
+fn periods(fleet: &Fleet<'_>, age: Span) -> f64 {
+    age.0 as f64 / fleet.detector.heartbeat.0 as f64
+}
+
+/// Returns the heartbeats that are at most `most` periods old, on a line from `now` on.
+fn hearts(fleet: &Fleet<'_>, view: &View<'_>, now: Point, step: Point, most: f64) -> Vec<Item> {
+    let scale = (fleet.layout.pitch / 24.0).min(1.0);
+    let aged = view.hearts.iter().map(|(index, age)| (index, periods(fleet, *age)));
+    let heart = |(index, age): (&usize, f64)| {
+        let at = now.offset(step.x * age, step.y * age);
+        let shape = Sign::Heart.shape(at, Color::Request, scale);
+        Item::new(format!("heart-{index}"), Rect::around(at, 16.0, 16.0)).shape(shape).backdrop()
+    };
+    aged.filter(|(_, age)| *age <= most).map(heart).collect()
+}
+
+/// Returns the tinted background of a row or column with an alarm.
+fn band(frame: Rect, color: Color) -> Item {
+    let band = Item::new("band", frame).shape(Shape::rect(frame, 8.0).solid(color));
+    Item { opacity: 0.15, ..band.backdrop() }
+}
+
+fn gauge(frame: Rect, filled: Rect, view: &View<'_>) -> Item {
+    let bar = Shape::rect(filled, GAUGE / 2.0).solid(view.alarm().unwrap_or(Color::Answer));
+    Item::new("gauge", frame).shapes([Shape::rect(frame, GAUGE / 2.0).solid(Color::WALL), bar])
+}
+
+fn reading_at(fleet: &Fleet<'_>, view: &View<'_>, at: Point, anchor: Anchor) -> Item {
+    let words = reading(fleet.detector, view);
+    let text = match view.alarm() {
+        Some(color) => label(at, words, color),
+        None => caption(at, words),
+    };
+    Item::of_text("reading", text.anchor(anchor))
+}
+
+fn with_rows(fleet: &Fleet<'_>) -> Item {
+    let Fleet { layout, detector, .. } = fleet;
+    let frame = layout.monitor;
+    let shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
+    let (now_x, lane) = (frame.x + 18.0, PERIOD.0 * f64::from(shown));
+    let gauge_x = now_x + lane + 28.0;
+    let gauge_width = frame.right() - 58.0 - gauge_x;
+    let along = |share: f64| GAUGE + share * (gauge_width - GAUGE);
+    let mut item =
+        things::server("monitor", frame, "Monitor", Color::Ink, monitor_status(fleet.shot));
+    for row in &fleet.rows {
+        let Some(view) = &row.view else { continue };
+        let now = Point::new(now_x, layout.service(row.id).center().y);
+        let bounds = Rect::around(Point::new(frame.center().x, now.y), frame.width, layout.pitch);
+        let line = Shape::line(&[now.offset(-8.0, 0.0), now.offset(lane + 8.0, 0.0)]);
+        let track = Rect::new(gauge_x, now.y - GAUGE / 2.0, gauge_width, GAUGE);
+        let filled = Rect { width: along(share(detector, view.suspicion)), ..track };
+        let end = Point::new(frame.right() - 8.0, now.y);
+        let row = Item::new(row.key("row"), bounds)
+            .shape(line.stroke(Color::WALL, 2.0))
+            .children(view.alarm().map(|color| band(bounds.grown(-1.0), color)))
+            .children(silence(fleet, view, now, lane))
+            .children(hearts(fleet, view, now, Point::new(PERIOD.0, 0.0), f64::from(shown) + 0.15))
+            .child(gauge(track, filled, view))
+            .child(reading_at(fleet, view, end, Anchor::End));
+        item = item.child(row.backdrop());
+    }
+    let axis_y = layout.gateway.y + 11.0 + frame.y / 2.0;
+    for age in 0..=shown {
+        let time = detector.heartbeat.times(age.into()).to_string();
+        let words = match age {
+            0 => "now".to_string(),
+            _ if age == shown && time.chars().count() <= 3 => format!("{time} ago"),
+            _ => time,
+        };
+        let at = Point::new(now_x + PERIOD.0 * f64::from(age), axis_y);
+        item = item.shape(caption(at, words).anchor(Anchor::Middle));
+    }
+    let mut right = frame.right() - 8.0;
+    for mark in marks(fleet) {
+        let (x, words) = (gauge_x + along(mark.share), format!("{} {}", mark.name, mark.value));
+        let width = text::width(&words, MIN_SIZE);
+        let (top, height) = (Point::new(x, axis_y), frame.bottom() - 5.0 - axis_y);
+        let line = Shape::path(top, format!("M0 0v{}", height as u32)).stroke(mark.color, 1.3);
+        let lean = if mark.color == Color::Bad { width - 14.0 } else { 14.0 };
+        right = right.min(x + lean);
+        let title = label(Point::new(right, axis_y - 17.0), words, mark.color).anchor(Anchor::End);
+        right -= width + 8.0;
+        let pointer = Shape::path(top, "M-6-6h12L0 3z").solid(mark.color);
+        let mark = Item::new(mark.name, frame).shapes([line.dash(Dash::Dashed), pointer, title]);
+        item = item.child(mark.backdrop());
+    }
+    item
+}
+
+/// Returns the box in front of the newest heartbeat, once the silence has raised an alarm.
+fn silence(fleet: &Fleet<'_>, view: &View<'_>, now: Point, lane: f64) -> Option<Item> {
+    let color = view.alarm()?;
+    let width = (periods(fleet, view.silence) * PERIOD.0 - 3.0).clamp(4.0, lane + 16.0);
+    let height = (fleet.layout.pitch - 2.0).min(22.0);
+    let frame = Rect::new(now.x - 8.0, now.y - height / 2.0, width, height);
+    let length = (width >= 50.0).then(|| label(frame.center(), seconds(view.silence), color));
+    Some(Item::new("silence", frame).shape(Shape::rect(frame, 5.0).tinted(color)).shapes(length))
+}
+
+fn with_columns(fleet: &Fleet<'_>) -> Item {
+    const LENGTH: f64 = 78.0;
+    let frame = fleet.layout.monitor;
+    let outage = things::outage(monitor_status(fleet.shot));
+    let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
+    let side = |y: f64| frame.at(frame.width - 37.0, y);
+    let along = |share: f64| GAUGE + share * (LENGTH - GAUGE);
+    let mut item = Item::new("monitor", frame)
+        .shape(Shape::rect(frame, 12.0).tinted(ink).dash(dash))
+        .shape(label(side(13.0), "Monitor", ink))
+        .children(outage.map(|(word, ..)| Item::of_text(word, label(side(28.0), word, ink))));
+    let marks = marks(fleet);
+    for (mark, y) in marks.iter().zip([46.0, 80.0]) {
+        let lines =
+            [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];
+        item = item.child(Item::new(mark.name, frame).shapes(lines).backdrop());
+    }
+    for row in &fleet.rows {
+        let Some(view) = &row.view else { continue };
+        let x = fleet.layout.service(row.id).center().x;
+        let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
+        let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE, LENGTH));
+        let level = along(share(fleet.detector, view.suspicion));
+        let tick = |mark: &Mark| {
+            let at = track.at(-4.0, LENGTH - along(mark.share));
+            Shape::path(at, "M0 0h20").stroke(mark.color, 2.0)
+        };
+        let silence = view.alarm().map(|color| {
+            let length = (periods(fleet, view.silence) * PERIOD.1 - 3.0).clamp(4.0, LENGTH);
+            let frame = Rect::new(now.x - 8.0, track.y, 16.0, length);
+            Item::new("silence", frame).shape(Shape::rect(frame, 4.0).tinted(color))
+        });
+        let column = Item::new(row.key("row"), bounds)
+            .shape(Shape::path(now, "M0-6v78").stroke(Color::WALL, 2.0))
+            .children(view.alarm().map(|color| band(bounds.grown(-2.0), color)))
+            .children(silence)
+            .children(hearts(fleet, view, now, Point::new(0.0, PERIOD.1), 2.05))
+            .child(
+                gauge(track, track.part(0.0, LENGTH - level, GAUGE, level), view)
+                    .shapes(marks.iter().map(tick)),
+            )
+            .child(reading_at(fleet, view, bounds.at(33.0, 97.0), Anchor::Middle));
+        item = item.child(column.backdrop());
+    }
+    item
+}

@@ -1,0 +1,121 @@
+//! The facts that a scene shows of one service: what is true, and what the monitor knows.
+
+use super::{Outage, Take};
+use crate::draw::{Color, Sign, things};
+use crate::patterns::failure_detector::FailureDetector;
+use crate::patterns::failure_detector::message::{
+    FIRST, Learning, Level, MONITOR, Note, Site, Weather,
+};
+use crate::patterns::failure_detector::service::Process;
+use crate::patterns::failure_detector::watch::Watch;
+use crate::sim::{NodeId, Span, Status};
+
+/// Number of heartbeats that are shown for each service.
+const HEARTS: usize = 5;
+
+pub(super) struct Row<'s> {
+    pub(super) id: NodeId,
+    pub(super) outage: Option<Outage>,
+    pub(super) weather: Weather,
+    /// The destination of its clients' requests.
+    pub(super) site: Site,
+    /// How long its clients have been without answers, if they are now.
+    pub(super) waiting: Option<Span>,
+    /// The total of their earlier waits.
+    pub(super) waited: Span,
+    /// The monitor's view, unless the monitor is down.
+    pub(super) view: Option<View<'s>>,
+}
+
+/// The monitor's view of one service.
+pub(super) struct View<'s> {
+    pub(super) watch: &'s Watch,
+    pub(super) silence: Span,
+    /// φ, or the share of the timeout that has passed.
+    pub(super) suspicion: f64,
+    /// The latest heartbeats, newest first: the index of each one's note, and its age.
+    pub(super) hearts: Vec<(usize, Span)>,
+}
+
+/// Returns the monitor's status, in which a garbage collection counts as a pause.
+pub(super) fn monitor_status(shot: &Take<'_>) -> Status {
+    let collects = shot.world.node(MONITOR).monitor().is_some_and(|it| it.inbox.is_some());
+    match shot.status(MONITOR) {
+        Status::Up if collects => Status::Paused,
+        status => status,
+    }
+}
+
+impl<'s> Row<'s> {
+    pub(super) fn new(detector: &FailureDetector, shot: &Take<'s>, id: NodeId) -> Option<Row<'s>> {
+        let service = shot.world.node(id).service()?;
+        let account = shot.world.history().accounts.get(&id);
+        let of_process = match service.process {
+            Process::Running => None,
+            Process::Starting => Some(("starting", Color::Warn, Sign::Wait)),
+            Process::Collecting => things::outage(Status::Paused),
+            Process::Stopped => things::outage(Status::Down),
+        };
+        Some(Row {
+            id,
+            outage: things::outage(shot.status(id)).or(of_process),
+            weather: service.weather,
+            site: account.map_or(Site::Own, |it| it.site),
+            waiting: account.and_then(|it| it.down).map(|since| shot.now().since(since)),
+            waited: account.map_or(Span(0), |it| it.downtime),
+            view: View::new(detector, shot, id),
+        })
+    }
+
+    /// Returns the key of an item that exists once for each service.
+    pub(super) fn key(&self, kind: &str) -> String {
+        format!("{kind}-{}", self.id.0 + 1 - FIRST)
+    }
+
+    pub(super) fn color(&self) -> Color {
+        Color::Id((self.id.0 - FIRST) % 5)
+    }
+
+    /// Returns the color of the monitor's alarm about it, if there is one.
+    pub(super) fn alarm(&self) -> Option<Color> {
+        self.view.as_ref()?.alarm()
+    }
+}
+
+impl<'s> View<'s> {
+    fn new(detector: &FailureDetector, shot: &Take<'s>, id: NodeId) -> Option<View<'s>> {
+        let slot = shot.world.slot(MONITOR);
+        let monitor = slot.node.monitor()?;
+        let now = match monitor_status(shot) {
+            Status::Up => slot.clock.local(shot.now()),
+            Status::Paused => monitor.seen,
+            Status::Down => return None,
+        };
+        let watch = monitor.watches.get(&id)?;
+        let silence = watch.silence(now).unwrap_or(Span(0));
+        let (mut hearts, mut age) = (Vec::new(), silence);
+        // Older notes are about heartbeats that have slid out of sight.
+        let recent = 8 * HEARTS * usize::from(detector.services);
+        for (index, (.., note)) in shot.notes().iter().enumerate().rev().take(recent) {
+            if let Note::Heard { service, gap, learning, .. } = note
+                && *service == id
+                && watch.is_heard()
+            {
+                hearts.push((index, age));
+                age = Span(age.0.saturating_add(gap.0));
+                if *learning == Learning::Invents || hearts.len() == HEARTS {
+                    break;
+                }
+            }
+        }
+        Some(View { watch, silence, suspicion: detector.suspicion(watch, now), hearts })
+    }
+
+    pub(super) fn alarm(&self) -> Option<Color> {
+        match self.watch.level {
+            Level::Trusted => None,
+            Level::Alerted => Some(Color::Warn),
+            Level::Suspected => Some(Color::Bad),
+        }
+    }
+}

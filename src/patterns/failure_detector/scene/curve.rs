@@ -17,6 +17,8 @@ const DOTS: usize = 24;
 /// From this φ on, the tail is too thin to see without the lens.
 const LENS_PHI: f64 = 2.0;
 const LENS_RADIUS: f64 = 25.0;
+/// A higher curve would be a spike.
+const PEAK_MAX: f64 = 150.0;
 
 /// The curve of one service within a box, whose bottom edge is the axis.
 struct Plot {
@@ -44,7 +46,7 @@ impl Plot {
         self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
     }
 
-    /// Returns the height of the curve at a gap of `us`, as a share of the box.
+    /// Returns the height of the curve at a gap of `us`, as a share of the highest peak.
     fn height(&self, us: f64) -> f64 {
         let y = (us - self.fit.mean_us) / self.fit.sigma_us;
         let peak = (0.06 * self.end / self.fit.sigma_us).clamp(0.3, 1.0);
@@ -62,7 +64,8 @@ impl Plot {
         let to = (mean_us + reach).min(self.end);
         let from = from.max(mean_us - reach).min(to);
         let gap = |step: u32| from + (to - from) * f64::from(step) / f64::from(SEGMENTS);
-        let top = |us: f64| self.on_axis(us).offset(0.0, -self.frame.height * self.height(us));
+        let full = self.frame.height.min(PEAK_MAX);
+        let top = |us: f64| self.on_axis(us).offset(0.0, -full * self.height(us));
         let mut points = vec![self.on_axis(from)];
         points.extend((0..=SEGMENTS).map(gap).map(top));
         points.push(self.on_axis(to));

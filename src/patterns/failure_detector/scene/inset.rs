@@ -27,7 +27,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
         Some(view) => match expected_silence(fleet, row, view) {
             Some(back) => {
-                title = "Silence before failover".to_string();
+                title = "Time to failover".to_string();
                 let words = format!("Would be heard after {}", seconds(back));
                 let long = format!("{service} would be heard after {}", seconds(back));
                 (Some(thresholds(fleet, view, back, plot)), (vec![long, words], Color::Request))

@@ -152,7 +152,7 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
             .child(reading_at(fleet, view, end, Anchor::End));
         item = item.child(row.backdrop());
     }
-    let axis_y = layout.gateway.y + 11.0 + frame.y / 2.0;
+    let axis_y = frame.y + if layout.room == Room::Wide { 63.0 } else { 59.0 };
     for age in 0..=shown {
         let time = detector.heartbeat.times(age.into()).to_string();
         let words = match age {
@@ -171,7 +171,7 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
         let line = Shape::path(top, format!("M0 0v{}", height as u32)).stroke(mark.color, 1.3);
         let lean = if mark.color == Color::Bad { width - 14.0 } else { 14.0 };
         right = right.min(x + lean);
-        let title = label(Point::new(right, axis_y - 17.0), words, mark.color).anchor(Anchor::End);
+        let title = label(Point::new(right, axis_y - 16.0), words, mark.color).anchor(Anchor::End);
         right -= width + 8.0;
         let pointer = Shape::path(top, "M-6-6h12L0 3z").solid(mark.color);
         let mark = Item::new(mark.name, frame).shapes([line.dash(Dash::Dashed), pointer, title]);

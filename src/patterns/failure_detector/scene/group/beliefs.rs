@@ -58,7 +58,9 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     let has_left = group.listeners().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|standing| standing.state == State::Left)
     });
-    let lanes = LANES.into_iter().zip(sorted(group, subject));
+    let sorted = sorted(group, subject);
+    let is_undecided = sorted[2].is_empty();
+    let lanes = LANES.into_iter().zip(sorted);
     let mut discs = Vec::new();
     for (index, ((word, color, sign), ids)) in (0_u8..).zip(lanes) {
         let shift = f64::from(index);
@@ -82,7 +84,7 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
             discs.push(item.shapes([disc.stroke(Color::Ink, 1.0), number]));
         }
     }
-    let countdown = time_to_refute(group, subject).map(|left| {
+    let countdown = time_to_refute(group, subject).filter(|_| is_undecided).map(|left| {
         let at = frame.at(frame.width - 10.0, if is_narrow { 11.0 } else { frame.height - 12.0 });
         let words = label(at, format!("{} left to refute", seconds(left)), Color::Warn);
         Item::of_text("countdown", words.anchor(Anchor::End))

@@ -2,6 +2,7 @@
 //! and an inset that shows what the members think of one of them.
 
 mod beliefs;
+mod connections;
 mod probe;
 mod ring;
 
@@ -22,11 +23,11 @@ use crate::sim::{NodeId, Status};
 use probe::Probe;
 use ring::Ring;
 
-/// More cut connections than this are drawn as one shape, without crosses.
-const CUTS_MAX: usize = 16;
-
 /// The words, color and sign of a chip.
 type Chip<'w> = (&'w str, Color, Option<Sign>);
+
+/// The same for a decision of a member.
+type Decision = (String, Color, Sign);
 
 /// A moment of the run, with its layout.
 struct Group<'s> {
@@ -38,15 +39,21 @@ struct Group<'s> {
 pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
     let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
     let subject = group.subject();
-    let probe = Probe::open(&group, subject);
+    let decided = group.decided();
+    // The probe of another member would distract from a decision.
+    let probe = Probe::open(&group, subject)
+        .filter(|probe| decided.as_ref().is_none_or(|(id, _)| *id == probe.prober));
     let mut scene = Scene::new(room);
     for (id, member) in group.members() {
         let is_prober = probe.as_ref().is_some_and(|probe| probe.prober == id);
         scene.add(group.member(id, member, if is_prober { Color::Request } else { Color::Ink }));
     }
     scene.add(beliefs::inset(&group, subject).part_of(subject));
-    group.add_cuts(&mut scene);
-    group.add_decision(&mut scene);
+    scene.add(connections::recent(&group));
+    connections::add_cuts(&group, &mut scene);
+    if let Some((id, decision)) = decided {
+        group.add_decision(id, decision, &mut scene);
+    }
     let mut busy = Vec::new();
     for (flight, sent) in shot.flights() {
         let message::Message::Swim(message) = sent.message else { continue };
@@ -100,7 +107,7 @@ fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign)
 }
 
 /// Returns what a member has decided by itself, in words.
-fn decision(note: &Note) -> Option<(String, Color, Sign)> {
+fn decision(note: &Note) -> Option<Decision> {
     let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
     Some(match note {
         Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. } => {
@@ -179,35 +186,15 @@ impl<'s> Group<'s> {
             .node(id)
     }
 
-    fn add_cuts(&self, scene: &mut Scene) {
-        let members = self.detector.swim.members;
-        let pairs =
-            (0..members).flat_map(|a| (a + 1..members).map(move |b| (NodeId(a), NodeId(b))));
-        let cuts: Vec<_> = pairs.filter(|(a, b)| self.shot.is_cut(*a, *b)).collect();
-        if cuts.len() <= CUTS_MAX {
-            for (a, b) in cuts {
-                scene.add_cut(&format!("{}-{}", a.0, b.0), &self.ring.track(a, b));
-            }
-            return;
-        }
-        let mut path = String::new();
-        for (a, b) in &cuts {
-            for (command, at) in [('M', self.ring.place(*a)), ('L', self.ring.place(*b))] {
-                path.push_str(&format!("{command}{} {}", at.x as i64, at.y as i64));
-            }
-        }
-        let lines = Shape::path(Point::default(), path).stroke(Color::Bad, 1.0).dash(Dash::Dashed);
-        let lines = Item::new("cuts", scene.room.area()).shape(lines).backdrop();
-        scene.add(Item { opacity: 0.4, ..lines });
-        let words = format!("{} connections cut", cuts.len());
-        add_chip(scene, "cut-count", &[self.ring.center], (&words, Color::Bad, Some(Sign::Cross)));
-    }
-
-    /// Adds a chip beside the member that has just decided something.
-    fn add_decision(&self, scene: &mut Scene) {
+    /// Returns the member that has just decided something, and its decision.
+    fn decided(&self) -> Option<(NodeId, Decision)> {
         let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
         let decided = latest.filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?)?)));
-        let Some((id, (words, color, sign))) = decided.last() else { return };
+        decided.last()
+    }
+
+    /// Adds a chip beside a member.
+    fn add_decision(&self, id: NodeId, (words, color, sign): Decision, scene: &mut Scene) {
         let is_narrow = self.ring.room == Room::Narrow;
         let words = if is_narrow { words.replace("Member ", "") } else { words };
         let (at, center) = (self.ring.place(id), self.ring.center);

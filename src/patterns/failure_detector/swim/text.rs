@@ -573,7 +573,8 @@ impl fmt::Display for Note {
             Note::Founds => f.write_str("No member lets it in, so it starts a group of its own."),
             Note::Asleep { late } => write!(
                 f,
-                "Its own timer is {late} late, so it was paused itself and suspects no other member."
+                "Its own timer is {late} late, so it was paused itself and suspects no other \
+                 member."
             ),
             Note::Overlooks { late } => {
                 write!(f, "Its own timer is {late} late, but it blames the others.")

@@ -494,10 +494,11 @@ fn standing(is: Standing) -> String {
         State::Dead => "dead",
         State::Left => "gone",
     };
-    if is.incarnation == Incarnation::FIRST {
-        return state.to_string();
+    match is.incarnation {
+        Incarnation::FIRST => state.to_string(),
+        Incarnation { life, number: 0 } => format!("{state} (instance {life})"),
+        incarnation => format!("{state} (incarnation {incarnation})"),
     }
-    format!("{state} (incarnation {})", is.incarnation)
 }
 
 /// `PING`, `PING +M8 suspect(0)`, `PING +M8 suspect(0) +2`.

@@ -164,7 +164,7 @@ fn parts_are_short_and_their_words_and_runs_exist() {
         for chapter in storyboard.chapters {
             let trace = lesson.run(&chapter.link(lesson.about().name));
             assert_eq!(trace.complaints, []);
-            assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == 0);
+            assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == trace.opening);
             assert!(chapter.parts.is_sorted_by_key(|part| part.event));
             assert!(chapter.parts.last().is_some_and(|part| part.quiz.is_none()));
             for part in chapter.parts {
@@ -210,7 +210,7 @@ fn next_tells_every_part_once_and_leads_through_the_chapters_to_the_closing_page
             match storyboard.chapters.get(index + 1) {
                 Some(next) => {
                     assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));
-                    assert!(after.previous.is_none() && after.until() == Some(0));
+                    assert!(after.previous.is_none() && after.until() == Some(next.parts[0].event));
                 }
                 None => assert!(after.is_closed()),
             }

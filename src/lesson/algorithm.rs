@@ -223,16 +223,6 @@ impl Algorithm {
         self
     }
 
-    /// Changes the words of `line`. Leading spaces indent it further.
-    ///
-    /// # Panics
-    /// If the line is not listed.
-    pub(crate) fn reword(&mut self, line: impl Into<Lines>, words: &str) {
-        let line = find(&mut self.rows, line.into());
-        line.depth += depth(words);
-        line.parts = parts(words.trim_start());
-    }
-
     /// Returns all lines from top to bottom, including those without an id.
     pub fn all_lines(&self) -> impl Iterator<Item = &Line> {
         self.rows.iter().filter_map(|row| match row {

@@ -352,8 +352,8 @@ pub trait Lesson: Protocol {
         None
     }
     /// Draws the picture on the pattern's card on the home page, within
-    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the picture
-    /// shows the harm that this chapter ends with.
+    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the
+    /// picture shows the harm that this chapter ends with.
     fn poster(&self, _shot: &Shot<'_, Self>) -> Vec<Item> {
         Vec::new()
     }

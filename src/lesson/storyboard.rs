@@ -60,7 +60,7 @@ pub struct Chapter {
     /// Whether the event line and the labels of the diagram are hidden, because they would show a
     /// mechanism that is not introduced yet.
     pub hides_mechanism: bool,
-    /// Its parts, in order. The first one is at event 0.
+    /// Its parts, in order. The first one is at the event at which the link opens.
     pub parts: &'static [Part],
 }
 

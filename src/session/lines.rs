@@ -166,7 +166,10 @@ mod tests {
 
     #[test]
     fn a_numbered_listing_names_the_node_that_runs() {
-        let all = running("version-vector");
-        assert_eq!(all[0][0], "Node A runs this");
+        let link = Link::parse("quorum?at=2");
+        let mut session = Session::open(&catalog(), link).expect("a known pattern");
+        let trace = std::rc::Rc::get_mut(&mut session.trace).expect("the only owner");
+        trace.algorithm.rows.retain(|row| !matches!(row, super::Row::Line(it) if !it.is_named()));
+        assert_eq!(session.running_heading().as_deref(), Some("Clinic A runs this"));
     }
 }

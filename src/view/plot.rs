@@ -260,9 +260,12 @@ pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
 
 fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> &'t str {
     let actor = &trace.cast[node.index()];
-    match options.width < NARROW || lane_gap(options) < 14.0 {
-        true => &actor.code,
-        false => &actor.name,
+    // "S2" still reads as "Service 2", but a lone letter does not name a role.
+    let is_numbered = actor.name.contains(' ');
+    if lane_gap(options) < 14.0 || (options.width < NARROW && is_numbered) {
+        &actor.code
+    } else {
+        &actor.name
     }
 }
 

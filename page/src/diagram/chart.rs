@@ -7,6 +7,7 @@ use crate::panels::field::Editor;
 use crate::stage;
 use crate::widgets::gesture::{Wishes, within};
 use crate::widgets::svg::{Drawing, number, picture};
+use patternscope::draw::{Room, Subject};
 use patternscope::lesson::chart::{Chart, Level, Line};
 use patternscope::lesson::{Trace, sort_by_key};
 use patternscope::session::{Action, Session};
@@ -223,7 +224,7 @@ pub fn Beside(props: &BesideProps) -> Html {
     let chart = &trace.charts[*number];
     let rise = Rise::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
     let values = trace.values_at(*number, cursor);
-    let chosen = chosen(&panel.session, chart).or_else(|| named(&panel.session, chart));
+    let chosen = chosen(&panel.session, chart).or_else(|| in_inset(&panel.session, chart));
     let chosen = chosen.or(highest(chart, &values)).unwrap_or(0);
     let values = values.into_iter().map(|value| rise.reading(value));
     let lines = chart.lines.iter().zip(values).enumerate();
@@ -278,11 +279,12 @@ fn chosen(session: &Session, of: &Chart) -> Option<usize> {
     chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
 }
 
-/// Returns the line that the story's text names first.
-fn named(session: &Session, chart: &Chart) -> Option<usize> {
-    let text = &session.beat_now().filter(|_| session.follows())?.text;
-    let place = |(line, it): (usize, &Line)| Some((text.find(it.name.as_str())?, line));
-    chart.lines.iter().enumerate().filter_map(place).min().map(|(_, line)| line)
+/// Returns the line of the node that the scene's inset is about.
+fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
+    match session.scene(Room::Wide)?.item("inset")?.subject? {
+        Subject::PartOf(node) => chart::chosen(chart, Some(Target::Node(node))),
+        Subject::Node(_) | Subject::Message(_) => None,
+    }
 }
 
 /// Of the lines that have reached a level the highest: what there is to look at, when nobody has

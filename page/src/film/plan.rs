@@ -123,7 +123,7 @@ pub fn part(session: &Session) -> (u32, u32) {
 pub fn whole(session: &Session) -> (u32, u32) {
     let chapter = session.part().and(session.chapter());
     if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
-        return (0, last.event);
+        return (session.trace.opening, last.event);
     }
     (session.trace.opening, session.trace.last())
 }

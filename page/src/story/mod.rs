@@ -274,9 +274,10 @@ fn fold(list: &NodeRef) -> bool {
 
 /// Back, and on: always in the same place.
 pub fn steps(panel: &Panel) -> Html {
+    let is_first = panel.session.cursor <= panel.session.trace.opening;
     html! {
         <div class="steps">
-            <button class="button" data-test="beat-back" disabled={panel.session.cursor == 0}
+            <button class="button" data-test="beat-back" disabled={is_first}
                 onclick={panel.on(Action::Beat(-1))}>{ "Back" }</button>
             { onward(panel, "beat-next") }
         </div>

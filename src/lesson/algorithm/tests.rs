@@ -117,16 +117,6 @@ fn variants_change_a_line_its_block_or_its_handler() {
 }
 
 #[test]
-fn a_numbered_line_is_reworded_by_its_id() {
-    let text = "Node\n 1  ● a\n 2      b\n 3    c\n 4    d";
-    let mut algorithm = Algorithm::read::<Id>(text, &RULES, Lines::NONE, Lines::NONE);
-    algorithm.reword(Id::Send, "after {delay}: send it");
-    algorithm.reword(Id::Start, "  deeper");
-    assert_eq!(texts(&algorithm), ["a", " [after] $delay: [send] it", " deeper", "d"]);
-    assert!(!algorithm.is_pseudocode());
-}
-
-#[test]
 #[should_panic(expected = "no line has the id chek")]
 fn an_unknown_id_is_rejected() {
     code(Lines::NONE).append("  x = 1  # +chek");
@@ -141,7 +131,7 @@ fn a_variant_of_a_line_that_is_not_listed_is_rejected() {
 #[test]
 #[should_panic(expected = "a line that is listed")]
 fn rewording_a_line_that_is_not_listed_is_rejected() {
-    code(Lines::NONE).finish(Lines::NONE).reword(Id::Unlisted, "x");
+    code(Lines::NONE).reword(Id::Unlisted, "x");
 }
 
 #[test]

@@ -116,7 +116,7 @@ fn item(from: &Item, to: &Item, share: f64) -> Item {
     }
 }
 
-/// Interpolates position, size, angles and numbers. Colors switch halfway; the page blends them in CSS.
+/// Interpolates position, size, angles and numbers. Colors switch halfway, and CSS blends them.
 fn shape(from: &Shape, to: &Shape, share: f64) -> Shape {
     let mut shape = if share < 0.5 { from } else { to }.clone();
     match (&from.geometry, &to.geometry, &mut shape.geometry) {

@@ -7,13 +7,11 @@ fn they_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
     page.click_text("Experiments");
     page.wait_count("[data-test=topic]", 9);
-    let below = page.exec(
-        "const topics = [...document.querySelectorAll('[data-test=topic]')];
-         let next = topics.find((topic) => topic.textContent === 'Membership changes');
-         while (next.tagName !== 'UL') next = next.nextElementSibling;
-         return next.textContent",
+    page.exec(
+        "[...document.querySelectorAll('[data-test=topic]')]
+            .find((topic) => topic.textContent === 'Membership changes').click()",
     );
-    let below = below.as_str().expect("the list under the heading");
+    let below = page.text(".topic[open] ul");
     assert!(below.starts_with("A new member is added") && !below.contains("lease"), "{below}");
     page.click_text("Broken rule: a removed node skips the PreVote");
     page.wait_text("[data-test=watch]", "Node C is removed");

@@ -87,7 +87,9 @@ fn a_line_across_the_stage_splits_the_network() {
 
 #[test]
 fn a_line_across_a_ring_of_cards_cuts_its_connections() {
-    let page = open("#/version-vector?at=2");
+    // Seven warehouses have no scene on a narrow stage.
+    let page = Page::open_sized("#/version-vector?warehouses=7&at=2", 560, 900);
+    page.wait_for("[data-test=stage] .drawing .node");
     let (x, y, width, height) = page.rect("[data-test=stage]");
     let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));
     page.drag_from_to(line.0, line.1);

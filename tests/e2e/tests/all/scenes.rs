@@ -6,13 +6,13 @@ use serde_json::json;
 /// Each pattern with an event of its second chapter at which a question is asked.
 const QUESTIONS: [(&str, u32); 8] = [
     ("vector-clock", 3),
-    ("version-vector", 0),
-    ("failure-detector", 0),
+    ("version-vector", 4),
+    ("failure-detector", 36),
     ("lease", 27),
     ("quorum", 12),
-    ("state-machine-replication", 0),
+    ("state-machine-replication", 106),
     ("two-phase-commit", 7),
-    ("federated-query", 0),
+    ("federated-query", 20),
 ];
 
 /// Returns the height of the scene's smallest text, in CSS pixels.

@@ -111,10 +111,6 @@ fn what_a_price_costs_who_trades_too_late() {
         "#/lease?skew=-40%25&latency=constant&skip=all&\
          do=1s.cut.A-L~5.15s.update.B.97~5.35s.read.T1.A&at=999",
     );
-    let lines = "[...document.querySelectorAll('[data-test=stage] .node-line')]
-        .map((it) => it.textContent).join('|')";
-    page.wait_until("the loss", &format!("({lines}).includes('stale: off by $300')"));
-    let prices = "[...document.querySelectorAll('[data-test=stage] .node-number')]
-        .map((it) => it.textContent)";
-    page.wait_until("who shows what", &format!("({prices}).includes('$97')"));
+    page.wait_text(".scene [data-key=harm-1]", "$300");
+    page.wait_text(".scene .node[data-target=n1]", "$97");
 }

@@ -1,5 +1,6 @@
 //! The three chapters: two prices for one stock, a lease, and a pause that outlasts the lease.
 
+use super::scene::cue;
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -23,6 +24,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
         Word::new("margin", Color::Warn),
         Word::new("Renew", Color::Request),
         Word::new("fencing token", Color::Warn),
+        Word::new("token", Color::Warn),
         Word::new("token 34", Color::Warn),
         Word::new("pauses", Color::Warn),
         Word::new("rejects", Color::Bad),
@@ -94,16 +96,18 @@ const PATTERN: Chapter = Chapter {
             "lock-with-limit",
             0,
             "A lock with a time limit",
-            "Now a node needs a lease, a lock with a time limit, to set the price or trust its own \
-             copy. [[Node A]] asks the [[coordinator]] for it.",
+            "A lease is a lock with a time limit. Only the node that holds it may set the price \
+             or use its own copy. [[Node A]] asks the [[coordinator]] for the lease.",
         )
-        .about(&["coordinator"]),
+        .about(&["coordinator"])
+        .cued(&[cue::DEFINITION]),
         Part::new(
             "gets-key",
             2,
             "One node gets the key",
-            "The [[coordinator]] grants [[Node A]] the lease, drawn as a key with the number 33. \
-             Both start a countdown, each on its own clock.",
+            "The [[coordinator]] grants [[Node A]] the lease, drawn as a key. Each new lease gets \
+             a higher number, called its [[token]]. With token 33, [[Node A]] now loads the price \
+             from the [[store]].",
         )
         .about(NODE_A)
         .detailed(
@@ -115,11 +119,12 @@ const PATTERN: Chapter = Chapter {
             "stops-first",
             7,
             "The holder stops first",
-            "The [[coordinator]] denies [[Node B]] and reserves the lease for 5\u{a0}s. [[Node A]] \
-             uses it for only 3.3\u{a0}s. The [[margin]] covers clocks that run at different \
-             speeds.",
+            "The [[coordinator]] reserves the lease for [[Node A]] and counts 5\u{a0}s, so \
+             [[Node B]] is denied. [[Node A]] counts only 3.3\u{a0}s. With this [[margin]], it \
+             stops first even if its clock runs a little slow.",
         )
         .about(&["inset"])
+        .cued(&[cue::MARGIN])
         .detailed(
             "The margin is enough while the coordinator's clock runs at most 5 / 3.3 = 1.5 times \
              as fast as the holder's. A holder whose clock runs at 60% stops too late, and then \
@@ -130,8 +135,9 @@ const PATTERN: Chapter = Chapter {
             "holder-writes",
             10,
             "The holder sets the price",
-            "[[Node A]] writes $95 to the [[store]]. The write carries the number of the lease, \
-             33, which is called a [[fencing token]].",
+            "[[Node A]] writes $95 with token 33. The [[store]] remembers the highest token it \
+             has seen, to keep out writes from earlier holders. A token used this way is called a \
+             [[fencing token]].",
         )
         .about(&["store"]),
         Part::new(
@@ -141,13 +147,14 @@ const PATTERN: Chapter = Chapter {
             "[[Node A]] can trust its copy, because no other node may change the price. [[Node B]] \
              has no lease, so it reads from the [[store]].",
         )
-        .about(TRADERS),
+        .about(TRADERS)
+        .cued(&[cue::BOTH_TRADES]),
         Part::new(
             "renews",
             20,
             "Renew before time runs out",
-            "The lease expires unless it is renewed. With 1.3\u{a0}s left, [[Node A]] sends \
-             [[Renew]], as it will every 2\u{a0}s.",
+            "A lease expires unless it is renewed, so [[Node A]] sends [[Renew]] every 2\u{a0}s. \
+             This first one goes out with 1.3\u{a0}s left.",
         )
         .about(NODE_A)
         .detailed(
@@ -161,15 +168,17 @@ const PATTERN: Chapter = Chapter {
             "[[Node A]] has renewed its lease. [[Node B]] is asked to set the price to $97, but it \
              holds no lease, so it [[rejects]] the request.",
         )
-        .about(NODE_B),
+        .about(NODE_B)
+        .cued(&[cue::RENEWED]),
         Part::new(
             "holder-crashes",
             27,
             "The holder crashes",
-            "[[Node A]] crashes while it holds the lease. An ordinary lock would now stay locked \
-             forever.",
+            "[[Node A]] crashes, so it cannot give the lease back. A plain lock would now stay \
+             locked forever.",
         )
         .about(NODE_A)
+        .cued(&[cue::PLAIN_LOCK])
         .asking(Quiz {
             question: "Node A has crashed. When does Node B get the lease?",
             options: &["At once", "In about 4\u{a0}s", "Only after Node A restarts"],
@@ -180,16 +189,17 @@ const PATTERN: Chapter = Chapter {
         Part::new(
             "next-holder",
             38,
-            "Node B gets the lease",
+            "The lease passes to Node B",
             "The coordinator's 5\u{a0}s are over. Even if [[Node A]] were alive, it would have \
-             stopped by now. [[Node B]] gets a new lease, with [[token 34]].",
+             stopped by now. A new lease, with [[token 34]], is on its way to [[Node B]].",
         )
-        .about(&["coordinator"]),
+        .about(&["coordinator"])
+        .cued(&[cue::GRANT_SENT]),
         Part::new(
             "updates-continue",
             44,
             "Updates continue",
-            "[[Node B]] shows [[token 34]] to the [[store]] and sets the price to $96. For \
+            "[[Node B]] writes $96 with [[token 34]], and the [[store]] accepts it. For \
              4.1\u{a0}s after the crash, the price could be read but not changed.",
         )
         .about(&["node-B", "store"])
@@ -231,26 +241,29 @@ const LIMIT: Chapter = Chapter {
             "worst-pause",
             9,
             "A pause at the worst moment",
-            "[[Node A]] checks its lease and prepares to write $95. Right before it sends the \
-             write, it [[pauses]], as in a long garbage collection.",
+            "[[Node A]] checks that its lease is valid and prepares to write $95. Right before \
+             sending, it [[pauses]]. A program can freeze for seconds, for example while it frees \
+             unused memory (garbage collection).",
         )
         .about(NODE_A),
         Part::new(
             "others-move-on",
             22,
             "The others move on",
-            "The lease expires. [[Node B]] gets [[token 34]] and sets the price to $96. [[Node A]] \
-             notices none of this.",
+            "The lease expires, so [[Node B]] gets a new one with [[token 34]] and sets the price \
+             to $96. [[Node A]] is still paused and thinks it has 2.3\u{a0}s left.",
         )
         .about(NODE_B),
         Part::new(
             "old-holder",
             27,
             "The old holder resumes",
-            "After 7\u{a0}s, [[Node A]] continues where it stopped and sends its write. Checking \
-             the lease again would not help: a pause can come right after any check.",
+            "After 7\u{a0}s, [[Node A]] resumes and sends its write, unaware that its lease has \
+             expired. Checking the lease again would not help, because a pause can come right \
+             after any check.",
         )
         .about(NODE_A)
+        .cued(&[cue::STALE_CHECK, cue::RENEWED])
         .asking(Quiz {
             question: "The write with token 33 is on its way. What will the store do?",
             options: &[
@@ -266,10 +279,12 @@ const LIMIT: Chapter = Chapter {
             "late-write-arrives",
             30,
             "The late write reaches the store",
-            "The [[store]] has seen [[token 34]], so it [[rejects]] the write with token 33. With \
-             fencing off, the old $95 would overwrite the $96 that [[Node B]] set.",
+            "The [[store]] has seen [[token 34]], so it [[rejects]] the write with token 33. This \
+             check is called fencing. Without it, the old $95 would overwrite the $96 that \
+             [[Node B]] set.",
         )
         .about(&["gate", "store"])
+        .cued(&[cue::ONLY_WRITE])
         .detailed(
             "A shorter lease would not help, because the pause falls between the check and the \
              write. A write that is delayed in the network arrives late in the same way, and the \
@@ -279,10 +294,12 @@ const LIMIT: Chapter = Chapter {
             "both-ask",
             43,
             "The traders ask again",
-            "Both traders see $96. A lease alone cannot stop a late write. The [[store]] has to \
-             check a [[fencing token]] that grows with every new lease.",
+            "Both traders see the correct $96. The lease did not stop the late write, but the \
+             token check did. That is why a [[store]] has to check the [[fencing token]] of every \
+             write.",
         )
         .about(&["gate"])
+        .cued(&[cue::BOTH_TRADES, cue::TOKEN_CHECK])
         .offering(&[
             ("Play it without fencing", paused!("fencing=off&")),
             (

@@ -1,5 +1,6 @@
 //! A coordinator: its record of the holder, and its own countdown.
 
+use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};
 use super::{Set, color};
 use crate::draw::text::{MIN_SIZE, width};
@@ -53,11 +54,27 @@ pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + u
     } else {
         small(Item::new(key.clone(), frame), (name, slot.status), &record, share)
     };
+    let is_free = slot.node.coordinator().is_some_and(|it| matches!(it.table, Table::Free));
+    let has_key = is_free && slot.status == Status::Up && set.lease.coordinators() == 1;
+    let item = if has_key { with_key(item, set.lease.lease) } else { item };
     let disk = slot.node.coordinator().and_then(|it| disk(set, it, slot.status));
     let remark = Remark::of_clock(&slot.clock).or(disk);
     let below = frame.at(frame.width / 2.0, frame.height + 16.0);
     let chip = remark.and_then(|it| it.chip(&format!("{key}-remark"), below, frame.width));
     [item.node(id)].into_iter().chain(chip)
+}
+
+/// Adds the key of a free lease and, where there is room, what it allows.
+fn with_key(item: Item, length: Span) -> Item {
+    let frame = item.bounds;
+    if frame.height <= 80.0 {
+        return item.child(Key::Free.item(frame.at(frame.width - 44.0, 20.0), 0.55, Color::Ink));
+    }
+    let bow = frame.at(23.0, frame.height / 2.0 + 27.0);
+    let wordings = [format!("{} to set the price", seconds(length)), seconds(length)];
+    let words = fitting(&wordings, frame.width - 60.0);
+    let offer = bold(bow.offset(30.0, 5.0), words, Color::Ink, Anchor::Start);
+    item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))
 }
 
 fn disk(set: &Set<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {

@@ -9,6 +9,8 @@ const SHORT: &str = "M19-6H50V15H42V6H19A20 20 0 1 1 19-6z";
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub(super) enum Key {
     Missing,
+    /// With the coordinator, ready to be granted.
+    Free,
     /// In use, with this share of its time left.
     Held {
         token: u32,
@@ -28,6 +30,10 @@ impl Key {
         let item = match self {
             Key::Missing => Item::new("no-key", bounds)
                 .shape(outline.stroke(Color::Edge, 1.5).dash(Dash::Dashed)),
+            Key::Free => Item::new("free-key", bounds).shapes([
+                outline.fill(Color::GOLD),
+                Shape::circle(center, 8.0 * scale).fill(Color::Panel),
+            ]),
             Key::Expired { token } => Item::new(format!("expired-{token}"), bounds).shapes([
                 outline.tinted(Color::Bad).dash(Dash::Dashed),
                 number(token).fill(Color::Bad),

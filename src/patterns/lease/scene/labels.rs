@@ -41,12 +41,16 @@ pub(super) struct Remark {
     /// Its wordings, longest first.
     pub(super) wordings: Vec<String>,
     pub(super) color: Color,
-    pub(super) sign: Sign,
+    pub(super) sign: Option<Sign>,
 }
 
 impl Remark {
     pub(super) fn new(wordings: &[&str], color: Color, sign: Sign) -> Remark {
-        Remark { wordings: wordings.iter().map(|it| it.to_string()).collect(), color, sign }
+        Remark {
+            wordings: wordings.iter().map(|it| it.to_string()).collect(),
+            color,
+            sign: Some(sign),
+        }
     }
 
     /// Describes a clock that runs at the wrong speed or shows the wrong time.
@@ -68,7 +72,7 @@ impl Remark {
 
     /// Returns the longest chip that fits into `room`. The sign goes before any words do.
     pub(super) fn chip(&self, key: &str, center: Point, room: f64) -> Option<Item> {
-        let mut forms = self.wordings.iter().flat_map(|it| [(it, Some(self.sign)), (it, None)]);
+        let mut forms = self.wordings.iter().flat_map(|it| [(it, self.sign), (it, None)]);
         let (words, sign) = forms.find(|(words, sign)| things::chip_width(words, *sign) <= room)?;
         Some(things::chip(key, center, words, self.color, sign))
     }

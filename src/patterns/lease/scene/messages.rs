@@ -1,6 +1,6 @@
 //! The tracks between the participants, and the messages on them.
 
-use super::Set;
+use super::{Set, cue};
 use crate::draw::{Cargo, Color, Progress, Room, Scene};
 use crate::patterns::lease::message::{Message, Note};
 use crate::patterns::lease::names;
@@ -12,7 +12,7 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
     let ends: Vec<_> =
         flights.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
     add_tracks(set, scene, &ends);
-    add_source(set, scene);
+    add_sources(set, scene);
 
     let is_rejected = set.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
     let is_late = |message: &Message| match message {
@@ -34,6 +34,9 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
             continue;
         }
         let is_aside = has_late_write && sent.from.max(sent.to) < set.lease.store();
+        if is_aside && set.shot.has_cue(cue::ONLY_WRITE) {
+            continue;
+        }
         let label = (sent.from.min(sent.to), cargo.label.clone());
         if matches!(flight.progress, Progress::Moving(_)) {
             if is_aside || labels.contains(&label) {
@@ -42,7 +45,7 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
             labels.push(label);
         }
         match sent.message {
-            Message::Grant { .. } if set.lease.coordinators() == 1 => {
+            Message::Grant { .. } | Message::Refuse { .. } if set.lease.coordinators() == 1 => {
                 scene.deliver(flight, track, cargo);
             }
             Message::Acquire { .. }
@@ -84,11 +87,26 @@ fn add_tracks(set: &Set<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
     }
 }
 
-/// Marks the way by which the price of the current event's trade has come.
-fn add_source(set: &Set<'_>, scene: &mut Scene) {
-    let Some((_, trader, Note::Traded { op, at, .. })) = set.current_notes().next() else { return };
+/// Marks the trade of the current event or, on cue, the last trade of each trader.
+fn add_sources(set: &Set<'_>, scene: &mut Scene) {
+    let is_cued = set.shot.has_cue(cue::BOTH_TRADES);
+    for trader in [1, 2].map(|number| set.lease.trader_id(number)) {
+        let notes = set.shot.notes().iter().rev();
+        let mut notes = notes.take_while(|(event, ..)| is_cued || *event == set.shot.event);
+        let trade =
+            notes.find(|(_, by, note)| *by == trader && matches!(note, Note::Traded { .. }));
+        if let Some((.., note)) = trade {
+            add_source(set, scene, trader, note);
+        }
+    }
+}
+
+/// Marks the way by which the price of a trade has come.
+fn add_source(set: &Set<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
+    let Note::Traded { op, at, .. } = trade else { return };
+    let key = |name: &str| format!("{name}-{}", trader.0);
     let color = if set.has_misled(*at) { Color::Bad } else { Color::Answer };
-    scene.add(set.layout.track(*at, *trader).used("answered", color));
+    scene.add(set.layout.track(*at, trader).used(key("answered"), color));
     let mut earlier = set.shot.deliveries().rev().map(|(_, sent)| (sent.from, sent.message));
     let is_from_store = earlier.find_map(|(from, message)| match *message {
         Message::Fetched { trader, number, .. } if (trader, number) == (op.at, op.number) => {
@@ -98,7 +116,7 @@ fn add_source(set: &Set<'_>, scene: &mut Scene) {
         _ => None,
     });
     if is_from_store == Some(true) {
-        scene.add(set.layout.track(*at, set.lease.store()).used("fetched", color));
+        scene.add(set.layout.track(*at, set.lease.store()).used(key("fetched"), color));
     }
 }
 
@@ -107,6 +125,7 @@ fn cargo(message: &Message, room: Room) -> Cargo {
     let mut cargo = match message {
         Message::Reject { .. } => Cargo::new(names::title(message), name).colored(Color::Bad),
         Message::Refuse { .. } => Cargo::new(&name, &name).colored(Color::Warn),
+        Message::Load { .. } => Cargo::new(format!("{name} price"), name),
         Message::Ask { .. } => Cargo::new(name, "Price?"),
         Message::Write { price: it, .. }
         | Message::Loaded { price: it, .. }

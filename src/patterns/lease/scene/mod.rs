@@ -1,7 +1,9 @@
 //! The scene: the coordinator on top, the nodes with their traders in the middle, and the store
 //! behind its gate at the bottom.
 
+mod callout;
 mod coordinator;
+pub(super) mod cue;
 mod key;
 mod labels;
 mod layout;
@@ -70,7 +72,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     scene.items.extend(store::items(&set));
     scene.items.extend((1..=2).flat_map(|number| trader::items(&set, number)));
     scene.items.extend(timeline::item(&set));
-    scene.items.extend(trader::bill(&set));
+    scene.items.extend(trader::bill(&set).or_else(|| callout::item(&set)));
     scene.summary = verdict::summary(&set);
     scene.verdict = Some(verdict::verdict(&set));
     scene

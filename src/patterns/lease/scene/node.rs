@@ -2,8 +2,8 @@
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
-use super::{Set, color};
-use crate::draw::text::MIN_SIZE;
+use super::{Set, color, cue};
+use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
 use crate::patterns::kit::names::letter;
 use crate::patterns::lease::client::{Client, Stage};
@@ -38,6 +38,7 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
 fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
     let now = set.shot.world.slot(id).clock.stopwatch(set.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
+    let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
     let expired = |token| (Key::Expired { token }, word("expired", Color::Bad));
     let unanswered = client.writing.values().find(|it| it.stage == Stage::Sent && it.token > 0);
     let (key, state) = match (set.lease.valid(client, now), client.holding, unanswered) {
@@ -46,12 +47,23 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
             let share = left.0 as f64 / held.window.span.0.max(1) as f64;
             let state = match left.0 {
                 0 => word("overdue", Color::Bad),
+                // A paused node has not seen its countdown end.
+                _ if !set.holders.contains(&id) => {
+                    (format!("thinks {} left", seconds(left)), seconds(left), Color::Warn)
+                }
                 _ => (format!("{} left", seconds(left)), seconds(left), color(id)),
             };
             (Key::Held { token: held.token, share }, state)
         }
-        (None, Some(held), _) => expired(held.token),
+        (None, Some(held), Some(_)) => (
+            Key::Expired { token: held.token },
+            phrase("thinks it is valid", "unaware", Color::Bad),
+        ),
+        (None, Some(held), None) => expired(held.token),
         (None, None, Some(write)) => expired(write.token),
+        (None, None, None) if set.shot.has_cue(cue::GRANT_SENT) => {
+            (Key::Missing, phrase("lease on its way", "coming", color(id)))
+        }
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
@@ -81,8 +93,10 @@ fn large(set: &Set<'_>, id: NodeId, server: Item, face: &Face) -> Item {
     }
     let scale = body.height / 84.0;
     let bow = body.at(40.0, body.height / 2.0);
-    let (state, _, ink) = &face.state;
+    let (long, short, ink) = &face.state;
     let at = body.at(40.0 + 30.0 * scale, body.height - 8.0);
+    let wordings = [long, short];
+    let state = first_fitting(&wordings, MIN_SIZE, frame.right() - at.x - 4.0);
     server
         .child(face.key.item(bow, scale, color(id)))
         .child(Item::of_text("state", bold(at, state, *ink, Anchor::Start)))

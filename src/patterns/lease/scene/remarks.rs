@@ -1,7 +1,7 @@
 //! The chip below a node, which says what the node is doing or what has happened to it.
 
-use super::Set;
 use super::labels::{Remark, seconds};
+use super::{Set, cue};
 use crate::draw::{Color, Dash, Item, Room, Shape, Sign};
 use crate::patterns::lease::client::{Leaving, Stage};
 use crate::patterns::lease::message::{Loss, Note, Why};
@@ -61,7 +61,8 @@ fn activity(set: &Set<'_>, id: NodeId) -> Option<Remark> {
         && to > from
     {
         let long = format!("Resumed after {}", seconds(to.since(from)));
-        return warn(&[&long, "Resumed"], Sign::Pause);
+        let wordings = vec![long, "Resumed".to_string()];
+        return Some(Remark { wordings, color: Color::Warn, sign: None });
     }
     let mut mine = set.current_notes().filter(|(_, by, _)| *by == id);
     if let Some(remark) = mine.find_map(|(.., note)| of_note(note)) {
@@ -69,6 +70,9 @@ fn activity(set: &Set<'_>, id: NodeId) -> Option<Remark> {
     }
     if set.holders.len() > 1 && set.holders.contains(&id) {
         return warn(&["Not the only holder", "Two holders", "Clash"], Sign::Alert);
+    }
+    if set.shot.has_cue(cue::RENEWED) && set.holders.contains(&id) {
+        return Some(Remark::new(&["Lease renewed", "Renewed"], Color::Answer, Sign::Check));
     }
     if client.leaving == Leaving::Yes {
         return warn(&["Releasing the lease", "Releasing"], Sign::Wait);

@@ -1,7 +1,7 @@
 //! The store, and the gate in front of it that compares fencing tokens.
 
-use super::Set;
 use super::labels::{Remark, amount, bold, fitting};
+use super::{Set, cue};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::Note;
@@ -23,7 +23,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
         _ => None,
     });
     items.push(cylinder(set).node(id));
-    if !set.lease.is_leased() {
+    if !set.lease.is_leased() || set.shot.has_cue(cue::DEFINITION) {
         return items;
     }
     if set.lease.fencing {
@@ -103,19 +103,20 @@ fn gate(set: &Set<'_>, decision: Option<Decision>) -> [Item; 2] {
         stripes.solid(if color == Color::Ink { Color::Soft } else { color }),
     ]);
 
-    let plate = Rect::around(center, (frame.width * 0.78).min(196.0), frame.height);
+    let width = if is_small { frame.width * 0.78 } else { (frame.width - 18.0).min(196.0) };
+    let plate = Rect::around(center, width, frame.height);
     let highest = set.store().highest;
     let number = if highest > 0 { highest.to_string() } else { "none".to_string() };
     let size = if highest > 0 && !is_small { 18.0 } else { 13.5 };
-    let number = Shape::text(plate.at(plate.width - 7.0, 14.0 + 0.36 * size), number, size);
+    let number = Shape::text(plate.at(plate.width - 6.0, 14.0 + 0.36 * size), number, size);
     let number = number.bold().anchor(Anchor::End).fill(color);
-    let room = plate.width - 14.0 - number.as_text().map_or(0.0, |it| it.bounds().width);
-    let caption = fitting(&["highest token seen:", "highest token:", "highest:", "seen:"], room);
+    let room = plate.width - 12.0 - number.as_text().map_or(0.0, |it| it.bounds().width);
+    let caption = fitting(&["highest token seen:", "highest seen:", "highest:", "seen:"], room);
     let texts = match decision {
         Some(Decision::Rejected { token, highest }) if set.layout.decision.is_none() => {
             vec![Shape::label(center, comparison(token, highest), 15.0).fill(color)]
         }
-        _ => vec![Shape::text(plate.at(7.0, 19.0), caption, 13.5).fill(color), number],
+        _ => vec![Shape::text(plate.at(6.0, 19.0), caption, 13.5).fill(color), number],
     };
     let sign = Item::new("gate", plate).shape(Shape::rect(plate, 6.0).tinted(color).dash(dash));
     [barrier, sign.shapes(texts)]

@@ -15,7 +15,8 @@ fn part(id: &str, room: Room) -> Scene {
     let mut parts =
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    scene(&run::<Lease>(chapter.query), part.event, room)
+    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    stage::scene(&run::<Lease>(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
 /// Returns the last event that announces `fact`.
@@ -81,10 +82,23 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("late-write-arrives", "store", "$96"),
     ("both-ask", "bubble-1", "$96"),
     ("both-ask", "bubble-2", "$96"),
+    ("lock-with-limit", "callout", "set the price"),
+    ("stops-first", "callout", "margin"),
+    ("no-write", "remark-0", "enewed"),
+    ("holder-crashes", "callout", "plain lock would stay locked"),
+    ("old-holder", "callout", "7.0 s"),
+    ("old-holder", "remark-1", "enewed"),
+    ("both-ask", "callout", "lease did not"),
 ];
 
 const IN_LARGE_ROOMS: &[Claim] = &[
-    ("stops-first", "inset", "1.7 s earlier"),
+    ("stops-first", "inset", "1.7 s margin, in case clocks differ"),
+    ("lock-with-limit", "coordinator", "5.0 s to set the price"),
+    ("holder-writes", "gate", "highest token seen"),
+    ("no-write", "inset", "margin"),
+    ("next-holder", "node-B", "on its way"),
+    ("others-move-on", "node-A", "thinks 2.3 s left"),
+    ("old-holder", "node-A", "thinks it is valid"),
     ("same-price", "node-B", "reads from the store"),
     ("next-holder", "inset", "do not overlap"),
     ("updates-continue", "inset", "4.1 s"),

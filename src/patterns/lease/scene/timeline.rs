@@ -7,7 +7,7 @@ use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::kit::names::letter;
 use crate::patterns::lease::text::node;
-use crate::sim::{NodeId, Span, Time};
+use crate::sim::{NodeId, Time};
 
 /// Only this many terms are drawn, newest first.
 const TERMS_MAX: usize = 16;
@@ -43,23 +43,32 @@ pub(super) fn item(set: &Set<'_>) -> Option<Item> {
     let timeline = Timeline { set, terms, held, row, from, to };
     let (result, ink) = timeline.result();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
-    let mut inset =
-        things::inset("inset", frame, "How long the lease lasts, as counted by", border);
+    let mut inset = things::inset("inset", frame, "The two countdowns", border);
     if is_low {
         inset.shapes.truncate(1);
     }
     let name = |words: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), words, MIN_SIZE);
     let keepers = if set.lease.coordinators() > 1 { "Each of 3" } else { "Coordinator" };
-    inset = inset.shapes([name("Holder", 0.0), name(keepers, PITCH)]).children(timeline.bars());
+    let bars = timeline.bars();
+    let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
+    inset = inset.shapes([name("Holder", 0.0), name(keepers, PITCH)]).children(bars);
     if !is_low {
         let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
         inset = inset
-            .children(timeline.ticks())
+            .children(timeline.axis())
+            .children(needs_legend.then(|| legend(frame)))
             .children(timeline.heading())
             .child(Item::of_text("result", line.fit(frame.width - 22.0)));
     }
     let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, PITCH + 24.0);
     Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
+}
+
+/// Names the margin beside the title, for bars that are too short to hold the word.
+fn legend(frame: Rect) -> Item {
+    let word = bold(frame.at(frame.width - 12.0, 22.0), "margin", Color::Warn, Anchor::End);
+    let swatch = Shape::rect(frame.part(frame.width - 82.0, 11.0, 18.0, 12.0), 3.0);
+    Item::of_text("legend", word).shape(swatch.tinted(Color::Warn).stroke(Color::Warn, 0.8))
 }
 
 /// Returns an item that may lie on others, as bars on one row do.
@@ -183,22 +192,31 @@ impl Timeline<'_> {
         })
     }
 
-    /// Returns the line above the bars: "now", and a bracket over a holder's pause.
+    /// Returns a label that is centered on `at`, as far as the inset allows.
+    fn label(&self, key: &str, at: Point, words: &str, ink: Color) -> Item {
+        let x = at.x.min(self.row.right() + 8.0 - width(words, MIN_SIZE) / 2.0);
+        Item::of_text(key, bold(Point::new(x, at.y), words, ink, Anchor::Middle))
+    }
+
+    /// Returns the line below the bars: "now", and the ticks that leave room for it.
+    fn axis(&self) -> Vec<Item> {
+        let at = Point::new(self.x(self.set.shot.now()), self.row.y + PITCH + 36.0);
+        let now = self.label("now", at, "now", Color::Ink);
+        let mut items = self.ticks();
+        items.retain(|tick| !tick.bounds.overlaps(now.bounds.grown(5.0)));
+        items.push(now);
+        items
+    }
+
+    /// Returns the line above the bars: a bracket over a holder's pause.
     fn heading(&self) -> Vec<Item> {
-        let label = |key: &str, x: f64, words: &str, ink: Color| {
-            let half = width(words, MIN_SIZE) / 2.0;
-            let x = x.min(self.row.right() + 8.0 - half);
-            Item::of_text(key, bold(Point::new(x, self.row.y - 9.0), words, ink, Anchor::Middle))
-        };
-        let now = label("now", self.x(self.set.shot.now()), "now", Color::Ink);
         let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
-            return vec![now];
+            return Vec::new();
         };
         let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.stretch(from, to) };
-        let words = label("paused", band.center().x, &format!("{} paused", node(who)), Color::Warn);
-        let band = layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn));
-        let now = Some(now).filter(|now| !now.bounds.grown(2.0).overlaps(words.bounds));
-        [band, words].into_iter().chain(now).collect()
+        let at = Point::new(band.center().x, self.row.y - 9.0);
+        let words = self.label("paused", at, &format!("pause of {}", node(who)), Color::Warn);
+        vec![layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn)), words]
     }
 
     /// Returns the conclusion to draw from the bars.
@@ -235,10 +253,11 @@ impl Timeline<'_> {
                 (format!("No holder for {gap} after the crash"), Color::Ink)
             }
             (_, Some(_)) => said(NO_OVERLAP, Color::Answer),
-            (end, None) => {
-                let margin = seconds(end.map_or(Span(0), |end| end.since(last.to)));
-                (format!("The holder would stop {margin} earlier"), Color::Answer)
+            (Some(end), None) if end > last.to => {
+                let margin = seconds(end.since(last.to));
+                (format!("{margin} margin, in case clocks differ"), Color::Warn)
             }
+            (_, None) => said("No safety margin", Color::Warn),
         }
     }
 }

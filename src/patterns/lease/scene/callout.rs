@@ -1,0 +1,97 @@
+//! The panel that states the point of a part. A narrow room shows it as one line.
+
+use super::labels::seconds;
+use super::{Set, cue};
+use crate::draw::{Color, Item, Point, Rect, Room, Shape, Sign, things};
+
+struct Callout {
+    title: &'static str,
+    rows: Vec<(Sign, Color, String)>,
+    conclusion: Option<&'static str>,
+    /// The wording for a narrow room.
+    line: String,
+}
+
+pub(super) fn item(set: &Set<'_>) -> Option<Item> {
+    let callout = cued(set)?;
+    if set.layout.room == Room::Narrow {
+        let above = set.layout.coordinators.first()?;
+        let center = above.at(above.width / 2.0, above.height + 16.0);
+        return Some(things::chip("callout", center, &callout.line, Color::Ink, None));
+    }
+    Some(panel(callout, set.layout.bill?))
+}
+
+fn cued(set: &Set<'_>) -> Option<Callout> {
+    let yes = |words: &str| (Sign::Check, Color::Answer, words.to_string());
+    let no = |words: &str| (Sign::Cross, Color::Bad, words.to_string());
+    let timed = |words: String| (Sign::Wait, Color::Ink, words);
+    let length = || seconds(set.lease.lease);
+    Some(if set.shot.has_cue(cue::DEFINITION) {
+        Callout {
+            title: "Lease: a lock with a time limit",
+            rows: vec![
+                yes("Its holder may set the price"),
+                yes("Its holder may use its own copy"),
+                timed(format!("It expires after {}", length())),
+            ],
+            conclusion: None,
+            line: format!("Lease: {} to set the price", length()),
+        }
+    } else if set.shot.has_cue(cue::MARGIN) {
+        Callout {
+            title: "The holder stops first",
+            rows: vec![
+                timed(format!("The holder counts {}", seconds(set.lease.term()))),
+                timed(format!("The coordinator counts {}", length())),
+            ],
+            conclusion: Some("The difference is a safety margin"),
+            line: "A safety margin, in case clocks differ".to_string(),
+        }
+    } else if set.shot.has_cue(cue::PLAIN_LOCK) {
+        Callout {
+            title: "When the holder crashes",
+            rows: vec![no("A plain lock would stay locked"), yes("A lease has a time limit")],
+            conclusion: None,
+            line: "A plain lock would stay locked forever".to_string(),
+        }
+    } else if set.shot.has_cue(cue::STALE_CHECK) {
+        let (from, to) = set.lease.clients().find_map(|id| set.pause(id))?;
+        let pause = seconds(to?.since(from));
+        Callout {
+            title: "Checking again would not help",
+            rows: vec![
+                yes("1. Checks the lease: valid"),
+                (Sign::Pause, Color::Warn, format!("2. Pauses {pause}: lease expires")),
+                (Sign::Alert, Color::Bad, "3. Sends the write anyway".to_string()),
+            ],
+            conclusion: Some("A pause can follow any check"),
+            line: format!("Checked the lease, paused {pause}, now sends"),
+        }
+    } else if set.shot.has_cue(cue::TOKEN_CHECK) {
+        Callout {
+            title: "What stopped the late write?",
+            rows: vec![yes("The store's token check did"), no("The lease did not")],
+            conclusion: Some("A lease alone is not enough"),
+            line: "The token stopped the write; the lease did not".to_string(),
+        }
+    } else {
+        return None;
+    })
+}
+
+fn panel(callout: Callout, slot: Rect) -> Item {
+    const PITCH: f64 = 24.0;
+    let lines = callout.rows.len() + usize::from(callout.conclusion.is_some());
+    let frame = Rect { height: 36.0 + PITCH * lines as f64, ..slot };
+    let start = |row: usize| frame.at(12.0, 47.0 + PITCH * row as f64);
+    let text = |at: Point, words: &str, color| {
+        Shape::text(at, words, 15.0).bold().fill(color).fit(frame.right() - at.x - 8.0)
+    };
+    let rows = callout.rows.iter().enumerate().flat_map(|(row, (sign, color, words))| {
+        let sign = sign.shape(start(row).offset(8.0, -5.0), *color, 0.9);
+        [sign, text(start(row).offset(24.0, 0.0), words, *color)]
+    });
+    let conclusion = callout.conclusion.map(|it| text(start(lines - 1), it, Color::Ink));
+    things::inset("callout", frame, callout.title, Color::Request).shapes(rows).shapes(conclusion)
+}

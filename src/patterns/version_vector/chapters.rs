@@ -1,6 +1,9 @@
 //! The three chapters: a shipment is lost, version vectors keep it, and one item is sold twice.
 
-use super::scene::cue::{CUSTOMERS, LEADER, NO_REPLY, UNRESOLVED};
+use super::scene::cue::{
+    ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, SOURCE,
+    UNRESOLVED,
+};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -54,22 +57,25 @@ const PROBLEM: Chapter = Chapter {
         Part::new(
             "one-stock",
             0,
-            "One stock, three records",
-            "A company has 100 items in stock. Each of its three warehouses keeps a record of that \
-             total and updates it without waiting for the others.",
+            "One stock, three copies",
+            "A company has 100 items in total. Each of its three warehouses keeps a copy of that \
+             total, called a record. A warehouse changes its record without waiting for the \
+             others.",
         )
-        .about(ALL),
+        .about(ALL)
+        .cued(&[COPIES]),
         Part::new(
             "trucks",
             3,
             "Trucks come and go",
-            "[[Warehouse A]] receives 20 items, then 10 more, and records 130. In between, \
-             [[Warehouse B]] ships 40 and records 60. The true stock is now 90.",
+            "[[Warehouse A]] receives 20 items, then 10 more, and writes 130. In between, \
+             [[Warehouse B]] ships 40 and writes 60. Each write gets a timestamp, which says when \
+             it happened.",
         )
         .about(&["warehouse-A", "warehouse-B"])
         .asking(Quiz {
-            question: "The warehouses sync and keep the record that was written last. What will \
-                       they show?",
+            question: "The warehouses sync (exchange records) and keep the one written last. What \
+                       will they show?",
             options: &["60", "90", "130"],
             answer: 2,
             reason: "Warehouse A wrote last, at 18\u{a0}ms. A timestamp cannot tell that A had \
@@ -79,10 +85,11 @@ const PROBLEM: Chapter = Chapter {
             "last-write",
             6,
             "The warehouses sync",
-            "The last write wins, so 130 replaces the record at [[Warehouse B]]. Its shipment is \
-             [[overwritten]]. Every warehouse now counts 40 items that are gone.",
+            "The latest timestamp wins, so 130 replaces 60 and the shipment at [[Warehouse B]] is \
+             [[overwritten]]. Every record now says 130, but the company has only 90 items.",
         )
-        .about(INSET),
+        .about(INSET)
+        .cued(&[ABSORBED]),
     ],
 };
 
@@ -97,10 +104,11 @@ const PATTERN: Chapter = Chapter {
             "vector",
             0,
             "A vector replaces the timestamp",
-            "Now each record has a version vector, with one entry for each warehouse. An entry \
-             counts how many writes from that warehouse the record includes.",
+            "Each record now has a version vector instead of a timestamp. Its three numbers, \
+             called entries, count the writes seen from A, from B and from C.",
         )
         .about(ALL)
+        .cued(&[ENTRIES])
         .detailed(
             "A vector has an entry for each replica that accepts writes, so it grows with the \
              number of replicas. Unlike a vector clock, it counts only writes to this record, not \
@@ -109,26 +117,27 @@ const PATTERN: Chapter = Chapter {
         Part::new(
             "own-entry",
             1,
-            "A write counts in its own entry",
-            "[[Warehouse A]] receives 20 items. It records 120 and adds one to its own entry: \
-             [1,\u{a0}0,\u{a0}0].",
+            "A counts its write",
+            "[[Warehouse A]] receives 20 items and writes 120. This is its first write, so entry \
+             A goes from 0 to 1. The vector is now [1,\u{a0}0,\u{a0}0].",
         )
-        .about(A),
+        .about(A)
+        .cued(&[ENTRIES]),
         Part::new(
             "fork",
             2,
             "The history forks",
-            "[[Warehouse B]] ships 40 items. It has not heard from A, so it also starts from 100. \
-             It records 60 with [0,\u{a0}1,\u{a0}0].",
+            "[[Warehouse B]] has not heard from A, so its record still says 100. It ships 40 \
+             items and writes 60 with [0,\u{a0}1,\u{a0}0]. The history now has two branches.",
         )
         .about(B),
         Part::new(
             "descends",
             3,
             "A newer version replaces an older one",
-            "[[Warehouse A]] receives 10 more. No entry of [2,\u{a0}0,\u{a0}0] is smaller than in \
-             [1,\u{a0}0,\u{a0}0], so 130 is [[newer]] and safely replaces 120. A knows nothing \
-             about the other branch.",
+            "[[Warehouse A]] receives 10 more and writes 130 with [2,\u{a0}0,\u{a0}0]. Entry A \
+             has grown, and the other entries are the same. So this version is [[newer]], and it \
+             safely replaces 120.",
         )
         .about(A)
         .detailed(
@@ -157,24 +166,25 @@ const PATTERN: Chapter = Chapter {
             "compared",
             5,
             "The two vectors are compared",
-            "Each vector is larger in one entry, so each version has a write that the other lacks. \
-             This is a [[conflict]]. [[Warehouse B]] keeps both versions, which are called \
+            "130 is ahead in entry A, but 60 is ahead in entry B. Neither version is newer, so \
+             this is a [[conflict]]. [[Warehouse B]] keeps both versions, which are called \
              [[siblings]].",
         )
         .about(INSET)
-        .cued(&[UNRESOLVED, NO_REPLY]),
+        .cued(&[UNRESOLVED, NO_REPLY, ABSORBED]),
         Part::new(
             "join",
             5,
             "The stock is worked out",
-            "[[Warehouse B]] starts from 100 and counts each movement of items once: +20, +10 and \
-             −40. That makes [[90]]. Its vector, [2,\u{a0}1,\u{a0}0], covers both branches.",
+            "Each version carries a list of its changes. [[Warehouse B]] applies both lists to \
+             the original 100 and gets [[90]]. Its vector takes the larger number in each entry: \
+             [2,\u{a0}1,\u{a0}0].",
         )
         .about(INSET)
-        .cued(&[NO_REPLY])
+        .cued(&[NO_REPLY, ABSORBED, CHANGES])
         .detailed(
             "The vector only detects the conflict, and the application resolves it. Here, every \
-             version lists its movements, so the warehouse can count each one once. Adding 130 and \
+             version lists its changes, so the warehouse can count each one once. Adding 130 and \
              60 would count the opening stock twice. If no rule fits, the siblings stay until a \
              person decides.",
         ),
@@ -182,10 +192,11 @@ const PATTERN: Chapter = Chapter {
             "spreads",
             12,
             "The siblings spread",
-            "The [[siblings]] reach [[Warehouse A]] and [[Warehouse C]]. All three apply the same \
-             rule to the same versions, so all three show [[90]].",
+            "Both [[siblings]] travel to [[Warehouse A]], and from there to [[Warehouse C]]. All \
+             three warehouses add up the same changes, so all three show [[90]].",
         )
         .about(ALL)
+        .cued(&[NO_ACKS])
         .detailed(
             "Warehouse B has meanwhile received these versions a second time. The vectors were \
              equal, so nothing changed. Records can be synced in any order, and more than once.",
@@ -194,11 +205,11 @@ const PATTERN: Chapter = Chapter {
             "next-write",
             15,
             "The next write",
-            "[[Warehouse C]] ships 25 items. It has seen both [[siblings]], so its new version \
-             replaces both: 65 with [2,\u{a0}1,\u{a0}1]. That ends the conflict as soon as the \
-             others receive it.",
+            "[[Warehouse C]] ships 25 of the 90 items and writes 65. C has seen both \
+             [[siblings]], so 65 replaces both. A and B keep their siblings until the next sync.",
         )
-        .about(&["warehouse-C", "inset"]),
+        .about(&["warehouse-C", "inset"])
+        .cued(&[MERGED]),
     ],
 };
 
@@ -253,25 +264,26 @@ const LIMIT: Chapter = Chapter {
             "too-late",
             10,
             "The network heals",
-            "[[Warehouse B]] hears from A, finds the [[conflict]] and counts both sales. The stock \
-             is [[−1]]: the math is right, but one customer gets nothing.",
+            "A's record reaches the others, and [[Warehouse C]] copies it. [[Warehouse B]] finds \
+             the [[conflict]] and counts both sales. The stock is [[−1]], so one customer gets \
+             nothing.",
         )
         .about(INSET)
-        .cued(&[NO_REPLY]),
+        .cued(&[NO_REPLY, NO_ACKS, ABSORBED, SOURCE]),
         Part::new(
             "coordinate",
             14,
             "What can be done",
-            "Version vectors detect conflicts but cannot prevent them. To avoid overselling, send \
-             every sale through one leader, or give each warehouse its own share (escrow). \
-             Otherwise, refund the order.",
+            "Version vectors detect conflicts but cannot prevent them. To avoid selling an item \
+             twice, send every order to one warehouse, the leader. The drawback is that orders \
+             fail while the leader cannot be reached.",
         )
         .about(INSET)
-        .cued(&[LEADER])
+        .cued(&[LEADER, NO_ACKS, ABSORBED])
         .detailed(
-            "A leader can be chosen with a lease or with Raft, which have their own lessons. The \
-             price is availability: a warehouse that cannot reach the leader cannot sell. With \
-             escrow, each warehouse keeps selling until its own share is used up.",
+            "A leader can be chosen with a lease or with Raft, which have their own lessons. \
+             Another way, called escrow, gives each warehouse its own share of the stock to sell. \
+             A company can also accept the risk, and refund the second order.",
         )
         .offering(&[(
             "Send both orders to Warehouse A",

@@ -17,7 +17,7 @@ pub(super) fn cargo(set: &Set<'_>, from: NodeId, message: &Message) -> Cargo {
     match message {
         Message::Sync { record, .. } | Message::Back { record, .. } => {
             let versions = record.versions();
-            let value = set.lesson.value(from, &versions);
+            let value = set.lesson.value(from, &versions).filter(|_| versions.len() < 2);
             let figure = stock(value.as_ref(), versions.len());
             // A single digit would look like one more entry of the vector.
             let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);

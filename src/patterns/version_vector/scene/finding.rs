@@ -1,7 +1,7 @@
 //! The conclusion that the inset draws from the latest write or sync.
 
 use super::figures::{Words, amount, width};
-use super::{Accuracy, Set, color};
+use super::{Accuracy, Set, color, cue};
 use crate::draw::Color;
 use crate::draw::text::MIN_SIZE;
 use crate::patterns::version_vector::Resolve;
@@ -40,6 +40,7 @@ pub(super) struct Compared {
     /// The new vector and the old one, each with its label.
     pub rows: [(String, Vector); 2],
     pub verdict: (&'static str, Color),
+    /// The rest of a sentence that starts with the name of the warehouse.
     pub reason: &'static str,
 }
 
@@ -59,7 +60,7 @@ pub(super) fn latest(set: &Set<'_>) -> (NodeId, Finding) {
 }
 
 fn compared(set: &Set<'_>, note: &Note) -> Option<Compared> {
-    const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "no entry is smaller");
+    const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
         Note::Booked(booking) => {
             let ([old], Some(Tag::Vector(new))) = (booking.gone.as_slice(), &booking.tag) else {
@@ -79,12 +80,12 @@ fn compared(set: &Set<'_>, note: &Note) -> Option<Compared> {
                 return None;
             };
             let outcome = match (it.by, it.found) {
-                (By::Sum, Occurred::After) => (("newer", Color::Warn), "its sum is larger"),
-                (By::Sum, Occurred::Before) => (("older", Color::Warn), "its sum is smaller"),
-                (By::Sum, _) => (("equal", Color::Warn), "the sums are equal"),
+                (By::Sum, Occurred::After) => (("newer", Color::Warn), "sees a larger sum"),
+                (By::Sum, Occurred::Before) => (("older", Color::Warn), "sees a smaller sum"),
+                (By::Sum, _) => (("equal", Color::Warn), "sees equal sums"),
                 (_, Occurred::After) => NEWER,
-                (_, Occurred::Before) => (("older", Color::Soft), "no entry is larger"),
-                (_, Occurred::Same) => (("equal", Color::Soft), "every entry is the same"),
+                (_, Occurred::Before) => (("older", Color::Soft), "keeps its own"),
+                (_, Occurred::Same) => (("equal", Color::Soft), "sees no difference"),
                 (_, Occurred::Concurrent) => return None,
             };
             ([("sent", theirs), ("own", mine)], outcome)
@@ -112,9 +113,12 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
         let ahead = lesson.ids().find(|id| entries(*id).0 > entries(*id).1);
         let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
         if let (Some(ahead), Some(behind)) = (ahead, behind) {
-            let told =
-                |id, sign| (format!("{} {sign} {}", entries(id).0, entries(id).1), color(id));
-            reason = vec![told(ahead, '>'), ("but".to_string(), Color::Soft), told(behind, '<')];
+            let noun = if set.shot.has_cue(cue::UNRESOLVED) { "entry " } else { "" };
+            let told = |id, sign, end| {
+                let (left, right) = entries(id);
+                (format!("{noun}{}: {left} {sign} {right}{end}", letter(id)), color(id))
+            };
+            reason = vec![told(ahead, '>', ","), told(behind, '<', "")];
             larger = vec![(a, ahead), (b, behind)];
         }
     }
@@ -124,7 +128,7 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
     let rule = match lesson.resolve {
         _ if !lesson.keeps(Line::MovementsOnce) => "the stocks are added up".to_string(),
         _ if !lesson.keeps(Line::SameForAll) => "each warehouse prefers its own".to_string(),
-        Resolve::MergeMovements => "every movement counts once".to_string(),
+        Resolve::MergeMovements => "start + changes on every branch".to_string(),
         Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].who)),
         Resolve::KeepHighest => "the highest stock wins".to_string(),
         Resolve::KeepSiblings => "a person has to decide".to_string(),
@@ -161,6 +165,11 @@ pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words>
         let counted = vec![(format!("+ {} movements", movements.len()), Color::Soft)];
         let opening = (number(lesson.opening), Color::Ink);
         let framed = |terms: Words| [vec![opening.clone()], terms, vec![result.clone()]].concat();
+        if set.shot.has_cue(cue::CUSTOMERS) {
+            let sold: u64 = movements.values().map(|delta| delta.min(&0).unsigned_abs()).sum();
+            let words = format!("{} in stock − {sold} sold {}", opening.0, result.0);
+            return Some(vec![(words, result.1)]);
+        }
         [each, lesson.ids().filter_map(total).collect(), counted].map(framed).into()
     } else {
         vec![[stocks("or "), vec![(format!("gives {shown}"), stock.ink())]].concat()]

@@ -2,7 +2,7 @@
 
 use super::crates::{Pile, wooden};
 use super::figures::{self, caption, cells, letters};
-use super::{Accuracy, Set, Stock, color};
+use super::{Accuracy, Set, Stock, color, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::version_vector::message::{Note, What};
@@ -36,7 +36,7 @@ fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
         .shapes(building(frame, 32.0, color(id), set.shot.status(id)))
         .shape(Shape::rect(base, 2.0).fill(Color::WALL))
         .shape(Shape::label(frame.at(frame.width / 2.0, 20.0), warehouse(id), 15.0).fill(color(id)))
-        .shape(Shape::text(frame.at(17.0, 49.0), "Total stock", MIN_SIZE).fill(Color::Soft))
+        .shape(Shape::text(frame.at(17.0, 49.0), "Copy of total", MIN_SIZE).fill(Color::Soft))
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(pile(set, stock, frame));
     let width = 30.0 * f64::from(set.lesson.warehouses);
@@ -46,7 +46,7 @@ fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
         Some(Tag::Vector(_)) => {
             item.shapes(letters(place, set.lesson.warehouses)).child(version(set, id, place))
         }
-        _ => item.shape(caption(time.at(45.0, -11.0), "written at")).child(version(set, id, time)),
+        _ => item.shape(caption(time.at(45.0, -11.0), "timestamp")).child(version(set, id, time)),
     };
     item.children(state(set, id, frame.width - 60.0).map(|(words, color, sign)| {
         things::chip("state", frame.at(frame.width / 2.0, 100.0), &words, color, sign)
@@ -93,7 +93,7 @@ fn version(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
             None => format!("{} writes", vector.entries().iter().sum::<u64>()),
         },
         Some(tag) => tag.to_string(),
-        None if set.layout.is_large() => "start".to_string(),
+        None if set.layout.is_large() => "none yet".to_string(),
         None => "no writes".to_string(),
     };
     let wordings = [words.as_str(), "see Inspect"];
@@ -121,8 +121,11 @@ fn state(set: &Set<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<
     }
     if let Some(all) = stock.siblings() {
         let each: Vec<String> = all.iter().copied().map(number).collect();
-        let (listed, counted) =
-            (format!("siblings: {}", each.join(", ")), format!("{} siblings", all.len()));
+        let counted = format!("{} siblings", all.len());
+        let listed = match each.as_slice() {
+            [a, b] if a == b => format!("{counted}, both {a}"),
+            _ => format!("siblings: {}", each.join(" and ")),
+        };
         return Some((fitting(&[&listed, &counted]), Color::Warn, None));
     }
     if let Some((event, at, Note::Pruned { .. })) = set.shot.notes().last()
@@ -133,6 +136,19 @@ fn state(set: &Set<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<
     if stock.accuracy == Accuracy::Wrong && !set.layout.is_large() {
         let word = if stock.shown < Some(0) { "below zero" } else { "wrong" };
         return Some((word.to_string(), Color::Bad, None));
+    }
+    if set.shot.has_cue(cue::ENTRIES) {
+        let all: Vec<String> = set.lesson.ids().map(|id| letter(id).to_string()).collect();
+        let from =
+            if set.layout.is_large() { format!(" from {}", all.join(", ")) } else { String::new() };
+        return Some((format!("writes seen{from}"), Color::Soft, None));
+    }
+    if let [dot] = stock.record.dots()[..]
+        && dot.who != id
+        && set.shot.has_cue(cue::SOURCE)
+    {
+        let from = format!("from {}", letter(dot.who));
+        return Some((fitting(&[&format!("copied {from}"), &from]), color(dot.who), None));
     }
     let write = stock.write.filter(|write| stock.record.dots() == [write.dot])?;
     let words = match write.what {

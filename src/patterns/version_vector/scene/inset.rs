@@ -3,7 +3,7 @@
 use super::figures::{self, caption, cells, letters};
 use super::finding::{self, Compared, Conflict, Finding};
 use super::graph::{Graph, Placed, edge, tag_place, with_stock};
-use super::{Accuracy, INSET, Set, color, cue, leader, versions};
+use super::{Accuracy, INSET, Set, color, cue, leader, remarks, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::patterns::version_vector::record::Tag;
@@ -31,10 +31,14 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
     let frame = set.layout.inset;
     let scale = if set.layout.room == Room::Wide { 1.0 } else { 0.83 };
     if set.shot.has_cue(cue::LEADER) {
-        return leader::inset(frame, scale);
+        return leader::inset(frame);
     }
     let (id, finding) = finding::latest(set);
-    let rows = if matches!(finding, Finding::Settled(_)) { 4 } else { 3 };
+    let rows = match finding {
+        Finding::Settled(_) if set.shot.has_cue(cue::MERGED) => 5,
+        Finding::Settled(_) => 4,
+        _ => 3,
+    };
     let cards = versions::recent(set, finding.siblings());
     let graph = Graph::new(cards, finding.siblings(), rows, LANES_MAX);
     let is_whole = graph.placed.first().is_some_and(|it| it.card.dot.is_none());
@@ -162,6 +166,12 @@ impl Panel<'_> {
         let sign = if stock.shown == Some(truth) { EQUAL } else { NOT_EQUAL };
         let sign = Shape::path(self.middle(336.0), sign).stroke(stock.ink(), 2.6);
         let mut items = self.fates();
+        if let Some([heading, words]) = remarks::introduction(self.set) {
+            items.extend([
+                Item::of_text("heading", Shape::label(self.middle(180.0), heading, 15.0)),
+                Item::of_text("remark", caption(self.middle(206.0), &words)),
+            ]);
+        }
         items.extend([
             column(
                 "record",
@@ -212,7 +222,7 @@ impl Panel<'_> {
         }
         let beside = Point::new((upper.right() + self.frame.right()) / 2.0, self.middle(329.0).y);
         let sign = (*ink == Color::Answer && new.warehouses <= 3).then_some(Sign::Check);
-        let reason = format!("at {}: {reason}", letter(self.id));
+        let reason = format!("Warehouse {} {reason}", letter(self.id));
         let mut items = self.fates();
         items.extend([
             grid,
@@ -224,16 +234,11 @@ impl Panel<'_> {
 
     fn settled(&self, siblings: usize) -> Vec<Item> {
         let all = if siblings == 2 { "both".to_string() } else { siblings.to_string() };
-        let reason = format!("the write at {} replaces {all} siblings", letter(self.id));
+        let verdict = format!("{} replaces {all} siblings", letter(self.id));
+        let reason = caption(self.middle(397.0), "the others find out in a later sync");
         vec![
-            chip(
-                "verdict",
-                self.middle(330.0),
-                "conflict resolved",
-                Color::Answer,
-                Some(Sign::Check),
-            ),
-            Item::of_text("reason", caption(self.middle(366.0), &reason)),
+            chip("verdict", self.middle(369.0), &verdict, Color::Answer, Some(Sign::Check)),
+            Item::of_text("reason", reason),
         ]
     }
 
@@ -242,7 +247,7 @@ impl Panel<'_> {
         let last = 68.0 * f64::from(self.graph.rows) - 12.0;
         let at = |y: f64| self.middle(last + y);
         let verdict = chip("verdict", at(64.0), conflict.name, Color::Warn, Some(Sign::Alert));
-        let found = [figures::line("reason", at(36.0), &conflict.reason, 15.0, room), verdict];
+        let found = [figures::line("reason", at(36.0), &conflict.reason, 14.0, room), verdict];
         if set.shot.has_cue(cue::UNRESOLVED) {
             let lines = ["Each has a write that the other lacks,", "so both are kept as siblings."];
             let line = |(y, words)| Item::of_text(words, caption(at(y), words));
@@ -275,11 +280,9 @@ impl Panel<'_> {
         let sum = finding::calculation(set, id, room);
         items.extend(sum.map(|words| figures::line("sum", at(161.0), &words, 18.0, room)));
         items.push(Item::of_text("rule-used", caption(at(183.0), &conflict.rule)));
-        items.extend(
-            finding::harm(set, id).map(|harm| {
-                figures::line("harm", at(206.0), &vec![(harm, Color::Bad)], 15.0, room)
-            }),
-        );
+        let harm = finding::harm(set, id).map(|harm| (harm, Color::Bad));
+        let remark = harm.or_else(|| Some((remarks::changes(set, id)?, Color::Ink)));
+        items.extend(remark.map(|it| figures::line("remark", at(206.0), &vec![it], 15.0, room)));
         items
     }
 }

@@ -113,6 +113,12 @@ impl Layout {
             return Track::from(start).curve_to(corner, corner, end);
         }
         let start = upper.offset(side * a.width / 2.0, 26.0);
+        if self.room == Room::Presenting {
+            // A message with a vector fits only near the middle of the gap between A and B.
+            let end = Point::new(lower.x - side * 10.0, b.y + 2.0);
+            let (first, second) = (start.offset(side * 60.0, 4.0), end.offset(0.0, -66.0));
+            return Track::from(start).curve_to(first, second, end);
+        }
         Track::from(start).line_to(Point::new(lower.x - side * 22.0, b.y + 2.0))
     }
 

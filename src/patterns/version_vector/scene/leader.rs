@@ -8,24 +8,32 @@ use crate::draw::things::{self, chip};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::sim::{NodeId, Status};
 
-/// Returns an inset in which both orders go to one leader, which accepts only the first.
-pub(super) fn inset(frame: Rect, scale: f64) -> Item {
-    let at = |dx: f64, y: f64| frame.at(frame.width / 2.0 + dx, y * scale);
-    let house = Rect::around(at(0.0, 100.0), 150.0, 80.0);
-    let mut inset = things::inset(INSET, frame, "With one leader for all sales", Color::Answer)
-        .shapes(house::building(house, 28.0, color(NodeId(0)), Status::Up))
-        .shapes(wooden(Rect::around(house.at(40.0, 55.0), 22.0, 22.0)))
+/// The height for which the inset is laid out. A taller one is stretched.
+const HEIGHT: f64 = 344.0;
+
+/// Returns an inset with the limit of version vectors, and a leader that accepts only one order.
+pub(super) fn inset(frame: Rect) -> Item {
+    let at = |dx: f64, y: f64| frame.at(frame.width / 2.0 + dx, y * frame.height / HEIGHT);
+    let house = Rect::around(at(0.0, 127.0), 150.0, 58.0);
+    let heading =
+        Shape::text(at(12.0 - frame.width / 2.0, 88.0), "With one leader for all sales", MIN_SIZE);
+    let mut inset = things::inset(INSET, frame, "With version vectors, a conflict is", Color::Edge)
+        .child(chip("detected", at(-71.0, 46.0), "detected", Color::Answer, Some(Sign::Check)))
+        .child(chip("limit", at(52.0, 46.0), "not prevented", Color::Bad, Some(Sign::Cross)))
+        .shape(Shape::line(&[at(-120.0, 68.0), at(120.0, 68.0)]).stroke(Color::Edge, 1.0))
+        .shape(heading.bold().fill(Color::Soft))
+        .shapes(house::building(house, 26.0, color(NodeId(0)), Status::Up))
+        .shapes(wooden(Rect::around(house.at(42.0, 42.0), 20.0, 20.0)))
         .shapes([
-            Shape::label(house.at(75.0, 18.0), "Leader", 15.0).fill(color(NodeId(0))),
-            Shape::label(house.at(90.0, 55.0), "1 item", 17.0),
-            Shape::label(at(0.0, 350.0), "The stock never falls below zero,", MIN_SIZE),
-            caption(at(0.0, 372.0), "but orders fail while the"),
-            caption(at(0.0, 392.0), "leader cannot be reached."),
+            Shape::label(house.at(75.0, 16.0), "Leader", 15.0).fill(color(NodeId(0))),
+            Shape::label(house.at(90.0, 42.0), "1 item", 17.0),
+            caption(at(0.0, 308.0), "But orders fail while the"),
+            caption(at(0.0, 327.0), "leader cannot be reached."),
         ]);
     let outcomes = [("sold", Color::Answer, Sign::Check), ("sold out", Color::Warn, Sign::Cross)];
     for (number, (words, ink, sign)) in (1_u16..).zip(outcomes) {
         let dx = 110.0 * f64::from(number) - 165.0;
-        let (feet, tip) = (at(dx, 256.0), Point::new(at(dx, 0.0).x, house.bottom() + 5.0));
+        let (feet, tip) = (at(dx, 240.0), Point::new(at(dx, 0.0).x, house.bottom() + 5.0));
         let (name, look) =
             (format!("Customer {number}"), (Color::Id(5 - number), things::Outfit::Casual));
         inset = inset

@@ -13,6 +13,7 @@ mod leader;
 mod network;
 mod people;
 mod poster;
+mod remarks;
 mod strip;
 #[cfg(test)]
 mod tests;
@@ -36,6 +37,20 @@ pub(super) mod cue {
     pub(crate) const UNRESOLVED: &str = "unresolved";
     /// Hides the reply that this event sends.
     pub(crate) const NO_REPLY: &str = "no-reply";
+    /// Hides the acknowledgements.
+    pub(crate) const NO_ACKS: &str = "no-acks";
+    /// Lets the message that this event delivers disappear into its receiver.
+    pub(crate) const ABSORBED: &str = "absorbed";
+    /// Says that the records are copies of one total.
+    pub(crate) const COPIES: &str = "copies";
+    /// Says what the entries of a vector count.
+    pub(crate) const ENTRIES: &str = "entries";
+    /// Shows the list of changes that came with a sibling.
+    pub(crate) const CHANGES: &str = "changes";
+    /// Names the source of a record that a warehouse has copied.
+    pub(crate) const SOURCE: &str = "source";
+    /// Shows in the history the merged stock from which the latest write started.
+    pub(crate) const MERGED: &str = "merged";
     /// Shows customers in place of workers.
     pub(crate) const CUSTOMERS: &str = "customers";
     /// Shows in the inset how one leader prevents overselling.

@@ -4,6 +4,7 @@ use super::cargo::cargo;
 use super::layout::Plan;
 use super::{Set, cue};
 use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
+use crate::patterns::version_vector::message::Message;
 use crate::sim::NodeId;
 
 /// Among more nodes than this, only the tracks in use are drawn.
@@ -31,11 +32,20 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
         if flight.is_reply && sent.sent_by == shot.event && shot.has_cue(cue::NO_REPLY) {
             continue;
         }
+        if matches!(sent.message, Message::Have { .. }) && shot.has_cue(cue::NO_ACKS) {
+            continue;
+        }
         let mut track = set.layout.track(sent.from, sent.to);
         if !shot.world.reaches(sent.from, sent.to) && flight.progress != Progress::Arrived {
             track = up_to_cut(&track, set.layout.room);
         }
         scene.send(*flight, track, cargo(set, sent.from, sent.message));
+        if flight.progress == Progress::Arrived
+            && shot.has_cue(cue::ABSORBED)
+            && let Some(capsule) = scene.capsules.last_mut()
+        {
+            capsule.opacity = 0.0;
+        }
     }
 }
 

@@ -131,6 +131,12 @@ fn worker(set: &Set<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
         Some((format!("{} is correct.", short(shown)), Color::Answer, Mood::Glad))
     } else {
         let is_news = stock.accuracy != Accuracy::Wrong && stock.record.dots() == [write.dot];
+        let own = value.movements.iter().filter(|(dot, _)| dot.who == id);
+        let own: Vec<i64> = own.map(|(_, delta)| *delta).take(3).collect();
+        let did = match own[..] {
+            [first @ 1..100, second @ 1..100] => format!("I received {first}, then {second}."),
+            _ => did,
+        };
         is_news.then_some((did, Color::Ink, Mood::Plain))
     }
 }

@@ -3,7 +3,7 @@
 use super::figures::{self, Words, amount, arrowhead};
 use super::finding::{self, Compared, Finding};
 use super::graph::{Graph, Placed, with_stock};
-use super::{Accuracy, INSET, Set, cue, versions};
+use super::{Accuracy, INSET, Set, cue, remarks, versions};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::patterns::version_vector::version::letter;
@@ -27,10 +27,11 @@ pub(super) fn strip(set: &Set<'_>) -> Item {
     };
     if is_remedy {
         let lines = [
-            ("title", 20.0, "With one leader for all sales", Color::Soft),
-            ("first", 45.0, "Customer 1: sold", Color::Answer),
-            ("second", 68.0, "Customer 2: sold out", Color::Warn),
-            ("result", 94.0, "The stock never falls below zero", Color::Ink),
+            ("limit", 16.0, "Conflicts are detected, but not prevented.", Color::Ink),
+            ("title", 40.0, "With one leader for all sales:", Color::Soft),
+            ("first", 59.0, "Customer 1: sold", Color::Answer),
+            ("second", 78.0, "Customer 2: sold out", Color::Warn),
+            ("price", 98.0, "Orders fail while the leader is unreachable.", Color::Soft),
         ];
         let lines = lines.map(|(key, y, words, ink)| (key, y, vec![(words.to_string(), ink)]));
         return strip.children(lines.into_iter().filter_map(line));
@@ -52,7 +53,7 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
     ];
     match finding {
         Finding::Conflict(conflict) => {
-            let heading = vec![(format!("{}:", conflict.name), Color::Warn)];
+            let heading = vec![(format!("{} ·", conflict.name), Color::Warn)];
             let harm = finding::harm(set, id).map(|harm| vec![(harm, Color::Bad)]);
             let result = match harm.or_else(|| finding::calculation(set, id, room)) {
                 Some(words) => words,
@@ -61,10 +62,13 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
                 }
                 None => vec![piece(&conflict.rule, Color::Soft)],
             };
-            [[heading, conflict.reason.clone()].concat(), result]
+            match remarks::changes(set, id) {
+                Some(changes) => [vec![(changes, Color::Ink)], result],
+                None => [[heading, conflict.reason.clone()].concat(), result],
+            }
         }
         Finding::Settled(siblings) => {
-            [vec![(format!("One write replaces {siblings} siblings"), Color::Answer)], balance]
+            [vec![(format!("{name} replaces {siblings} siblings"), Color::Answer)], balance]
         }
         Finding::Compared(Compared {
             rows: [(_, new), (_, old)],
@@ -76,13 +80,16 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
             if figures::width(&words, MIN_SIZE) > room {
                 words = vec![(format!("The vector is {word}"), *ink)];
             }
-            [words, vec![(format!("at {name}: {reason}"), Color::Soft)]]
+            [words, vec![(format!("Warehouse {name} {reason}"), Color::Soft)]]
         }
         Finding::Balance if set.layout.inset.height < HISTORY_HEIGHT => [
             balance[..1].to_vec(),
             vec![(format!("True stock: {}", amount(set.truth, 48.0)), Color::Ink)],
         ],
-        Finding::Balance => [vec![piece("History of the record", Color::Soft)], balance],
+        Finding::Balance => match remarks::introduction(set) {
+            Some([heading, words]) => [vec![(heading, Color::Ink)], vec![(words, Color::Soft)]],
+            None => [vec![piece("History of the record", Color::Soft)], balance],
+        },
     }
 }
 

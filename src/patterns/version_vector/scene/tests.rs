@@ -80,13 +80,17 @@ fn every_part_shows_the_stocks_and_vectors_that_its_text_states() {
 fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
     for (id, point, before) in [
         ("last-write", "overwritten", "trucks"),
+        ("vector", "writes seen", "last-write"),
         ("descends", "newer", "fork"),
-        ("compared", "2 > 0 but 0 < 1", "sends-record"),
+        ("compared", "entry A: 2 > 0, entry B: 0 < 1", "sends-record"),
         ("compared", "conflict", "sends-record"),
         ("join", "100 + 20 + 10 − 40 = 90", "compared"),
+        ("join", "130 came with its list: +20, +10", "compared"),
         ("next-write", "replaces", "spreads"),
         ("partition", "partition", "last-item"),
         ("too-late", "1 item too many was sold", "second-sale"),
+        ("too-late", "from A", "second-sale"),
+        ("coordinate", "prevent", "too-late"),
         ("coordinate", "sold out", "too-late"),
     ] {
         for room in Room::ALL {
@@ -97,12 +101,21 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
 }
 
 #[test]
+fn the_write_that_replaces_the_siblings_starts_from_their_merged_stock() {
+    for room in Room::ALL {
+        let shown = words(part("next-write", room).item("inset"));
+        let (merged, change) = (shown.find("90").expect("90"), shown.find("−25").expect("−25"));
+        assert!(merged < change, "{shown}");
+    }
+}
+
+#[test]
 fn the_right_answers_are_what_the_runs_do() {
     let answers = STORYBOARD.chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
     let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
     assert_eq!(answers[0], stocks(&part("last-write", Room::Wide))[1]);
     let kept = words(child(&part("compared", Room::Wide), HOUSES[1], "state"));
-    assert_eq!((answers[1], kept.as_str()), ("Both versions", "siblings: 130, 60"));
+    assert_eq!((answers[1], kept.as_str()), ("Both versions", "siblings: 130 and 60"));
     let sold = words(part("second-sale", Room::Wide).item("truck-B-1"));
     assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
     let offered = at(STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
@@ -139,13 +152,13 @@ fn every_variant_shows_its_own_state() {
         ("resolve=keep-siblings", 5, "a person has to decide"),
         ("mistake=sum-stocks", 5, "130 + 60 = 190"),
         ("mistake=compare-by-sum", 6, "overwritten"),
-        ("mistake=compare-by-sum&skip=all&do=1ms.receive.A.5~2ms.sync.A", 3, "its sum is larger"),
+        ("mistake=compare-by-sum&skip=all&do=1ms.receive.A.5~2ms.sync.A", 3, "sees a larger sum"),
         ("scheme=dotted", 5, "dot B.1"),
         ("do=15ms.crash.B", 3, "crashed"),
         ("clerks=1&do=1ms.pause.K1", 1, "paused"),
         (of("clerks"), 6, "Clerk 2 read 100"),
         (of("clerks"), 11, "overwritten"),
-        (of("clerks-dotted"), 11, "siblings: 120, 60"),
+        (of("clerks-dotted"), 11, "siblings: 120 and 60"),
         (of("pruned"), 12, "100 was written on top of 130"),
         ("skip=all&do=1ms.count.B.88", 1, "shelves counted"),
         (of("clock-ahead"), u32::MAX, "overwritten"),

@@ -1,6 +1,6 @@
 //! The recent versions of the record, each with the versions that its author had read.
 
-use super::Set;
+use super::{Set, cue};
 use crate::patterns::version_vector::counts::pieces_found;
 use crate::patterns::version_vector::message::{Booking, Note, Read, What};
 use crate::patterns::version_vector::record::{Record, Tag};
@@ -16,13 +16,13 @@ type Notes<'s> = &'s [(u32, NodeId, Note)];
 pub(super) struct Card {
     /// The event that wrote it, or 0 for the opening stock.
     pub event: u32,
-    /// Its write. The opening stock has none.
+    /// Its write. The opening stock and a merged stock have none.
     pub dot: Option<Dot>,
     pub stock: Option<i64>,
     pub tag: Option<Tag>,
     /// The label of the edge that leads to it.
     pub change: String,
-    /// The versions that its author had read, where `None` is the opening stock.
+    /// The versions that its author had read, where `None` is the latest card without a write.
     pub parents: Vec<Option<Dot>>,
     /// Whether a record still holds it.
     pub is_held: bool,
@@ -56,7 +56,28 @@ pub(super) fn recent(set: &Set<'_>, siblings: &[Dot]) -> Vec<Card> {
     }
     cards.push(opening(set, set.stocks[0].record));
     cards.reverse();
+    if set.shot.has_cue(cue::MERGED) {
+        insert_merged(set, &mut cards);
+    }
     cards
+}
+
+/// Inserts the stock that siblings add up to, between them and the write that has replaced them.
+fn insert_merged(set: &Set<'_>, cards: &mut Vec<Card>) {
+    let Some(write) = cards.last_mut() else { return };
+    let holder = set.stocks.iter().find(|it| {
+        let dots = it.record.dots();
+        dots.len() > 1 && dots.iter().all(|dot| write.parents.contains(&Some(*dot)))
+    });
+    let Some(holder) = holder else { return };
+    let merged = Card {
+        event: u32::MAX,
+        stock: holder.shown,
+        tag: Some(Tag::Vector(holder.record.context())),
+        parents: std::mem::replace(&mut write.parents, vec![None]),
+        ..opening(set, holder.record)
+    };
+    cards.insert(cards.len() - 1, merged);
 }
 
 fn opening(set: &Set<'_>, record: &Record) -> Card {

@@ -1,7 +1,10 @@
 //! The three chapters: a timeout restarts a healthy service, φ adapts, and no threshold can tell a
 //! pause from a crash.
 
-use super::scene::cue::{SCALE, SERVICE_2, THRESHOLDS};
+use super::scene::cue::{
+    LEARNING, LONG_TIMEOUT, OUTAGE, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS, VERDICTS,
+    WIDENED,
+};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -63,18 +66,22 @@ const PROBLEM: Chapter = Chapter {
             "four-services",
             0,
             "Four services and a monitor",
-            "Clients reach four services through a [[gateway]]. If a service crashes, the \
-             [[monitor]] has to notice, so that the [[standby]] can take over.",
+            "A [[gateway]] routes clients to four services. If a service crashes, the [[monitor]] \
+             has to notice, so that a spare machine, the [[standby]], can take over. This is \
+             called a failover.",
         )
-        .about(MONITOR),
+        .about(MONITOR)
+        .cued(&[ROLES]),
         Part::new(
             "still-alive",
             16,
             "Is it still alive?",
-            "Each service sends a [[heartbeat]] every second. If the [[monitor]] hears nothing for \
-             1.5\u{a0}s, it declares the service dead and has it replaced.",
+            "Every second, each service sends a short message called a [[heartbeat]]. After a \
+             timeout of 1.5\u{a0}s without one, the [[monitor]] declares the service dead and has \
+             it replaced.",
         )
-        .about(MONITOR),
+        .about(MONITOR)
+        .cued(&[TERMS]),
         Part::new(
             "slow-network",
             20,
@@ -82,6 +89,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
         )
         .about(SECOND)
+        .cued(&[TERMS])
         .asking(Quiz {
             question: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What \
                        will the monitor do?",
@@ -101,16 +109,18 @@ const PROBLEM: Chapter = Chapter {
             "[[Service 2]] is still answering its clients, and its [[heartbeat]] is almost there. \
              But the 1.5\u{a0}s are up, so the monitor declares it [[dead]].",
         )
-        .about(INSET),
+        .about(INSET)
+        .cued(&[TERMS]),
         Part::new(
             "needless-restart",
             32,
             "The late heartbeat arrives",
-            "The [[heartbeat]] arrives 0.1\u{a0}s too late, and a healthy service is restarting. A \
-             5\u{a0}s timeout would avoid this, but after a real crash, clients would wait up to \
-             5\u{a0}s.",
+            "The [[heartbeat]] arrives 0.1\u{a0}s too late, and the healthy service is already \
+             restarting. A 5\u{a0}s timeout would avoid this. But after a real crash, clients \
+             would then wait up to 5\u{a0}s.",
         )
-        .about(&["service-2", "inset"]),
+        .about(&["service-2", "inset"])
+        .cued(&[LONG_TIMEOUT]),
     ],
 };
 
@@ -126,10 +136,11 @@ const PATTERN: Chapter = Chapter {
             0,
             "No fixed timeout",
             "This time the [[monitor]] has no fixed timeout. It learns how long the gaps between \
-             [[heartbeats]] usually are, starting from a rough guess of 1\u{a0}s.",
+             [[heartbeats]] usually are. It starts from two guesses near 1\u{a0}s, drawn as \
+             hollow dots.",
         )
         .about(INSET)
-        .cued(&[SERVICE_2])
+        .cued(&[SERVICE_2, LEARNING])
         .detailed(
             "A gap is also called an inter-arrival time. Before the monitor has measured any, it \
              assumes two gaps for each service: 0.75\u{a0}s and 1.25\u{a0}s.",
@@ -138,17 +149,18 @@ const PATTERN: Chapter = Chapter {
             "learn-normal",
             28,
             "Learn what is normal",
-            "Each measured gap of [[Service 2]] becomes a dot. They are all close to 1\u{a0}s, so \
-             the bell curve that the monitor fits to them gets narrower.",
+            "Each measured gap of [[Service 2]] becomes a filled dot. The bell curve shows which \
+             gaps the monitor expects. It gets narrower, because the measured gaps are all close \
+             to 1\u{a0}s.",
         )
         .about(INSET)
-        .cued(&[SERVICE_2]),
+        .cued(&[SERVICE_2, LEARNING]),
         Part::new(
             "suspicion-number",
             32,
             "Suspicion is a number",
-            "The monitor keeps asking how rare the current silence would be for a live service. \
-             The answer is [[φ]] (phi): 1 means one gap in 10, and 2 means one in 100.",
+            "The monitor rates each silence with a suspicion level, [[φ]] (phi). If only 1 gap in \
+             10 lasts this long, φ is 1. If only 1 in 100 does, φ is 2.",
         )
         .about(INSET)
         .cued(&[SERVICE_2, SCALE])
@@ -176,19 +188,20 @@ const PATTERN: Chapter = Chapter {
             "suspicious",
             41,
             "The silence grows long",
-            "Only 1 gap in 1,000 should last 1.49\u{a0}s. That is three zeros, so [[φ = 3]]. The \
-             monitor alerts the [[on-call engineer]] but moves no traffic.",
+            "Only 1 gap in 1,000 should last 1.49\u{a0}s, so now [[φ = 3]]. At this threshold, \
+             the monitor alerts the [[on-call engineer]] but does not fail over.",
         )
-        .about(&["inset", "on-call"]),
+        .about(&["inset", "on-call"])
+        .cued(&[SCALE]),
         Part::new(
             "adapts",
             42,
             "The monitor adapts",
-            "The heartbeat arrives, and φ drops to 0. The long gap widens the curve, so \
-             [[Service 2]] may now be silent for 2.59\u{a0}s before a failover, up from \
-             1.89\u{a0}s.",
+            "The heartbeat arrives, and φ drops to 0. The long gap widens the curve. [[Service \
+             2]] may now be silent for 2.59\u{a0}s before a failover, up from 1.89\u{a0}s.",
         )
         .about(INSET)
+        .cued(&[WIDENED])
         .detailed(
             "φ reaches 8 at the mean gap plus 5.61 standard deviations. The gap of 1.60\u{a0}s \
              raises both figures. Each service has its own curve, so a jittery connection gets \
@@ -206,27 +219,31 @@ const PATTERN: Chapter = Chapter {
             "sure-enough",
             86,
             "Sure enough to act",
-            "After 1.63\u{a0}s of silence from [[Service 3]], φ reaches [[8]]. The monitor tells \
-             the [[gateway]] to fail over to the standby, and the [[orchestrator]] to replace the \
-             service.",
+            "After 1.63\u{a0}s of silence, φ reaches [[8]], the failover threshold. The monitor \
+             tells the [[gateway]] to send the clients to the standby. It tells the \
+             [[orchestrator]], which starts services, to replace [[Service 3]].",
         )
-        .about(INSET),
+        .about(INSET)
+        .cued(&[ROLES]),
         Part::new(
             "standby-serves",
             91,
             "The standby takes over",
             "The gateway sends the clients of [[Service 3]] to the [[standby]]. They had no \
-             answers for 1.65\u{a0}s. Meanwhile, a new instance of the service is starting.",
+             answers for 1.65\u{a0}s. Meanwhile, the orchestrator starts a new instance (a fresh \
+             copy) of the service.",
         )
         .about(&["standby"]),
         Part::new(
             "back-to-normal",
             104,
             "Back to normal",
-            "The new instance of [[Service 3]] has sent its first heartbeat, so the traffic moves \
-             back. The monitor does not add this gap to the curve, because it was an outage.",
+            "The new instance of [[Service 3]] has sent its first heartbeat, so its clients move \
+             back (a failback). The monitor leaves the long gap out of the curve, because an \
+             outage caused it.",
         )
-        .about(THIRD),
+        .about(THIRD)
+        .cued(&[OUTAGE]),
     ],
 };
 
@@ -242,16 +259,16 @@ const LIMIT: Chapter = Chapter {
             0,
             "The same monitor, a harder case",
             "All four services are running, and the [[monitor]] fails over at φ = 8, as before. \
-             Watch [[Service 2]] and [[Service 3]].",
+             This time, two services will fall silent for different reasons.",
         )
-        .about(BOTH)
+        .about(MONITOR)
         .cued(&[SERVICE_2]),
         Part::new(
             "crash-and-pause",
             32,
             "One crashes, one pauses",
             "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for \
-             2\u{a0}s to collect garbage. Both stop sending heartbeats.",
+             2\u{a0}s to free unused memory (garbage collection). Both stop sending heartbeats.",
         )
         .about(BOTH)
         .asking(Quiz {
@@ -265,17 +282,19 @@ const LIMIT: Chapter = Chapter {
             "same-silence",
             50,
             "What the monitor sees",
-            "[[Service 2]] has [[crashed]]. [[Service 3]] is only [[paused]] and would resume in \
-             0.17\u{a0}s. The monitor sees the same silence and treats both as dead.",
+            "The monitor treats a service as dead after 1.89\u{a0}s of silence. [[Service 2]], \
+             which has [[crashed]], got there first. Now [[Service 3]] follows, although it is \
+             only [[paused]] and about to resume.",
         )
-        .about(BOTH),
+        .about(BOTH)
+        .cued(&[VERDICTS]),
         Part::new(
             "no-right-threshold",
             55,
             "Would another threshold help?",
-            "A threshold of 16 would have saved [[Service 3]], but the clients of [[Service 2]] \
-             would have waited 2.06\u{a0}s instead of 1.64\u{a0}s. A longer pause beats any \
-             threshold.",
+            "Waiting for φ = 16 would have spared [[Service 3]]. But the clients of [[Service 2]] \
+             would have waited 2.06\u{a0}s instead of 1.64\u{a0}s. And a longer pause would still \
+             cause a false alarm.",
         )
         .about(INSET)
         .cued(&[THRESHOLDS])
@@ -294,17 +313,20 @@ const LIMIT: Chapter = Chapter {
             "plan-for-false-alarms",
             64,
             "Plan for false alarms",
-            "No detector can tell slow from dead. So systems let a suspect prove that it is alive, \
-             as SWIM does, and use leases with fencing tokens to make a wrong verdict harmless.",
+            "No detector can tell slow from dead, so expect false alarms. Give a suspect time to \
+             prove that it is alive. Once an instance is replaced, make storage reject its late \
+             writes (called fencing).",
         )
         .about(THIRD)
+        .cued(&[REMEDIES])
         .detailed(
-            "SWIM has no monitor and scales to hundreds of nodes. Each node pings one other node \
-             per period, so 20 nodes send 40 messages, where heartbeats from all to all would take \
-             380. A node that gets no ack asks a few others to try. Then it suspects the silent \
-             node, which has time to refute that. This news travels on the same pings and acks. A \
-             fencing token is a number that lets storage reject late writes from a node that has \
-             been replaced.",
+            "SWIM is a protocol that lets a suspect answer. It has no monitor and scales to \
+             hundreds of nodes. Each node pings one other node per period, so 20 nodes send 40 \
+             messages, where heartbeats from all to all would take 380. A node that gets no ack \
+             asks a few others to try. Then it suspects the silent node, which has time to refute \
+             that. This news travels on the same pings and acks. For fencing, each new instance \
+             gets a lease (a permission that expires) with a higher number, the fencing token. \
+             Storage rejects writes that carry an older token.",
         )
         .offering(&[
             ("See SWIM survive a pause", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),

@@ -5,7 +5,8 @@ use super::monitor::threshold;
 use super::row::View;
 use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use crate::patterns::failure_detector::gaps::Gaps;
 use crate::patterns::failure_detector::suspicion::Fit;
 use crate::patterns::failure_detector::{FailureDetector, Model, phi};
 use crate::sim::Span;
@@ -77,6 +78,17 @@ impl Plot {
     }
 }
 
+/// Returns how many of the oldest gaps are the monitor's first guesses.
+pub(super) fn guesses(detector: &FailureDetector, gaps: &Gaps) -> usize {
+    let first = Gaps::around(detector.heartbeat);
+    gaps.iter().take(2).take_while(|gap| first.iter().any(|guess| guess == *gap)).count()
+}
+
+/// Returns the hollow dot of a guessed gap.
+pub(super) fn guessed(at: Point, radius: f64) -> Shape {
+    Shape::circle(at, radius).fill(Color::Panel).stroke(Color::Request, 1.2)
+}
+
 /// Returns the curve, its gaps and the silence without any text, filling `frame`.
 pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
     let (plot, gaps) = (Plot::new(fleet.detector, view, frame), &view.watch.gaps);
@@ -87,9 +99,14 @@ pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
     let underline = Rect::new(start.x, start.y - 1.5, frame.right() - start.x, 3.0);
     let radius = (frame.height / 12.0).min(2.8);
     let older = gaps.iter().len().saturating_sub(DOTS);
+    let guesses = guesses(fleet.detector, gaps);
     let dots = gaps.iter().enumerate().skip(older).map(|(index, gap)| {
         let at = plot.on_axis(gap.0 as f64).offset(0.0, -2.0 * radius * (1 + index % 3) as f64);
-        let dot = Shape::circle(at, radius).solid(Color::Request);
+        let dot = if index < guesses {
+            guessed(at, 1.2 * radius)
+        } else {
+            Shape::circle(at, radius).solid(Color::Request)
+        };
         Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).backdrop()
     });
     let limit = plot.upright(plot.limit, frame.height.min(16.0));
@@ -120,7 +137,11 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
     let words = format!("silent {}", seconds(view.silence));
     let free = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
     let silence = label(Point::new(within(cut.x, &words, free), space.y + 7.0), words, color);
-    let words = format!("{} at {}", fleet.action(), seconds(plot.limit));
+    let words = if fleet.shot.has_cue(cue::LEARNING) {
+        format!("for now: {}", seconds(plot.limit))
+    } else {
+        format!("{} at {}", fleet.action(), seconds(plot.limit))
+    };
     let x = within(plot.on_axis(plot.limit.0 as f64).x + 20.0, &words, space.right());
     let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), words, Color::Bad));
     let below = plot.on_axis(detector.heartbeat.0 as f64).offset(0.0, 11.0);
@@ -141,7 +162,24 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
         .child(limit)
         .children(has_room.then_some(period))
         .children(scale)
+        .children(newest_gap(fleet, view, &plot))
         .children(has_lens.then(|| lens(space, cut, color)))
+}
+
+/// Returns a label for the newest gap, where the story is about it.
+fn newest_gap(fleet: &Fleet<'_>, view: &View<'_>, plot: &Plot) -> Option<Item> {
+    let gap = view.gap?;
+    let at = plot.on_axis(gap.0 as f64);
+    let (words, anchor, mark) = if fleet.shot.has_cue(cue::WIDENED) {
+        ("new gap", Anchor::Start, Shape::path(at, "M0-30v8").stroke(Color::Warn, 1.5))
+    } else if fleet.shot.has_cue(cue::OUTAGE) {
+        ("ignored", Anchor::End, Sign::Cross.shape(at.offset(-6.0, -12.0), Color::Warn, 0.9))
+    } else {
+        return None;
+    };
+    let above = if anchor == Anchor::End { at.offset(0.0, -30.0) } else { at.offset(-6.0, -38.0) };
+    let text = label(above, format!("{words}: {}", seconds(gap)), Color::Warn);
+    Some(Item::of_text("newest", text.anchor(anchor)).shape(mark).backdrop())
 }
 
 /// Returns an enlarged sketch of the tail at `cut`.
@@ -155,7 +193,7 @@ fn lens(plot: Rect, cut: Point, color: Color) -> Item {
             part("M-11-3Q-2 10 20 11v2h-31z").solid(color),
             part("M-18-16Q-15-9-11-3-2 10 20 11M-21 13h42").stroke(Color::Request, 1.5),
             part("M-11 13v-30").stroke(color, 2.2),
-            label(center.offset(7.0, -8.0), "tail", color),
+            label(center.offset(7.0, -7.0), "rare", color),
         ])
         .backdrop()
 }

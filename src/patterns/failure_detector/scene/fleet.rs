@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::row::{Row, monitor_status};
-use super::{Take, cargo, cue, inset, latest_outage, machines, monitor, seconds, traffic};
+use super::{Take, cargo, cue, inset, latest_outage, machines, monitor, remark, seconds, traffic};
 use crate::draw::{Color, Room, Scene, things};
 use crate::patterns::failure_detector::message::{
     FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
@@ -30,7 +30,10 @@ pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> O
     traffic::add(&fleet, &mut scene);
     machines::add(&fleet, &mut scene);
     scene.add(monitor::monitor(&fleet));
-    scene.add(inset::inset(&fleet, subject).part_of(subject.id));
+    let remark = remark::cued(&fleet, subject);
+    let brief = remark.as_ref().and_then(|it| it.brief.as_deref());
+    scene.add(inset::inset(&fleet, subject, brief).part_of(subject.id));
+    scene.items.extend(remark.zip(fleet.layout.remark()).map(|(it, frame)| it.panel(frame)));
     for (flight, sent) in shot.flights() {
         let track = fleet.layout.track(sent.from, sent.to);
         let cargo = cargo::cargo(&fleet.layout, sent.message);

@@ -12,14 +12,15 @@ use crate::patterns::failure_detector::text::odds;
 use crate::sim::Span;
 
 /// The failover thresholds that are compared with the run's own.
-const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
+pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
 /// Larger odds than these are not written out.
 const ODDS_PHI_MAX: f64 = 9.5;
 
 /// The conclusion at the bottom of the inset: wordings from long to short, and their color.
 type Conclusion = (Vec<String>, Color);
 
-pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
+/// Returns the inset. In the narrow room, a `brief` remark takes its place.
+pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
     let mut title = format!("Heartbeat gaps of {service}");
@@ -27,10 +28,9 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
         Some(view) => match expected_silence(fleet, row, view) {
             Some(back) => {
-                title = "Time to failover".to_string();
-                let words = format!("Would be heard after {}", seconds(back));
-                let long = format!("{service} would be heard after {}", seconds(back));
-                (Some(thresholds(fleet, view, back, plot)), (vec![long, words], Color::Request))
+                title = format!("When {service} is declared dead");
+                let words = format!("Its pause causes a {} silence", seconds(back));
+                (Some(thresholds(fleet, view, back, plot)), (vec![words], Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
                 (Some(curve::curve(fleet, view, plot)), by_phi(fleet, view))
@@ -42,7 +42,12 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         },
     };
     if fleet.layout.is_narrow() {
-        let has_curve = fleet.detector.model.is_graded() && color != Color::Request;
+        let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        if let Some(words) = brief {
+            let words = label(frame.center(), words, Color::Request);
+            return Item::new(INSET, frame).shapes([plate, words]);
+        }
+        let has_curve = fleet.detector.model.is_graded();
         let view = row.view.as_ref().filter(|_| has_curve);
         let sketch = view.map(|view| curve::sketch(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
         let taken = if sketch.is_some() { 92.0 } else { 0.0 };
@@ -52,7 +57,6 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         };
         let wordings: Vec<String> = wordings.iter().map(named).collect();
         let words = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
-        let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
         return Item::new(INSET, frame)
             .shapes([plate, label(room.center(), words, color)])
             .children(sketch);
@@ -66,10 +70,23 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
 
 fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
     let phi = reading(fleet.detector, view).replace("φ ", "φ = ").replace("= >", ">");
+    let (gaps, has) = (&view.watch.gaps, |cue: &str| fleet.shot.has_cue(cue));
+    let guesses = curve::guesses(fleet.detector, gaps);
     let wordings = match view.suspicion {
-        _ if fleet.shot.has_cue(cue::SCALE) && view.alarm().is_none() => {
-            let short = "φ = 1 is 1 gap in 10".to_string();
-            vec!["φ = 1: 1 gap in 10 · φ = 2: 1 in 100".to_string(), short]
+        _ if has(cue::SCALE) && view.alarm().is_none() => {
+            vec!["A rarer silence has a higher φ".to_string(), "1 gap in 10 is φ = 1".to_string()]
+        }
+        _ if has(cue::WIDENED) && !fleet.layout.is_narrow() => {
+            vec!["The long gap widens the curve".to_string()]
+        }
+        _ if has(cue::OUTAGE) => {
+            vec!["An outage is not a normal gap".to_string(), "outage gap ignored".to_string()]
+        }
+        ..0.3 if guesses > 0 && guesses == gaps.iter().len() => {
+            vec!["Only guesses, no gap measured".to_string(), "only guesses so far".to_string()]
+        }
+        _ if has(cue::LEARNING) => {
+            vec!["Steady gaps narrow the curve".to_string(), "the curve narrows".to_string()]
         }
         ..0.3 => {
             let limit = fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold());
@@ -103,7 +120,8 @@ fn by_timeout(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>) -> Conclusi
     match (view.watch.level, gap) {
         (Level::Suspected, _) => (vec!["Timed out, declared dead".to_string()], Color::Bad),
         (_, Some(gap)) if gap > limit => {
-            (vec![format!("Alive, but {} too late", seconds(Span(gap.0 - limit.0)))], Color::Bad)
+            let late = format!("{} too late", seconds(Span(gap.0 - limit.0)));
+            (vec![format!("Heartbeat came {late}"), late], Color::Bad)
         }
         _ => {
             let left = seconds(Span(limit.0.saturating_sub(view.silence.0)));
@@ -113,7 +131,7 @@ fn by_timeout(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>) -> Conclusi
 }
 
 /// Returns a duration as a bar from `start` to the right, with its length in or beside it.
-fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
+pub(super) fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
     let frame = Rect::new(start.x, start.y - 10.0, width.max(2.0), 20.0);
     let at = start.offset(if width < 56.0 { width + 6.0 } else { 8.0 }, 0.0);
     Item::new(key, Rect { width: width.max(112.0), ..frame })
@@ -177,15 +195,15 @@ fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Ite
     for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, own, OTHER_THRESHOLDS.1]) {
         let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
         let (result, color) =
-            if limit < back { ("false alarm", Color::Bad) } else { ("slowest", Color::Warn) };
+            if limit < back { ("false alarm", Color::Bad) } else { ("no failover", Color::Answer) };
         let name = caption(Point::new(plot.x, y), format!("φ = {}", threshold(phi)));
         let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
         item = item
             .shapes([name, label(Point::new(plot.right(), y), result, color).anchor(Anchor::End)])
             .child(bar(&format!("bar-{row}"), Point::new(left, y), width(limit), limit, color));
     }
-    let top = Point::new(left + width(back), plot.y - 8.0);
-    let line = Shape::path(top, "M0 0v86").stroke(Color::Request, 2.0).dash(Dash::Dashed);
+    let top = Point::new(left + width(back), plot.y + 14.0);
+    let line = Shape::path(top, "M0 0v62").stroke(Color::Request, 2.0).dash(Dash::Dashed);
     let heart = Sign::Heart.shape(top.offset(0.0, -4.0), Color::Request, 1.0);
     item.child(Item::new("back", plot).shapes([line, heart]).backdrop())
 }

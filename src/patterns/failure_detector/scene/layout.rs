@@ -9,6 +9,8 @@ use crate::sim::NodeId;
 
 /// The height of an inset that has only a title and a result.
 pub(super) const BRIEF: f64 = 56.0;
+/// The height that a remark needs for its title and three lines.
+const REMARK_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
 
@@ -127,6 +129,13 @@ impl Layout {
 
     pub(super) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
+    }
+
+    /// Returns the free corner below the gateway, if there is one.
+    pub(super) fn remark(&self) -> Option<Rect> {
+        let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
+        let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);
+        (!self.is_narrow() && frame.height >= REMARK_HEIGHT).then_some(frame)
     }
 
     pub(super) fn service(&self, id: NodeId) -> Rect {

@@ -9,6 +9,7 @@ mod layout;
 mod machines;
 mod monitor;
 mod poster;
+mod remark;
 mod row;
 #[cfg(test)]
 mod tests;
@@ -27,6 +28,22 @@ pub(super) use poster::poster;
 pub(super) mod cue {
     /// Keeps the inset on Service 2.
     pub(crate) const SERVICE_2: &str = "service-2";
+    /// Explains the gateway, the standby and the orchestrator.
+    pub(crate) const ROLES: &str = "roles";
+    /// Explains the terms gap and silence.
+    pub(crate) const TERMS: &str = "terms";
+    /// Shows the cost of a longer timeout.
+    pub(crate) const LONG_TIMEOUT: &str = "long-timeout";
+    /// Explains the dots and the failover mark of the curve.
+    pub(crate) const LEARNING: &str = "learning";
+    /// Marks the newest gap, and compares the failover time without and with it.
+    pub(crate) const WIDENED: &str = "widened";
+    /// Marks the newest gap as an outage that is not learned.
+    pub(crate) const OUTAGE: &str = "outage";
+    /// Lists the silences after which services were suspected.
+    pub(crate) const VERDICTS: &str = "verdicts";
+    /// Shows how systems limit the harm of false alarms.
+    pub(crate) const REMEDIES: &str = "remedies";
     /// Marks the silences at which φ is 1 and 2.
     pub(crate) const SCALE: &str = "scale";
     /// Compares three failover thresholds for a paused service.

@@ -41,6 +41,7 @@ pub(super) fn reading(detector: &FailureDetector, view: &View<'_>) -> String {
         // The absolute value turns a negative zero into zero.
         _ if detector.model.is_graded() => format!("φ {}", digits(view.suspicion.abs())),
         Level::Suspected => "dead".to_string(),
+        _ if view.was_late => "late".to_string(),
         Level::Trusted | Level::Alerted => "alive".to_string(),
     }
 }
@@ -56,13 +57,13 @@ fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
     let (name, value) = match detector.model {
         Model::Timeout => ("timeout", detector.timeout.to_string()),
         Model::Adaptive => ("timeout", "(learned)".to_string()),
-        _ => (fleet.action(), threshold(detector.threshold())),
+        _ => (fleet.action(), format!("φ = {}", threshold(detector.threshold()))),
     };
     let upper =
         Mark { name, value, share: share(detector, detector.threshold()), color: Color::Bad };
     let alert = detector.alert_threshold().map(|level| Mark {
         name: "alert",
-        value: threshold(level),
+        value: format!("φ = {}", threshold(level)),
         share: share(detector, level),
         color: Color::Warn,
     });
@@ -164,8 +165,10 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
         item = item.shape(caption(at, words).anchor(Anchor::Middle));
     }
     let mut right = frame.right() - 8.0;
+    let joint = if detector.model.is_graded() { " at " } else { " " };
     for mark in marks(fleet) {
-        let (x, words) = (gauge_x + along(mark.share), format!("{} {}", mark.name, mark.value));
+        let x = gauge_x + along(mark.share);
+        let words = format!("{}{joint}{}", mark.name, mark.value);
         let width = text::width(&words, MIN_SIZE);
         let (top, height) = (Point::new(x, axis_y), frame.bottom() - 5.0 - axis_y);
         let line = Shape::path(top, format!("M0 0v{}", height as u32)).stroke(mark.color, 1.3);

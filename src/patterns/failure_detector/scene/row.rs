@@ -35,6 +35,10 @@ pub(super) struct View<'s> {
     pub(super) suspicion: f64,
     /// The latest heartbeats, newest first: the index of each one's note, and its age.
     pub(super) hearts: Vec<(usize, Span)>,
+    /// The gap that the newest heartbeat ended.
+    pub(super) gap: Option<Span>,
+    /// Whether the newest heartbeat came from an instance that was already suspected.
+    pub(super) was_late: bool,
 }
 
 /// Returns the monitor's status, in which a garbage collection counts as a pause.
@@ -94,13 +98,18 @@ impl<'s> View<'s> {
         let watch = monitor.watches.get(&id)?;
         let silence = watch.silence(now).unwrap_or(Span(0));
         let (mut hearts, mut age) = (Vec::new(), silence);
+        let (mut newest_gap, mut was_late) = (None, false);
         // Older notes are about heartbeats that have slid out of sight.
         let recent = 8 * HEARTS * usize::from(detector.services);
         for (index, (.., note)) in shot.notes().iter().enumerate().rev().take(recent) {
-            if let Note::Heard { service, gap, learning, .. } = note
+            if let Note::Heard { service, gap, learning, newest, was } = note
                 && *service == id
                 && watch.is_heard()
             {
+                if hearts.is_empty() && *learning != Learning::Invents {
+                    newest_gap = Some(*gap);
+                    was_late = *was == Level::Suspected && newest.1 > 1;
+                }
                 hearts.push((index, age));
                 age = Span(age.0.saturating_add(gap.0));
                 if *learning == Learning::Invents || hearts.len() == HEARTS {
@@ -108,7 +117,8 @@ impl<'s> View<'s> {
                 }
             }
         }
-        Some(View { watch, silence, suspicion: detector.suspicion(watch, now), hearts })
+        let suspicion = detector.suspicion(watch, now);
+        Some(View { watch, silence, suspicion, hearts, gap: newest_gap, was_late })
     }
 
     pub(super) fn alarm(&self) -> Option<Color> {

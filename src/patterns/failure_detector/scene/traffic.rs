@@ -142,13 +142,19 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
         let (upper, lower) = (center.offset(0.0, -apart), center.offset(0.0, apart));
         [label(upper, words, color), label(lower, time, color)]
     };
+    let has_just_begun = row.waiting == Some(Span(0));
     if layout.is_narrow() {
         let center = Point::new(service.x + 34.0, 17.0);
+        let time = if has_just_begun { "now".to_string() } else { time };
         return Some(item(Rect::around(center, 46.5, 32.0)).shapes(lines(center, 7.5, time)));
     }
     let center = Point::new((CLIENT_X + 17.0 + layout.gateway.x) / 2.0, service.y);
     let plate = |bounds: Rect| Shape::rect(bounds, 6.0).tinted(color).stroke(color, 1.0);
-    let time = if row.waiting.is_some() { format!("for {time}") } else { time };
+    let time = match row.waiting {
+        Some(_) if has_just_begun => "from now".to_string(),
+        Some(_) => format!("for {time}"),
+        None => time,
+    };
     let bounds = |height: f64| Rect::around(center, 78.0, height);
     Some(match layout.pitch {
         46.0.. => item(bounds(46.0)).shapes(lines(center, 15.0, time)),

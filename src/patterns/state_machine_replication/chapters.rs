@@ -1,6 +1,6 @@
 //! The three chapters: two nodes disagree, Raft keeps five in step, and a partition stops a leader.
 
-use super::scene::{GUIDED, OVERWRITTEN, TIMER};
+use super::scene::{GUIDED, TIMER, cue};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -103,11 +103,12 @@ const PATTERN: Chapter = Chapter {
             "same-inputs",
             0,
             "Same inputs, same order",
-            "Five nodes run the same program. If they apply the same inputs in the same order, \
-             they reach the same state. In Raft, an elected leader writes that order into a log.",
+            "Five nodes run the same program. Each keeps a log, a numbered list of inputs. If \
+             their logs match, they reach the same state. In Raft, the nodes elect a leader to \
+             choose the order.",
         )
         .about(LOGS)
-        .cued(&[TIMER])
+        .cued(&[TIMER, cue::SAME_LOG])
         .detailed(
             "Agreeing on one order despite failures is called consensus. There is no leader yet, \
              so every node waits for its election timer. Each timer is random, here 150 to \
@@ -117,11 +118,12 @@ const PATTERN: Chapter = Chapter {
             "candidate",
             15,
             "A candidate asks for votes",
-            "The timer of [[Node C]] runs out first. It starts a new election period, [[term 1]], \
-             votes for itself, and sends [[RequestVote]]. Each node has one vote per term.",
+            "The timer of [[Node C]] runs out first, so it calls an election. Each election \
+             starts a numbered term, here [[term 1]]. [[Node C]] votes for itself and asks the \
+             others for votes ([[RequestVote]]).",
         )
         .about(&["node-C"])
-        .cued(&[TIMER])
+        .cued(&[TIMER, cue::VOTING])
         .detailed(
             "The dots before this were a trial round called PreVote. A node first asks whether it \
              could win, so that a node that was cut off cannot depose a working leader. A vote is \
@@ -131,10 +133,12 @@ const PATTERN: Chapter = Chapter {
             "elected",
             20,
             "The votes are counted",
-            "With [[3 of 5]] votes, [[Node C]] leads [[term 1]]. No other node can also have a \
-             majority. The leader begins its term with an empty log entry, a [[no-op]].",
+            "[[Node C]] wins with [[3 of 5]] votes, a majority. Each node votes once per term, so \
+             there is only one winner. The new leader first logs a [[no-op]], an entry that does \
+             nothing.",
         )
         .about(&["node-C"])
+        .cued(&[cue::NO_OP])
         .detailed(
             "A leader counts copies only of entries from its own term, because an older entry can \
              still be replaced even when a majority has it. Committing the no-op also commits \
@@ -144,10 +148,12 @@ const PATTERN: Chapter = Chapter {
             "through-the-log",
             85,
             "Every input goes through the log",
-            "[[Sensor 1]] reports 71\u{a0}°C. The leader adds the reading to its log and copies it \
-             to the followers. Between inputs, its heartbeats keep their timers from running out.",
+            "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, \
+             its followers. The entry is now committed, which means final. The dots answer \
+             heartbeats, the leader's regular signs of life.",
         )
         .about(LOGS)
+        .cued(&[cue::ROUTINE])
         .detailed(
             "Reads need no log entry, but the leader may have been replaced without knowing it. \
              So it answers a read only after a majority has confirmed that it still leads \
@@ -169,11 +175,11 @@ const PATTERN: Chapter = Chapter {
             "replicates",
             106,
             "The leader replicates the alert",
-            "The machine [[overheats]]. The leader appends the alert as entry 3 and sends it in \
-             [[AppendEntries]]. The entry is dashed because it is not committed yet, so no node \
-             acts on it.",
+            "The machine [[overheats]]. The leader logs the alert as entry 3 and sends it to the \
+             followers ([[AppendEntries]]). No node acts on the alert until it is committed.",
         )
         .about(&["machine", "node-C"])
+        .cued(&[cue::APPENDING])
         .asking(Quiz {
             question: "Node E is down. How many nodes must store the alert before the leader acts \
                        on it?",
@@ -186,10 +192,12 @@ const PATTERN: Chapter = Chapter {
             "majority-commits",
             127,
             "The copies are counted",
-            "[[3 of 5]] nodes confirm that they have stored the alert. That is a majority, so the \
-             entry is committed. Only now does the leader apply it and shut the machine down.",
+            "[[3 of 5]] nodes, counting the leader, have confirmed their copy of the alert. That \
+             is a majority, so the alert is committed. Only now does the leader apply it and shut \
+             the machine down.",
         )
         .about(&["machine", "logs"])
+        .cued(&[cue::CONFIRMED])
         .detailed(
             "Sensor 2 sent a reading at almost the same time. It reached the leader after the \
              alert, so it is entry 4 in every log. A commit costs one round trip to a majority \
@@ -199,24 +207,24 @@ const PATTERN: Chapter = Chapter {
             "same-state",
             178,
             "The followers catch up",
-            "The followers learn of the commit and apply the alert too. [[Node E]] restarts, \
-             receives the two entries it missed, and replays its log. All five nodes now say \
-             [[shut down]].",
+            "The followers learn that the alert is committed, and apply it too. [[Node E]] \
+             restarts and gets the two entries it missed. All five nodes have the same log, so \
+             all say [[shut down]].",
         )
         .about(LOGS)
+        .cued(&[cue::RESTARTED])
         .detailed(
             "Node E rejected the first message because it lacked the previous entry, so the leader \
              resent from entry 3. A node that is too far behind gets a snapshot instead. The \
-             leader also publishes each committed change to the event stream, which delivers it \
-             to the database and the operator.",
+             leader also publishes each committed change to an event stream for a database and \
+             the operator, which this chapter does not draw.",
         ),
         Part::new(
             "leader-fails",
             279,
             "The leader crashes",
-            "[[Node C]] crashes, and the heartbeats stop. Nothing can be committed without a \
-             leader, so a new reading is lost. After 233\u{a0}ms, the timer of [[Node A]] runs \
-             out.",
+            "[[Node C]] crashes, so a reading sent to it is lost. Without its heartbeats, nothing \
+             resets the election timers. After 233\u{a0}ms, the timer of [[Node A]] runs out.",
         )
         .about(&["node-C", "node-A"])
         .detailed(
@@ -228,12 +236,15 @@ const PATTERN: Chapter = Chapter {
             "new-leader",
             312,
             "The next election",
-            "[[Node A]] wins [[term 2]] with [[3 of 5]] votes. Nodes reject a candidate whose log \
-             is behind theirs, so the winner has every committed entry, including the alert.",
+            "[[Node A]] wins [[term 2]] with [[3 of 5]] votes. Nodes vote only for a candidate \
+             whose log is up to date. This rule ensures that the new leader has every committed \
+             entry.",
         )
         .about(&["node-A"])
+        .cued(&[cue::UP_TO_DATE])
         .detailed(
-            "Logs are compared by the term of their last entry, and then by length. Sensor 1 got \
+            "Each voter checks that the candidate's log is at least as up to date as its own. \
+             Logs are compared by the term of their last entry, and then by length. Sensor 1 got \
              no reply to its reading, so it sends the same request again, and the new leader \
              commits it.",
         ),
@@ -261,16 +272,17 @@ const LIMIT: Chapter = Chapter {
             "all-is-well",
             80,
             "A leader and two entries",
-            "[[Node C]] leads [[term 1]] and has committed two entries. [[Sensor 1]] sends its \
-             readings there.",
+            "[[Node C]] is elected leader of [[term 1]]. It commits its no-op, and then a reading \
+             of 71\u{a0}°C from [[Sensor 1]].",
         )
         .about(&["node-C"]),
         Part::new(
             "partition",
             86,
             "The network splits",
-            "A partition separates the leader, [[Node B]] and [[Sensor 1]] from the other three \
-             nodes. Every node is still running, but no heartbeat crosses the gap.",
+            "The network splits in two, which is called a partition. [[Node C]] still leads, but \
+             it can reach only [[Node B]] and [[Sensor 1]]. Its heartbeats to the other three \
+             nodes are lost.",
         )
         .about(&["crack"]),
         Part::new(
@@ -297,10 +309,12 @@ const LIMIT: Chapter = Chapter {
             "gives-up",
             210,
             "The old leader counts its replies",
-            "No majority has answered [[Node C]] for a whole election timeout, so it steps down. \
-             The alert is still entry 3 on two nodes, and the machine keeps overheating.",
+            "[[Node C]] gets replies only from [[Node B]]. Together they are [[2 of 5]], not a \
+             majority, so [[Node C]] stops leading. The alert stays in their logs, and the \
+             machine keeps overheating.",
         )
         .about(&["node-C"])
+        .cued(&[cue::STEPS_DOWN])
         .asking(Quiz {
             question: "The network heals. What happens to the alert at index 3 on Nodes B and C?",
             options: &["It is overwritten", "It is committed", "It moves to the end of the log"],
@@ -313,29 +327,36 @@ const LIMIT: Chapter = Chapter {
             "heals",
             335,
             "The network heals",
-            "[[Node B]] and [[Node C]] hear from the leader of [[term 2]] and overwrite their \
-             entry 3. That alert was [[never committed]], so the sensor was never told that it had \
-             succeeded.",
+            "[[Node D]] can now send its log to [[Node B]] and [[Node C]]. They overwrite their \
+             entry 3, the old alert. Raft allows this because that entry was [[never committed]].",
         )
         .about(LOGS)
-        .cued(&[OVERWRITTEN]),
+        .cued(&[cue::OVERWRITTEN]),
         Part::new(
             "retry",
-            343,
+            366,
             "The sensor's retry",
-            "[[Sensor 1]] kept retrying. Its alert is committed as entry 5, and the machine is \
-             [[shut down]] after overheating for 945\u{a0}ms.",
+            "[[Sensor 1]] got no reply, so it kept sending the alert. Try 4 reaches the new \
+             leader and is committed as entry 5. The machine is [[shut down]] after overheating \
+             for 945\u{a0}ms.",
         )
-        .about(&["machine", "logs"]),
+        .about(&["machine", "logs"])
+        .cued(&[cue::TRIES]),
         Part::new(
             "consistency-first",
-            343,
+            366,
             "Living with the limit",
-            "Raft chooses consistency over availability: a minority must wait. So clients retry \
-             at other nodes until they reach the majority, and a request ID keeps a retry from \
-             being applied twice.",
+            "During a partition, the minority waits so that nodes never disagree. Sensors \
+             therefore retry at other nodes until they reach the majority. Every retry carries \
+             the same request number, so the alert is applied once.",
         )
         .about(&["sensor-1"])
+        .cued(&[cue::RECAP])
+        .detailed(
+            "This choice is called consistency over availability: a minority gives no answer \
+             rather than a wrong one. Every node remembers the last request number that it has \
+             applied for each client, and skips a repeat.",
+        )
         .offering(&[
             (
                 "Let the sensor reach the majority",

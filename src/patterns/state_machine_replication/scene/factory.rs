@@ -100,7 +100,7 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
         .shapes(icon.into_iter().filter(|_| has_sign))
 }
 
-/// Returns a sensor with its last request, and an hourglass until that is answered.
+/// Returns a sensor with its last request, its tries, and an hourglass until it is answered.
 fn sensor(set: &Set<'_>, number: u16, frame: Rect) -> Item {
     let id = set.raft.sensor(number);
     let (asked, outage) = (set.plant.asked[id.index()], things::outage(set.shot.status(id)));
@@ -114,7 +114,11 @@ fn sensor(set: &Set<'_>, number: u16, frame: Rect) -> Item {
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
     let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
     let room = frame.width - indent - 3.0;
-    let value = text::first_fitting(&[value.as_str(), "reading"], MIN_SIZE, room).to_string();
+    let tries = set.plant.tries[id.index()];
+    let retried = format!("{value} try {tries}");
+    let wordings = [retried.as_str(), &value, "reading"];
+    let skipped = usize::from(tries < 2 || outage.is_some());
+    let value = text::first_fitting(&wordings[skipped..], MIN_SIZE, room).to_string();
     let value = Shape::text(start.offset(0.0, 4.6 + spread), value, 15.0);
     let value = if color == Color::Soft { value.fit(0.0) } else { value.bold().fit(room) };
     let dash = if outage.is_some() { Dash::Dashed } else { Dash::Solid };

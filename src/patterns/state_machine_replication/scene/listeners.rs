@@ -13,11 +13,10 @@ use crate::sim::NodeId;
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
 
-/// Returns whether a listener is drawn. In a chapter it appears with the first event or request.
+/// Returns whether a listener is drawn. Only the chapter without replication shows one, from its
+/// first request on.
 pub(super) fn is_shown(set: &Set<'_>, id: NodeId) -> bool {
-    let stream = set.shot.world.node(set.raft.stream());
-    let has_events = matches!(stream, Node::Stream(stream) if !stream.items.is_empty());
-    !set.shot.has_cue(GUIDED) || has_events || set.plant.asked[id.index()].is_some()
+    !set.shot.has_cue(GUIDED) || (!set.is_replicated() && set.plant.asked[id.index()].is_some())
 }
 
 pub(super) fn items(set: &Set<'_>) -> Vec<Item> {

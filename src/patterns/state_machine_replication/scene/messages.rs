@@ -1,8 +1,8 @@
 //! The messages: capsules for those that carry news, and dots for routine traffic.
 
 use super::network::Crack;
-use super::tally::Count;
-use super::{GUIDED, Set, listeners, term_color};
+use super::tally::{self, Count};
+use super::{GUIDED, Set, cue, listeners, term_color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::lesson::trace::RecordKind;
@@ -29,27 +29,45 @@ pub(super) fn add_messages(
     let is_news = |cargo: &Cargo, flight: &Flight| {
         !cargo.label.is_empty() && flight.progress != Progress::Arrived
     };
-    if set.shot.has_cue(GUIDED) && all.iter().any(|(cargo, flight, _)| is_news(cargo, flight)) {
+    let has_news = all.iter().any(|(cargo, flight, _)| is_news(cargo, flight));
+    let is_still = set.shot.has_cue(cue::STEPS_DOWN) || set.shot.has_cue(cue::OVERWRITTEN);
+    if is_still || (set.shot.has_cue(GUIDED) && has_news) {
         all.retain(|(cargo, ..)| !cargo.label.is_empty());
     }
     for (cargo, flight, sent) in all {
         let is_lost = flight.progress == Progress::Lost;
         let track = set.layout.track(sent.from, sent.to);
         let is_internal = sent.from.max(sent.to).0 < set.raft.nodes;
-        match crack.filter(|_| is_lost && is_internal).and_then(|it| it.crossing(&track)) {
-            Some(share) => scene.send(flight, shortened(set, &track, share), cargo),
-            None if flight.progress == Progress::Arrived && is_opinion(set, &sent) => {}
-            None => scene.deliver(flight, track, cargo),
+        let crack = crack.filter(|_| is_internal && set.shot.is_cut(sent.from, sent.to));
+        let is_dot = cargo.label.is_empty();
+        match crack.and_then(|it| it.crossing(&track)) {
+            // The cross on the track already marks where routine traffic ends.
+            Some(_) if is_lost && is_dot => {}
+            Some(share) if is_lost => scene.send(flight, shortened(set, &track, share), cargo),
+            Some(share) if is_dot && flight.is_under_way() => {
+                let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
+                scene.send(flight, track.resting_before_end(rest), cargo);
+            }
+            _ if flight.progress == Progress::Arrived && lingers(set, &sent) => {}
+            _ => scene.deliver(flight, track, cargo),
         }
     }
-    add_opinions(set, scene);
+    add_lingering(set, scene);
 }
 
 /// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
 /// lost recently and requests to a crashed node stay in view.
 fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
+    let is_hidden = |id: NodeId| id >= set.raft.stream() && !listeners::is_shown(set, id);
+    if is_hidden(sent.from) || is_hidden(sent.to) {
+        return false;
+    }
     if flight.progress != Progress::Lost {
-        return sent.to != set.raft.stream() || listeners::is_shown(set, sent.to);
+        let is_late_vote = matches!(sent.message, Message::Voted { .. })
+            && set.shot.has_cue(GUIDED)
+            && flight.is_under_way()
+            && set.leaders().any(|it| it.0 == sent.to);
+        return !is_late_vote;
     }
     let trace = set.shot.trace;
     let lost = trace.end_time(&trace.letters[flight.id as usize]);
@@ -68,22 +86,27 @@ fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
 
-/// Returns whether this is one of the separate answers that the operator gets without replication.
-fn is_opinion(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
+/// Returns whether a message stays in view on arrival: one of the separate answers that the
+/// operator gets without replication, or the entries that overwrite a log.
+fn lingers(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
+    if set.shot.has_cue(cue::OVERWRITTEN) {
+        let is_append = matches!(sent.message, Message::Append { .. });
+        return is_append && tally::removed(set).iter().any(|it| it.0 == sent.to);
+    }
     let is_reply = matches!(sent.message, Message::Reply { .. });
     is_reply && !set.is_replicated() && sent.to == set.raft.operators()
 }
 
-/// Keeps the answers that reach the operator at this instant in view, side by side.
-fn add_opinions(set: &Set<'_>, scene: &mut Scene) {
-    if set.is_replicated() {
+/// Keeps the lingering messages that arrive at this instant in view, side by side.
+fn add_lingering(set: &Set<'_>, scene: &mut Scene) {
+    if set.is_replicated() && !set.shot.has_cue(cue::OVERWRITTEN) {
         return;
     }
     let record = |event: u32| set.shot.trace.record(event);
     let recent = set.shot.deliveries().rev().take_while(|it| record(it.0).time == set.shot.now());
-    for (event, sent) in recent.filter(|(_, sent)| is_opinion(set, sent)) {
+    for (event, sent) in recent.filter(|(_, sent)| lingers(set, sent)) {
         let Some(id) = record(event).message else { continue };
-        let flight = Flight { id, is_reply: true, progress: Progress::Arrived };
+        let flight = Flight { id, is_reply: !set.is_replicated(), progress: Progress::Arrived };
         let track = set.layout.track(sent.from, sent.to);
         let rest = 0.42 * track.length();
         scene.send(flight, track.resting_before_end(rest), cargo(set, &[], &sent));
@@ -109,6 +132,7 @@ fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
             Cargo::default()
         }
         Message::Vote { round: Round::Pre, .. } => plain(kind),
+        Message::Vote { round: Round::Real, .. } if set.shot.has_cue(GUIDED) => plain("Vote?"),
         Message::Vote { round: Round::Real, .. } => Cargo::new(kind, "Vote?"),
         Message::Voted { answer: Answer::No, .. } => Cargo::new(kind, "No").colored(Color::Bad),
         Message::Voted { round: Round::Pre, .. } => Cargo::new(kind, "Yes"),
@@ -144,7 +168,8 @@ fn is_newer(set: &Set<'_>, term: u32, than: NodeId) -> bool {
     set.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
-/// AppendEntries carries the tile of its entry. Only the longest track of a broadcast names it.
+/// AppendEntries carries the tile of its entry. Only the longest track of a broadcast names it,
+/// and none in a chapter, where the copies of a message look alike.
 fn append(
     set: &Set<'_>,
     counts: &[Count],
@@ -162,6 +187,7 @@ fn append(
         return Cargo::default();
     }
     let tile = match entries.len() {
+        _ if lingers(set, sent) => format!("{}'s log", letter(sent.from)),
         1 => names::entry(last),
         count => text::entries(count),
     };
@@ -173,7 +199,7 @@ fn append(
     };
     let mut receivers = record.sent.iter().map(|id| set.shot.trace.letters[*id as usize].name.to);
     let color = term_color(last.term);
-    if receivers.any(|other| reach(other) > reach(sent.to)) {
+    if set.shot.has_cue(GUIDED) || receivers.any(|other| reach(other) > reach(sent.to)) {
         return plain(tile).colored(color);
     }
     let cells = vec![(tile.clone(), color)];
@@ -188,6 +214,7 @@ fn stored(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) 
     let is_counted = counts.iter().any(|it| it.leader == sent.to && it.index == matched);
     let entry = set.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
     match entry.filter(|_| has_written && is_counted) {
+        Some(_) if set.shot.has_cue(GUIDED) => plain("stored"),
         Some(entry) => Cargo::new(format!("{} stored", names::entry(entry)), "stored"),
         None => Cargo::default(),
     }

@@ -7,6 +7,7 @@ mod messages;
 mod network;
 mod node;
 mod plant;
+mod remarks;
 mod row;
 mod table;
 mod tally;
@@ -24,13 +25,12 @@ use crate::patterns::kit::words::many;
 use crate::sim::{NodeId, Status};
 use layout::Layout;
 use plant::{Condition, Plant};
+pub(super) use remarks::cue;
 
-/// Cue: messages that a chapter does not explain are dots, and listeners wait for their entrance.
+/// Cue: messages that a chapter does not explain are dots, and unused listeners are hidden.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";
-/// Cue: show the entries that were just removed instead of those that replace them.
-pub(super) const OVERWRITTEN: &str = "overwritten";
 
 /// The background of the stage.
 const GROUND: Color = Color::Material("--bg");
@@ -62,6 +62,7 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     scene.items.extend(node::timer_label(&set));
     scene.add(table::table(&set, &counts));
     scene.items.extend(listeners::items(&set));
+    scene.items.extend(remarks::item(&set));
     let crack = network::Crack::of(&set);
     network::add_tracks(&set, &counts, crack.as_ref(), &mut scene);
     messages::add_messages(&set, &counts, crack.as_ref(), &mut scene);

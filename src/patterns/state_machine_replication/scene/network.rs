@@ -1,22 +1,32 @@
 //! The connections: tracks that are in use, cuts, and the crack of a partition.
 
 use super::tally::Count;
-use super::{GROUND, Set, listeners};
-use crate::draw::{Color, Item, Point, Rect, Scene, Shape, Sign, Track, things};
+use super::{GROUND, Set, cue, listeners};
+use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
 use crate::patterns::kit::words::many;
+use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Role;
 use crate::sim::NodeId;
 
 /// A line across the ring that separates the two sides of a partition.
 pub(super) struct Crack {
     ends: [Point; 2],
+    /// Whether the partition has healed, and is drawn only to sum up a chapter.
+    is_past: bool,
 }
 
 impl Crack {
     /// Returns the crack, if the cuts between the nodes are exactly those that one line makes.
     pub fn of(set: &Set<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
-        let is_far = |id: NodeId| id.0 > 0 && set.shot.is_cut(NodeId(0), id);
+        let is_past = set.shot.has_cue(cue::RECAP);
+        // After healing, the minority is known by the entries that it had to remove.
+        let was_overwritten = |id: NodeId| {
+            set.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
+        };
+        let is_far = |id: NodeId| {
+            if is_past { was_overwritten(id) } else { id.0 > 0 && set.shot.is_cut(NodeId(0), id) }
+        };
         let is_split = raft
             .servers()
             .all(|a| raft.others(a).all(|b| world.reaches(a, b) == (is_far(a) == is_far(b))));
@@ -25,7 +35,7 @@ impl Crack {
             (is_far(id) != is_far(next)).then(|| nodes[id.index()].toward(nodes[next.index()], 0.5))
         });
         let ends: [Point; 2] = gaps.collect::<Vec<_>>().try_into().ok()?;
-        (is_split && raft.nodes > 2).then_some(Crack { ends })
+        ((is_split || is_past) && raft.nodes > 2).then_some(Crack { ends, is_past })
     }
 
     fn is_left(&self, point: Point) -> bool {
@@ -49,8 +59,13 @@ impl Crack {
             let right = (ring.right() + 36.0).min(set.layout.room.area().right() - 4.0);
             Point::new(far.x.clamp(ring.x - 36.0, right), far.y.clamp(4.0, floor))
         };
-        let mut points = vec![outward(a)];
-        for (from, to) in [(outward(a), a), (a, b), (b, outward(b))] {
+        let tail = |end: Point| match beside_sensor(set, end) {
+            Some(y) => vec![Point::new(ring.x - 20.0, y), Point::new(2.0, y)],
+            None => vec![outward(end)],
+        };
+        let corners: Vec<Point> = tail(a).into_iter().rev().chain([a, b]).chain(tail(b)).collect();
+        let mut points = vec![corners[0]];
+        for (from, to) in corners.windows(2).map(|pair| (pair[0], pair[1])) {
             let length = from.distance(to).max(1.0);
             let steps = (length / 24.0) as u32 + 1;
             for step in 1..steps {
@@ -60,7 +75,10 @@ impl Crack {
             }
             points.push(to);
         }
-        Item::new("crack", ring).shape(Shape::line(&points).stroke(Color::Bad, 3.0)).backdrop()
+        let line = Shape::line(&points).stroke(Color::Bad, 3.0);
+        let line =
+            if self.is_past { line.stroke(Color::Soft, 2.0).dash(Dash::Dashed) } else { line };
+        Item::new("crack", ring).shape(line).backdrop()
     }
 
     /// Labels each side in the nearest free corner of the ring.
@@ -77,10 +95,12 @@ impl Crack {
                 _ => ("minority", Color::Warn),
             };
             let is_partial = set.voters.count() < set.layout.nodes.len();
-            let words = format!(
-                "{name}: {}",
-                many(count as u64, if is_partial { "voter" } else { "node" })
-            );
+            let detail = match (self.is_past, count >= set.voters.majority()) {
+                (true, true) => "commits".to_string(),
+                (true, false) => "waits".to_string(),
+                (false, _) => many(count as u64, if is_partial { "voter" } else { "node" }),
+            };
+            let words = format!("{name}: {detail}");
             let chip = |at: Point| things::chip(&format!("side-{side}"), at, &words, color, None);
             let is_free = |chip: &Item| {
                 let mut solid = scene.items.iter().filter(|it| !it.is_backdrop);
@@ -91,6 +111,22 @@ impl Crack {
             scene.items.extend(found);
         }
     }
+}
+
+/// Returns the height at which a crack continues from `end` to the left edge, if one of two sensors
+/// is cut off from the node next to the machine.
+fn beside_sensor(set: &Set<'_>, end: Point) -> Option<f64> {
+    let layout = &set.layout;
+    let [upper, lower] = layout.sensors[..] else { return None };
+    let x = |id: NodeId| layout.nodes[id.index()].x;
+    let nearest = set.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
+    let (number, y) = if end.y < layout.nodes[nearest.index()].y {
+        (1, upper.bottom() + 6.0)
+    } else {
+        (2, (layout.plate.bottom() + lower.y) / 2.0)
+    };
+    let is_beyond = set.shot.is_cut(nearest, set.raft.sensor(number));
+    (is_beyond && end.x < layout.ring.center().x).then_some(y)
 }
 
 pub(super) fn add_tracks(
@@ -152,7 +188,7 @@ fn pairs(set: &Set<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
         pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
     }
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
-    for id in clients {
+    for id in clients.filter(|id| *id != raft.operators() || listeners::is_shown(set, *id)) {
         let Some(client) = set.shot.world.node(id).client() else { continue };
         let has_asked = set.plant.asked[id.index()].is_some();
         if !set.is_replicated() {

@@ -2,7 +2,7 @@
 
 use super::layout::SMALL;
 use super::plant::Condition;
-use super::{GROUND, Set, TIMER, tally, term_color};
+use super::{GROUND, Set, TIMER, remarks, tally, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::state_machine_replication::lease::lasts;
@@ -92,13 +92,14 @@ fn ring(set: &Set<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Sha
     };
     match server.role {
         _ if set.is_down(id) || !set.is_replicated() => None,
-        Role::Halted => None,
+        // A full ring would contradict the words “timed out”.
+        Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
             let whole = lasts(set.raft.election, set.raft.drift).as_ms();
             let left = tally::lease_left(set, id, server)?.as_ms() / whole;
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
-        Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
+        Role::Follower(_) | Role::Candidate(_) => {
             let left = set.shot.trace.wait(id, set.shot.event)?.left(set.shot.now());
             Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
         }
@@ -123,7 +124,7 @@ fn crown(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
 
 /// Returns the role on a plate that hides the tracks behind it.
 fn label(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
-    let (word, color) = role(set, id, server);
+    let (word, color) = remarks::tag(set, id).unwrap_or_else(|| role(set, id, server));
     if word == FOLLOWER && set.layout.is_narrow() {
         return None;
     }

@@ -8,7 +8,7 @@ use crate::lesson::Shot;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::machine::{Ask, Status, Turn, View};
 use crate::patterns::state_machine_replication::message::{Item, Note};
-use crate::sim::Time;
+use crate::sim::{Span, Time};
 
 /// The visible state of the machine, or of a node's copy of it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -64,19 +64,25 @@ pub(super) enum News {
 
 pub(super) struct Plant {
     view: View,
-    is_hot: bool,
+    /// The time of the first alert that has not been applied.
+    hot_since: Option<Time>,
+    /// The duration of the last overheating that has ended.
+    pub overheated: Option<Span>,
     /// The angle of the large gear, in degrees.
     pub angle: f64,
     /// The last request of each node, by its id.
     pub asked: Vec<Option<Ask>>,
+    /// How often each node has tried that request. A redirect continues a try.
+    pub tries: Vec<u32>,
     pub news: Option<News>,
 }
 
 impl Plant {
     pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> Plant {
         let (cast, operator) = (shot.world.slots().len(), raft.operators());
-        let (view, asked) = (View::default(), vec![None; cast]);
-        let mut plant = Plant { view, is_hot: false, angle: 0.0, asked, news: None };
+        let (view, asked, tries) = (View::default(), vec![None; cast], vec![0; cast]);
+        let mut plant =
+            Plant { view, hot_since: None, overheated: None, angle: 0.0, asked, tries, news: None };
         let (mut applied, mut since) = (vec![0; cast], Time(0));
         // The states that the machine has had since the operator's last request.
         let mut had = [false; 3];
@@ -84,12 +90,16 @@ impl Plant {
             match note {
                 Note::Asked { ask, .. } => {
                     plant.asked[who.index()] = Some(*ask);
-                    plant.is_hot |= *ask == Ask::Alert;
+                    plant.tries[who.index()] = 1;
+                    if *ask == Ask::Alert {
+                        plant.hot_since.get_or_insert(shot.trace.record(*event).time);
+                    }
                     if *who == operator {
                         (had, plant.news) = ([false; 3], None);
                         had[plant.view.status as usize] = true;
                     }
                 }
+                Note::AsksAgain { .. } => plant.tries[who.index()] += 1,
                 Note::Applied { request, turn: Turn::First, .. }
                     if request.sequence > applied[request.client.index()] =>
                 {
@@ -97,7 +107,9 @@ impl Plant {
                     let time = shot.trace.record(*event).time;
                     plant.turn(time.since(std::mem::replace(&mut since, time)).as_ms());
                     plant.view = plant.view.after(request.ask);
-                    plant.is_hot &= request.ask != Ask::Alert;
+                    if request.ask == Ask::Alert {
+                        plant.overheated = plant.hot_since.take().map(|start| time.since(start));
+                    }
                     had[plant.view.status as usize] = true;
                 }
                 Note::Answered { ask, view: View { status, .. }, .. } if *who == operator => {
@@ -119,7 +131,7 @@ impl Plant {
 
     pub fn condition(&self) -> Condition {
         match self.view.status {
-            Status::Running | Status::Slowed if self.is_hot => Condition::Overheating,
+            Status::Running | Status::Slowed if self.hot_since.is_some() => Condition::Overheating,
             status => status.into(),
         }
     }

@@ -1,9 +1,10 @@
 //! One row of the log table: a node's entries, its snapshot, and its copy of the machine.
 
+use super::cue::OVERWRITTEN;
 use super::node::CROWN;
 use super::plant::Condition;
 use super::tally::Count;
-use super::{OVERWRITTEN, Set, factory, term_color};
+use super::{Set, factory, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::patterns::state_machine_replication::log::{Entry, Log, What};

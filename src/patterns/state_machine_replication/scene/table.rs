@@ -1,9 +1,10 @@
 //! The table of all logs, with the commit line and the counts below it.
 
+use super::cue::OVERWRITTEN;
 use super::plant::News;
 use super::row::{self, Window};
 use super::tally::{self, Count, Line};
-use super::{GROUND, OVERWRITTEN, Set};
+use super::{GROUND, Set};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
@@ -144,7 +145,7 @@ fn footer(set: &Set<'_>, counts: &[Count]) -> Vec<Item> {
 
 fn footer_line(line: &Line, slot: Rect) -> Item {
     let pill = Rect { width: things::chip_width(&line.figure, Some(line.sign)), ..slot };
-    let wordings = [line.words[0].as_str(), line.words[1].as_str(), ""];
+    let wordings = Vec::from_iter(line.words.iter().map(String::as_str).chain([""]));
     let words = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
     let words = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), words, MIN_SIZE);
     let figure = Shape::label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_SIZE);

@@ -1,6 +1,7 @@
 //! The counts under the logs: votes, copies of an entry, confirmations of a read, and leases.
 
 use super::Set;
+use super::cue::OVERWRITTEN;
 use crate::draw::{Color, Sign};
 use crate::patterns::kit::words::listed;
 use crate::patterns::state_machine_replication::log::{Entry, What};
@@ -26,14 +27,19 @@ pub(super) struct Count {
 pub(super) struct Line {
     pub key: String,
     pub figure: String,
-    /// Its explanation, in a long and a short wording.
-    pub words: [String; 2],
+    /// Its explanation, from the longest wording to the shortest.
+    pub words: Vec<String>,
     pub color: Color,
     pub sign: Sign,
 }
 
-fn line(key: &str, figure: String, words: [&str; 2], (color, sign): (Color, Sign)) -> Line {
-    Line { key: key.to_string(), figure, words: words.map(String::from), color, sign }
+fn line<const N: usize>(
+    key: &str,
+    figure: String,
+    words: [&str; N],
+    (color, sign): (Color, Sign),
+) -> Line {
+    Line { key: key.to_string(), figure, words: words.map(String::from).into(), color, sign }
 }
 
 const GOOD: (Color, Sign) = (Color::Answer, Sign::Check);
@@ -111,7 +117,7 @@ pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
         lines.extend(read(set, id, server).or_else(|| lease(set, id, server)));
     }
     if lines.is_empty() && set.leaders().next().is_none() {
-        let words = ["nothing can be committed", "no commits"];
+        let words = ["new inputs must wait", "inputs wait"];
         lines.push(line("no-leader", "no leader".to_string(), words, OPEN));
     }
     lines.extend(membership(set));
@@ -127,7 +133,13 @@ fn overwritten(set: &Set<'_>) -> Option<Line> {
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
     let words = format!("removed from {}", listed(&nodes));
-    Some(line("removed", names::entry(entries.first()?), [&words, "removed"], BAD))
+    let age = if set.shot.has_cue(OVERWRITTEN) { "old " } else { "" };
+    Some(line(
+        "removed",
+        format!("{age}{}", names::entry(entries.first()?)),
+        [&words, "removed"],
+        BAD,
+    ))
 }
 
 fn elections(set: &Set<'_>) -> Vec<Line> {
@@ -146,14 +158,20 @@ fn elections(set: &Set<'_>) -> Vec<Line> {
 fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
     let server = set.shot.world.node(count.leader).server()?;
     let (voters, entry) = (set.raft.voters(server), server.log.get(count.index));
+    if count.stored.is_empty() && leaders == 1 && votes(set, server).is_some() {
+        // The votes are the news until the new leader has its no-op on disk.
+        return None;
+    }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);
     let (state, look) = match count.stored.len() {
         _ if count.is_committed => ("committed", GOOD),
         stored if stored >= voters.majority() && is_old => ("from an older term", OPEN),
         _ if !set.reaches_majority(count.leader, voters) => ("stuck", OPEN),
-        _ => ("not committed", OPEN),
+        _ => ("waiting", OPEN),
     };
     let named = entry.filter(|entry| !matches!(entry.what, What::Voters(_)));
+    // Beside a removed entry of the same name, only the index tells them apart.
+    let named = named.filter(|_| !set.shot.has_cue(OVERWRITTEN));
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
     if leaders > 1 {
@@ -164,7 +182,8 @@ fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
         };
     }
     let key = format!("copies-{}-{}", count.leader.0, count.index);
-    Some(line(&key, figure, [&format!("{name} is {state}"), state], look))
+    let short = format!("{name} is {state}");
+    Some(line(&key, figure, [&format!("confirmed {name}: {state}"), &short, state], look))
 }
 
 fn read(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
@@ -199,10 +218,10 @@ fn membership(set: &Set<'_>) -> Option<Line> {
 fn failures(set: &Set<'_>) -> Option<Line> {
     let working = set.voters.iter().filter(|id| set.works(*id)).count();
     let (words, look) = if working >= set.voters.majority() {
-        ("running: a majority", GOOD)
+        ("nodes up: a majority", GOOD)
     } else {
-        ("running: no majority", BAD)
+        ("nodes up: no majority", BAD)
     };
     let figure = share(working, set.voters);
-    (working < set.voters.count()).then(|| line("running", figure, [words, "running"], look))
+    (working < set.voters.count()).then(|| line("running", figure, [words, "nodes up"], look))
 }

@@ -59,25 +59,48 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("elected", "running", "node-C", "leader"),
         ("through-the-log", "running", "row-D", "71 °C"),
         ("follower-crashes", "running", "node-E", "crashed"),
-        ("replicates", "overheating", "logs", "1 of 5 ALERT is not committed"),
-        ("majority-commits", "shut down", "logs", "3 of 5 ALERT is committed"),
+        ("replicates", "overheating", "logs", "1 of 5 confirmed"),
+        ("majority-commits", "shut down", "logs", "3 of 5"),
         ("same-state", "shut down", "row-E", "ALERT"),
         ("leader-fails", "shut down", "node-A", "timed out"),
         ("new-leader", "shut down", "logs", "3 of 5 votes: A leads term 2"),
         ("fresh-cluster", "running", "logs", "no leader"),
         ("all-is-well", "running", "node-C", "leader"),
         ("partition", "running", "node-C", "leader"),
-        ("minority-stuck", "overheating", "logs", "2 of 5 ALERT is stuck"),
+        ("minority-stuck", "overheating", "logs", "2 of 5 confirmed ALERT: stuck"),
         ("two-leaders", "overheating", "logs", "term 1: 2 of 5"),
         ("two-leaders", "overheating", "logs", "term 2: 3 of 5"),
         ("gives-up", "overheating", "row-B", "ALERT"),
-        ("heals", "overheating", "logs", "ALERT removed from B and C"),
-        ("retry", "shut down", "logs", "3 of 5 ALERT is committed"),
+        ("heals", "overheating", "logs", "old ALERT removed"),
+        ("retry", "shut down", "logs", "5 of 5"),
+        ("same-inputs", "running", "remark", "same state"),
+        ("same-state", "shut down", "node-E", "restarted"),
+        ("new-leader", "shut down", "remark", "A's log is up to date"),
+        ("gives-up", "overheating", "remark", "2 of 5"),
+        ("retry", "shut down", "remark", "945 ms"),
+        ("consistency-first", "shut down", "remark", "majority commits"),
     ] {
         for room in Room::ALL {
             let scene = part(id, room);
             assert_eq!(shown(&scene, "machine"), machine, "{id}");
             assert!(shown(&scene, node).contains(role), "{id} {room:?}: {}", shown(&scene, node));
+        }
+    }
+}
+
+#[test]
+fn the_larger_rooms_spell_out_counts_and_retries() {
+    for (id, key, expected) in [
+        ("majority-commits", "logs", "3 of 5 confirmed ALERT: committed"),
+        ("gives-up", "node-C", "steps down"),
+        ("heals", "logs", "1 of 5 confirmed entry 5: waiting"),
+        ("retry", "sensor-1", "ALERT try 4"),
+        ("retry", "logs", "5 of 5 confirmed ALERT: committed"),
+        ("consistency-first", "remark", "4 tries, but the ALERT is applied once"),
+    ] {
+        for room in [Room::Wide, Room::Presenting] {
+            let words = shown(&part(id, room), key);
+            assert!(words.contains(expected), "{id} {room:?}: {words}");
         }
     }
 }
@@ -89,6 +112,7 @@ fn a_node_changes_state_only_when_it_applies_the_alert() {
     assert_eq!(states(&part("replicates", Room::Wide)), [on, on, on, on, "crashed"]);
     assert_eq!(states(&part("majority-commits", Room::Wide)), [on, on, off, on, "crashed"]);
     assert_eq!(states(&part("same-state", Room::Wide)), [off; 5]);
+    assert_eq!(states(&part("retry", Room::Wide)), [off; 5]);
 }
 
 #[test]

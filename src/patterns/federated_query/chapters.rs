@@ -3,7 +3,7 @@
 //!
 //! A run of this pattern opens at its first query or copy, and so does each chapter.
 
-use super::scene::cue::PRICE;
+use super::scene::cue::{LEGEND, PRICE, WANTED};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -12,7 +12,7 @@ pub(super) static STORYBOARD: Storyboard = Storyboard {
     settings: &[
         ("centralised", "Central copy"),
         ("execution", "Sub-queries"),
-        ("freshness", "Maximum age"),
+        ("freshness", "Freshness bound"),
     ],
     value_names: &[("parallel", "In parallel"), ("sequential", "One by one")],
     words: &[
@@ -52,26 +52,28 @@ const PROBLEM: Chapter = Chapter {
             "one-copy",
             24,
             "Four systems, one copy",
-            "A client's positions, prices and risk profile are kept in four systems. To query them \
-             together, the firm copies every table into a [[central database]] every 10 seconds.",
+            "A [[manager]] wants the value of a client's holdings, the shares that the client \
+             owns. The data is in four systems, the sources. A [[central database]] copies all of \
+             it every 10 seconds.",
         )
         .about(ENGINE)
         .detailed(
             "A central database like this is called a data warehouse. It suits heavy queries that \
              run all day, because they never reach the sources. But it also copies rows that no \
-             query needs: all 200 positions, when this client has 7.",
+             query needs: all 200 holdings, when this client has 7.",
         ),
         Part::new(
             "market-drops",
             36,
             "The market drops",
-            "All prices on [[Feed B]] fall by 8%. The share SAGE now trades at [[$166.24]], but \
-             the copy still says [[$180.00]].",
+            "[[Feed A]] and [[Feed B]] supply share prices. After the manager's first query, Feed \
+             B's prices fall by 8%. The share SAGE now trades at [[$166.24]], but the copy is \
+             stale: it still says [[$180.00]].",
         )
         .about(&["primary-2", "inset"])
         .asking(Quiz {
-            question: "The manager sends her query 2.6\u{a0}s from now. Which price will she see \
-                       for SAGE?",
+            question: "The manager asks again 2.6\u{a0}s from now. Which price will she see for \
+                       SAGE?",
             options: &["About $166", "Still $180.00", "None, only an error"],
             answer: 1,
             reason: "The query reads only the copy, and the next copy is still more than 3 seconds \
@@ -80,18 +82,19 @@ const PROBLEM: Chapter = Chapter {
         Part::new(
             "from-the-copy",
             44,
-            "The manager asks",
-            "The [[central database]] answers without asking any source. Its price for SAGE, \
-             [[$180.00]], is 6.4 seconds old and $14.64 too high, so the total is wrong too.",
+            "The manager asks again",
+            "The [[central database]] answers from its copy, without asking any source. Its price \
+             for SAGE, [[$180.00]], is 6.4 seconds old and $14.64 too high, so the total is wrong \
+             too.",
         )
         .about(SCREEN),
         Part::new(
             "costly-sale",
             48,
             "The manager sells",
-            "The [[manager]] sells 135 shares of SAGE, expecting [[$180.00]] each. She gets \
-             [[$165.36]], which is $1,976.40 less in all. A copy is only as fresh as its last \
-             load.",
+            "The [[manager]] sells 135 shares of SAGE. She expects [[$180.00]] per share but gets \
+             [[$165.36]], so the sale brings $1,976.40 less than she planned. A copy misses every \
+             change made after it was taken.",
         )
         .about(&["manager", "inset"]),
     ],
@@ -100,7 +103,7 @@ const PROBLEM: Chapter = Chapter {
 const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
-    cues: &[],
+    cues: &[LEGEND],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -108,9 +111,9 @@ const PATTERN: Chapter = Chapter {
             "data-stays",
             9,
             "Leave the data where it is",
-            "The [[manager]] asks the same question, but now there is no central copy. A \
-             [[query engine]] fetches the rows from the sources for each query. Every source has a \
-             primary and a replica.",
+            "Now a [[query engine]] fetches data from the sources for each query. This is a \
+             federated query. Each source has a primary with the live data, and a replica that \
+             gets updates from the primary.",
         )
         .about(ENGINE),
         Part::new(
@@ -121,6 +124,7 @@ const PATTERN: Chapter = Chapter {
              all four at once. They go to the replicas, to keep load off the primaries.",
         )
         .about(ENGINE)
+        .cued(&[WANTED])
         .detailed(
             "The engine's catalog lists which source holds which rows. A source that cannot have \
              any of the rows is skipped. Sending requests to many nodes and combining their \
@@ -130,8 +134,8 @@ const PATTERN: Chapter = Chapter {
             "pushdown",
             18,
             "The sources do the filtering",
-            "[[Portfolio DB]] holds 200 positions but sends only the 7 that belong to this client. \
-             Running a filter at the source is called predicate pushdown.",
+            "[[Portfolio DB]] stores 200 holdings, one per row, but sends only the 7 rows of \
+             client 1. Running a filter at the source is called predicate pushdown.",
         )
         .about(&["replica-0-1"])
         .detailed(
@@ -143,8 +147,8 @@ const PATTERN: Chapter = Chapter {
             "rows-return",
             20,
             "The rows come back",
-            "[[Feed B]] and [[Analytics]] have answered. The join needs all four sources, so it \
-             still waits for [[Portfolio DB]] and [[Feed A]].",
+            "[[Feed B]] and [[Analytics]] have answered. The join is the step that combines the \
+             rows of all four sources, so it still waits for [[Portfolio DB]] and [[Feed A]].",
         )
         .about(ENGINE)
         .asking(Quiz {
@@ -159,7 +163,7 @@ const PATTERN: Chapter = Chapter {
             "slowest",
             22,
             "The last rows arrive",
-            "The sub-queries ran in parallel, so together they took [[34\u{a0}ms]], not \
+            "The sub-queries ran in parallel and took [[34\u{a0}ms]]. One by one, they would take \
              130\u{a0}ms. A federated query is as slow as its slowest source.",
         )
         .about(INSET),
@@ -167,8 +171,9 @@ const PATTERN: Chapter = Chapter {
             "join-and-sum",
             23,
             "Join and sum",
-            "The engine joins each position to its price and sums the values. The [[manager]] gets \
-             one result: 7 holdings, worth $156,551.05. Every price shows its age.",
+            "The engine joins each holding to its price and sums the values to $156,551.05. The \
+             [[manager]] waits 57\u{a0}ms: [[34\u{a0}ms]] for the sub-queries, plus 23\u{a0}ms \
+             for her query and the result to travel.",
         )
         .about(&["engine", "screen"])
         .detailed(
@@ -182,9 +187,9 @@ const PATTERN: Chapter = Chapter {
             "falls-behind",
             32,
             "A replica falls behind",
-            "The [[replica]] of [[Feed B]] stops receiving updates, and then prices fall by 8%. \
-             The primary has SAGE at [[$166.24]]. The replica still has [[$181.79]] and cannot \
-             tell that it is behind.",
+            "The connection to Feed B's [[replica]] is cut, so its updates are lost. SAGE falls \
+             to [[$166.24]], but the replica still has [[$181.79]]. The replica knows its data's \
+             age, but not that prices have changed.",
         )
         .about(FEED_B)
         .asking(Quiz {
@@ -202,9 +207,9 @@ const PATTERN: Chapter = Chapter {
             "stale-result",
             58,
             "The next result",
-            "The result shows SAGE at [[$181.79]], although it trades at [[$165.36]]. The only \
-             warning is the price's age, 5.2 seconds. A result is only as fresh as the nodes that \
-             answered.",
+            "The result shows SAGE at [[$181.79]], although it trades at [[$165.36]]. The \
+             [[manager]] sees no warning, only that the price is 5.2 seconds old. A stale replica \
+             gives a stale result.",
         )
         .about(SCREEN)
         .cued(&[PRICE])
@@ -218,7 +223,7 @@ const PATTERN: Chapter = Chapter {
 const LIMIT: Chapter = Chapter {
     title: "Where it breaks",
     query: "freshness=3s&do=7.5s.crash.FB1",
-    cues: &[],
+    cues: &[LEGEND],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -226,8 +231,9 @@ const LIMIT: Chapter = Chapter {
             "set-bound",
             9,
             "Set a freshness bound",
-            "This time every sub-query carries a [[freshness bound]]: its data must be at most 3 \
-             seconds old. A replica that gets an update every 2 seconds stays within it.",
+            "This time every sub-query carries a [[freshness bound]]: the data must be at most 3 \
+             seconds old. A replica normally gets an update every 2 seconds, so it meets the \
+             bound.",
         )
         .about(ENGINE),
         Part::new(
@@ -242,8 +248,9 @@ const LIMIT: Chapter = Chapter {
             "too-old",
             50,
             "The sub-query reaches the replica",
-            "The data of the [[replica]] is older than the bound, so it rejects the sub-query \
-             instead of returning an old price. The engine retries at the primary.",
+            "The [[replica]] rejects the sub-query, because its data is 5.2 seconds old and the \
+             bound is 3 seconds. The engine then sends the sub-query to the primary of \
+             [[Feed B]].",
         )
         .about(&["replica-2-1"]),
         Part::new(
@@ -277,9 +284,9 @@ const LIMIT: Chapter = Chapter {
             "partial-result",
             90,
             "The engine stops waiting",
-            "After a 500\u{a0}ms timeout, the engine returns 4 of 7 holdings and reports \
-             [[Feed B]] as [[missing]]. Timeouts, labeled partial results and more replicas limit \
-             the damage of a failed source.",
+            "After a 500\u{a0}ms timeout, the engine returns a partial result with 4 of the 7 \
+             holdings. It warns that [[Feed B]] is [[missing]]. A second replica with fresh data \
+             would have made the result complete.",
         )
         .about(SCREEN)
         .detailed(

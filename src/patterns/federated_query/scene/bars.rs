@@ -41,8 +41,8 @@ fn mark(set: &Set<'_>, work: &Work<'_>) -> (String, Color) {
         (format!("now: {time}"), Color::Request)
     } else if work.requests.is_empty() {
         ("no source was asked".to_string(), Color::Answer)
-    } else if work.requests.iter().any(timed_out) {
-        (format!("timeout at {time}"), Color::Bad)
+    } else if let Some(request) = work.requests.iter().rfind(|it| timed_out(it)) {
+        (format!("{} timeout", short(request.took())), Color::Bad)
     } else if set.lesson.execution == Execution::Sequential {
         (format!("one by one: {time}"), Color::Warn)
     } else if one_by_one(work).is_some() {

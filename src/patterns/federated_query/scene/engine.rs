@@ -99,7 +99,8 @@ fn scan_title(set: &Set<'_>, source: u8) -> Vec<String> {
     let tables: Vec<_> = parts.flat_map(|part| &part.query.tables).collect();
     let long = match tables[..] {
         [] => None,
-        [table] => Some(format!("Scan {}", text::table(table))),
+        _ if set.lesson.is_feed(source) => Some(format!("Scan {}", set.lesson.source_name(source))),
+        [table] => Some(format!("Scan {}", figures::reworded(text::table(table)))),
         _ => Some(format!("Scan {} tables", tables.len())),
     };
     long.into_iter().chain(["Scan".to_string()]).collect()
@@ -227,25 +228,26 @@ fn tags(set: &Set<'_>) -> Vec<Item> {
     let (lesson, mut tags) = (set.lesson, Vec::new());
     if lesson.cut == Moment::Common {
         tags.push((
-            ["Prices as of", "As of"],
+            ["Prices as of", "As of", ""],
             format!("{} ago", short(lesson.back())),
             Color::Warn,
         ));
     } else if let Some(bound) = lesson.freshness {
-        tags.push((["Maximum age", "Max age"], short(bound), Color::Warn));
+        tags.push((["Freshness", "Bound", "bound: "], short(bound), Color::Warn));
     }
     if let Some(time) = lesson.cache.filter(|_| !set.is_central()) {
-        tags.push((["Cache for", "Cache"], short(time), Color::Request));
+        tags.push((["Cache for", "Cache", ""], short(time), Color::Request));
     }
     if let Some(engine) = set.engine().filter(|it| !it.queue.is_empty()) {
-        tags.push((["In the queue", "Queue"], engine.queue.len().to_string(), Color::Warn));
+        tags.push((["In the queue", "Queue", ""], engine.queue.len().to_string(), Color::Warn));
     }
-    let tag = |(place, ([long, name], value, color)): (u8, ([&str; 2], String, Color))| {
+    let tag = |(place, ([long, name, lead], value, color)): (u8, ([&str; 3], String, Color))| {
         let frame = set.layout.tag(place)?;
         let lines = if set.layout.is_narrow() {
             vec![Line::bold(vec![format!("{name} {value}"), value], color)]
         } else {
-            vec![Line::plain(vec![long.into(), name.into()], color), Line::bold(vec![value], color)]
+            let value = Line::bold(vec![format!("{lead}{value}"), value], color);
+            vec![Line::plain(vec![long.into(), name.into()], color), value]
         };
         let hull = Shape::rect(frame, 8.0).tinted(color).stroke(color, 1.0);
         Some(Item::new(name, frame).shape(hull).shapes(shapes::lines(frame.grown(-1.0), &lines)))

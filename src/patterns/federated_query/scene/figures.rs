@@ -25,6 +25,11 @@ pub(super) fn age(span: Span) -> Vec<String> {
     vec![format!("{} old", seconds(span)), seconds(span)]
 }
 
+/// Returns a label with the scene's word for the rows of the `positions` table.
+pub(super) fn reworded(label: &str) -> String {
+    label.replace("positions", "holdings")
+}
+
 /// Formats a number of rows.
 pub(super) fn rows(count: usize) -> String {
     many(count as u64, "row")

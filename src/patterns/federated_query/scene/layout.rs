@@ -116,7 +116,8 @@ impl Layout {
             let height = 44.0 / self.replicas;
             return slot.part(2.0, height * before - 44.0, slot.width - 16.0, height);
         }
-        let height = (slot.height * 0.64).max(19.0 * self.replicas) / self.replicas;
+        let share = self.pick([0.64, 0.68, 0.0]);
+        let height = (slot.height * share).max(19.0 * self.replicas) / self.replicas;
         let width = self.pick([90.0, 74.0, 0.0]);
         let gap = if self.is_stacked() { 0.0 } else { 20.0 };
         slot.part(-width - gap, 2.0 + height * before, width, height)

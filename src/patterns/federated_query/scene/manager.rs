@@ -72,9 +72,13 @@ fn result<'s>(set: &Set<'s>, shown: &Shown<'s>) -> Option<Speech> {
     } else if !shown.answer.stale.is_empty() {
         Speech::new("The result says that\nits data is too old.", Color::Warn, Mood::Plain)
     } else if shown.is_wrong || shown.is_behind(set) {
-        Speech::new(format!("A result in {took}.\nIt looks fine to me."), Color::Ink, Mood::Glad)
+        Speech::new(
+            format!("The result took {took}.\nIt looks fine to me."),
+            Color::Ink,
+            Mood::Glad,
+        )
     } else {
-        Speech::new(format!("One result, in {took}."), Color::Ink, Mood::Glad)
+        Speech::new(format!("I got my result\n{took} after I asked."), Color::Ink, Mood::Glad)
     })
 }
 

@@ -6,6 +6,7 @@ mod chart;
 mod engine;
 mod figures;
 mod layout;
+mod legend;
 mod manager;
 mod poster;
 mod result;
@@ -36,6 +37,10 @@ use work::Work;
 pub(super) mod cue {
     /// Shows the live price against its copy, even if a query has just finished.
     pub(crate) const PRICE: &str = "price";
+    /// Names the dots and the crosses between primaries and replicas.
+    pub(crate) const LEGEND: &str = "legend";
+    /// Puts a heading above the labels of the sub-queries.
+    pub(crate) const WANTED: &str = "wanted";
 }
 
 /// The key of the inset, whatever it shows.
@@ -47,14 +52,19 @@ struct Set<'s> {
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
     flights: Vec<(Flight, Sent<'s, Federation>)>,
-    /// The query that the engine is running, or else the one that it finished last.
+    /// The query that the engine is running, or else its last one until the next is sent.
     work: Option<Work<'s>>,
 }
 
 /// Draws a moment, or returns `None` if the room is too small for this many sources.
 pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room) -> Option<Scene> {
     let layout = Layout::new(lesson, room)?;
-    let set = Set { lesson, shot, layout, flights: shot.flights(), work: Work::of(shot) };
+    let flights = shot.flights();
+    let is_asking = flights
+        .iter()
+        .any(|(it, sent)| it.is_under_way() && matches!(sent.message, Message::Ask { .. }));
+    let work = Work::of(shot).filter(|it| it.answer.is_none() || !is_asking);
+    let set = Set { lesson, shot, layout, flights, work };
     let shown = Shown::of(&set);
     let mut scene = Scene::new(room);
     traffic::add_tracks(&set, &mut scene);
@@ -65,6 +75,8 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     scene.items.extend(sources::items(&set));
     scene.add(set.inset(speech.as_ref()));
     traffic::add_outcomes(&set, &mut scene);
+    screen::add_stale_tags(&set, shown.as_ref(), &mut scene);
+    scene.items.extend(legend::items(&set));
     traffic::add_messages(&set, &mut scene);
     let verdict = result::verdict(&set, shown.as_ref());
     scene.summary = set.summary(shown.as_ref(), &verdict.0);

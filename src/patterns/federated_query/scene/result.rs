@@ -29,8 +29,10 @@ pub(super) struct Row {
     pub(super) value: String,
     /// The age of its price, or else of its oldest input, when the result was computed.
     pub(super) age: Option<Span>,
-    /// Red if it is out of date or missing, and green if a retry has brought it from the primary.
+    /// Amber if the result reports it as too old, and green if it has come from the primary.
     pub(super) mark: Option<Color>,
+    /// Whether its price has changed suddenly since. The manager cannot see this.
+    pub(super) is_stale: bool,
 }
 
 impl<'s> Shown<'s> {
@@ -46,18 +48,10 @@ impl<'s> Shown<'s> {
     }
 
     /// Returns at most `count` rows, and the number of the result's rows that they leave out. The
-    /// last one is a missing source or the holding that the story follows, if there is one.
+    /// last one is the holding that the story follows, if there is one.
     pub(super) fn rows(&self, set: &Set<'s>, count: usize) -> (Vec<Row>, usize) {
-        let (answer, all) = (self.answer, self.answer.rows.rows());
-        let gap = answer.missing.first().map(|source| Row {
-            color: set.color(*source),
-            name: set.lesson.source_name(*source),
-            detail: String::new(),
-            value: "missing".to_string(),
-            age: None,
-            mark: Some(Color::Bad),
-        });
-        let count = (count - usize::from(gap.is_some())).min(all.len());
+        let all = self.answer.rows.rows();
+        let count = count.min(all.len());
         let mut places: Vec<usize> = (0..count).collect();
         let followed = set.lesson.shown.get(usize::from(set.lesson.last_feed())).cloned().flatten();
         if let Some(symbol) = followed.filter(|_| set.lesson.is_sellable())
@@ -67,7 +61,7 @@ impl<'s> Shown<'s> {
             *last = place.max(*last);
         }
         let rows = places.into_iter().map(|place| self.row(set, place));
-        (rows.chain(gap).collect(), all.len() - count)
+        (rows.collect(), all.len() - count)
     }
 
     fn row(&self, set: &Set<'s>, place: usize) -> Row {
@@ -99,21 +93,21 @@ impl<'s> Shown<'s> {
         };
         let read = answer.reads_of(place).min_by_key(|it| (!lesson.is_feed(it.source), it.as_of));
         let mark = |read: &Read| {
-            if set.has_jumped(read.source, read.version) {
-                Some(Color::Bad)
-            } else if answer.stale.contains(&read.source) {
+            if answer.stale.contains(&read.source) {
                 Some(Color::Warn)
             } else {
                 (lesson.replicas > 1 && lesson.replica_of(read.from) == 0).then_some(Color::Answer)
             }
         };
+        let is_stale = read.is_some_and(|it| set.has_jumped(it.source, it.version));
         Row {
             color: read.map_or(Color::Edge, |it| set.color(it.source)),
             name,
             detail,
             value,
             age: read.map(|it| answer.done.since(it.as_of)),
-            mark: read.and_then(mark),
+            mark: read.and_then(mark).filter(|it| !is_stale || *it == Color::Warn),
+            is_stale,
         }
     }
 

@@ -4,19 +4,20 @@ use super::result::{Row, Shown};
 use super::shapes::{self, plain};
 use super::{Set, figures};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
+use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
 use crate::patterns::federated_query::Federation;
-use crate::patterns::federated_query::cast::MANAGER;
+use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::queries::Question;
 
 /// The width of the column of ages.
 const AGES: f64 = 74.0;
+/// The lines for rows, except on a phone.
+const ROWS: u8 = 3;
 
 pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
     let (layout, frame) = (&set.layout, set.layout.screen);
-    let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
-    let line = |row: f64| frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0);
-    let count: u8 = if layout.is_narrow() { 1 } else { 3 };
+    let line = |row: f64| line(set, row);
+    let count = if layout.is_narrow() { 1 } else { ROWS };
     let foot = layout.pick([42.0, 31.0, 23.0]);
     let foot = frame.part(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
     let mut screen = shapes::laptop("screen", frame).part_of(MANAGER);
@@ -24,7 +25,7 @@ pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
     if !layout.is_narrow() {
         let title = text::first_fitting(&wordings, 14.0, foot.width);
         let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]);
-        let title = Shape::text(frame.at(14.0, top - 10.0), title, 14.0).bold();
+        let title = Shape::text(line(0.0).at(8.0, -10.0), title, 14.0).bold();
         screen = screen.shapes([title, rule.stroke(Color::Edge, 1.0)]);
     }
     let Some(shown) = shown else {
@@ -40,7 +41,8 @@ pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
         };
         return screen.child(blanks).child(waiting(set, foot));
     };
-    let (rows, more) = shown.rows(set, count.into());
+    let first = first_row(shown);
+    let (rows, more) = shown.rows(set, (count - first).into());
     let rest = match more {
         _ if layout.is_narrow() => None,
         0 => rows.is_empty().then(|| "no rows".to_string()),
@@ -48,9 +50,53 @@ pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
     };
     let rest = rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::Soft));
     screen
-        .children((0..).zip(&rows).map(|(at, it): (u8, _)| row(at, it, line(f64::from(at)))))
+        .children(warning(set, shown, line(0.0)))
+        .children((first..).zip(&rows).map(|(at, it)| row(at, it, line(f64::from(at)))))
         .children(rest.map(|it| Item::of_text("more", it)))
         .child(total(shown, foot, layout.pick([22.0, 19.0, 16.0])))
+}
+
+/// Returns the frame of a line of the result.
+fn line(set: &Set<'_>, row: f64) -> Rect {
+    let (layout, frame) = (&set.layout, set.layout.screen);
+    let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
+    frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
+}
+
+/// Returns the line of the first row, which is below the warning if there is one.
+fn first_row(shown: &Shown<'_>) -> u8 {
+    u8::from(!shown.answer.missing.is_empty())
+}
+
+/// Returns a banner that names the first missing source.
+fn warning(set: &Set<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
+    let words = format!("{} is missing", set.lesson.source_name(*shown.answer.missing.first()?));
+    let wordings = [format!("Warning: {words}"), words];
+    Some(Item::new("warning", frame).shapes([
+        Shape::rect(frame, 5.0).solid(Color::Bad),
+        shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::On),
+    ]))
+}
+
+/// Adds a tag beside each stale row. It is outside the screen, because the manager cannot see it.
+pub(super) fn add_stale_tags<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>, scene: &mut Scene) {
+    let is_track_busy = set.flights.iter().any(|(flight, sent)| {
+        sent.from.max(sent.to) == ENGINE && flight.progress != Progress::Arrived
+    });
+    let Some(shown) = shown.filter(|_| !set.layout.is_narrow() && !is_track_busy) else { return };
+    let first = first_row(shown);
+    let (rows, _) = shown.rows(set, (ROWS - first).into());
+    for (place, _) in (first..).zip(rows).filter(|(_, row)| row.is_stale) {
+        let line = line(set, f64::from(place));
+        let frame = line.part(line.width + 16.0, 0.0, 48.0, line.height);
+        if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(frame)) {
+            scene.add(Item::new(format!("stale-{place}"), frame).shapes([
+                Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z").solid(Color::Bad),
+                Shape::rect(frame, 4.0).solid(Color::Bad),
+                Shape::label(frame.center(), "stale", MIN_SIZE).fill(Color::On),
+            ]));
+        }
+    }
 }
 
 /// Returns the wordings of the query, longest first.

@@ -34,7 +34,7 @@ pub(super) fn content(set: &Set<'_>, source: u8, version: usize) -> Vec<String> 
     }
     let tables = set.lesson.data.sources.get(usize::from(source));
     match tables.and_then(|it| it.table("positions")).map(|it| it.rows().len()) {
-        Some(count) => vec![format!("{count} positions"), figures::rows(count), "positions".into()],
+        Some(count) => vec![format!("{count} holdings"), "holdings".into()],
         None if set.lesson.is_feed(source) => vec!["prices".into()],
         None => vec!["risk profiles".into(), "profiles".into()],
     }
@@ -96,22 +96,26 @@ fn replica(set: &Set<'_>, source: u8, number: u16) -> Item {
         Some(state) => (state.ticks.len(), set.clock(node).since(state.as_of)),
         None => Default::default(),
     };
-    // A replica leaves the symbol and the table's name to its primary.
+    // A replica is narrow, so the symbol gets a line of its own if there is room for one.
+    let symbol = set.quote(source, version).map(|(symbol, _)| symbol.to_string());
     let mut content = content(set, source, version);
-    content.drain(..usize::from(content.len() > 2));
+    content.drain(..usize::from(symbol.is_some()));
     let outage = things::outage(set.shot.status(node));
     let is_stale = outage.is_none() && set.has_missed_update(node);
     let (paint, mut lines) = if let Some((word, ink, sign)) = outage {
         (Paint::dashed(ink), vec![Line::state(word, ink, sign)])
     } else if is_stale {
-        let stale = Line::bold(vec!["stale".into()], Color::Bad);
+        let stale = symbol.map_or(vec!["stale".into()], |it| vec![format!("stale {it}"), it]);
+        let stale = Line::bold(stale, Color::Bad);
         let lines = [content, figures::age(age)].map(|it| Line::bold(it, Color::Bad));
         (Paint::stale(), [stale].into_iter().chain(lines).collect())
     } else {
         let is_over = set.lesson.freshness.is_some_and(|bound| age > bound);
         let first = load(set, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
         let age = Line::bold(figures::age(age), if is_over { Color::Warn } else { Color::Ink });
-        (Paint::new(set.color(source), Color::Soft), vec![first, age])
+        let symbol = symbol.map(|it| Line::plain(vec![it], Color::Soft));
+        let lines = symbol.into_iter().chain([first, age]).collect();
+        (Paint::new(set.color(source), Color::Soft), lines)
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
     let tuck = if set.layout.is_stacked() { 12.0 } else { 0.0 };

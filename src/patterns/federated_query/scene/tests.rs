@@ -37,7 +37,7 @@ fn words(scene: &Scene, prefix: &str) -> String {
 
 /// A part, the key of an item, and words that the item shows there.
 const CLAIMS: &[(&str, &str, &str)] = &[
-    ("one-copy", "primary-0", "Portfolio DB 200 positions"),
+    ("one-copy", "primary-0", "Portfolio DB 200 holdings"),
     ("one-copy", "engine", "SAGE $180.00"),
     ("one-copy", "primary-2", "SAGE $180.00"),
     ("market-drops", "inset", "copy $180.00 live $166.24"),
@@ -51,22 +51,29 @@ const CLAIMS: &[(&str, &str, &str)] = &[
     (
         "rows-return",
         "engine",
-        "waiting Scan prices waiting Scan prices 20 rows Scan profiles 1 row",
+        "waiting Scan Feed A waiting Scan Feed B 20 rows Scan profiles 1 row",
     ),
     ("slowest", "inset", "34 ms 34 ms 30 ms 32 ms one by one: 130 ms in parallel: 34 ms"),
+    ("join-and-sum", "bubble", "57 ms after I asked"),
     ("join-and-sum", "engine", "Join 7 holdings Sum $156,551.05"),
     ("join-and-sum", "screen", "4 more Total $156,551.05"),
-    ("falls-behind", "replica-2", "$181.79"),
+    ("falls-behind", "replica-2", "SAGE $181.79"),
+    ("falls-behind", "connection", "connection cut"),
+    ("falls-behind", "update", "update to a replica"),
     ("falls-behind", "primary-2", "SAGE $166.24"),
     ("stale-result", "screen", "$181.79 5.2 s old"),
+    ("stale-result", "stale", "stale"),
     ("stale-result", "inset", "live $165.36"),
-    ("set-bound", "engine", "age 3 s"),
+    ("set-bound", "engine", "Freshness bound: 3 s"),
     ("behind-again", "replica-2", "5.2 s old"),
+    ("behind-again", "engine", "Join Sum Freshness"),
     ("too-old", "outcome", "too old"),
     ("from-primary", "screen", "$165.36 20 ms old"),
     ("primary-down", "primary-2", "crashed"),
     ("primary-down", "inset", "now: 33 ms"),
-    ("partial-result", "screen", "Feed B missing 2 more Partial total $103,361.55"),
+    ("partial-result", "screen", "Warning: Feed B is missing"),
+    ("partial-result", "screen", "2 more Partial total $103,361.55"),
+    ("partial-result", "inset", "500 ms timeout"),
     ("partial-result", "engine", "4 holdings"),
     ("partial-result", "inset", "waiting for the primary: 500 ms"),
 ];
@@ -94,7 +101,7 @@ fn a_phone_shows_the_price_and_the_harm() {
         ("costly-sale", "$1,976.40 less"),
         ("slowest", "34 ms, not 130 ms"),
         ("stale-result", "SAGE $181.79 5.2 s old"),
-        ("partial-result", "Feed B missing Partial total"),
+        ("partial-result", "Feed B is missing Partial total"),
     ] {
         let shown = words(&part(id, Room::Narrow), "");
         assert!(shown.contains(claim), "{id}: {shown}");

@@ -100,7 +100,7 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
     for (flight, sent) in &set.flights {
         let track = set.layout.track(set.lesson, sent.from, sent.to);
         let (label, short) = text::capsule(set.lesson, sent.message);
-        let cargo = Cargo::new(label, short);
+        let cargo = Cargo::new(figures::reworded(&label), figures::reworded(&short));
         match sent.message {
             Message::Sold { .. } => scene.send(*flight, track, cargo),
             // An update would cover the cross on the arrow, which already shows its fate.

@@ -1,0 +1,40 @@
+//! The captions along the top edge with which a chapter explains dots, crosses and sub-queries.
+
+use super::shapes::plain;
+use super::{Set, cue};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use crate::patterns::federated_query::message::Message;
+
+/// Returns the captions. A phone has no room for them, and a sale needs the edge for its track.
+pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+    let (lesson, layout) = (set.lesson, &set.layout);
+    let messages = || set.flights.iter().map(|(_, sent)| sent.message);
+    let is_selling = messages().any(|it| matches!(it, Message::Sell { .. } | Message::Sold { .. }));
+    if layout.is_narrow() || is_selling || lesson.replicas < 2 {
+        return Vec::new();
+    }
+    if set.shot.has_cue(cue::WANTED) && messages().any(|it| matches!(it, Message::Query { .. })) {
+        let at = Point::new(layout.lane(0, 1).x, layout.engine.y - 2.0);
+        let heading = plain(at, "Each asks for:", Anchor::Middle, Color::Request).bold();
+        return vec![Item::of_text("wanted", heading)];
+    }
+    if !set.shot.has_cue(cue::LEGEND) {
+        return Vec::new();
+    }
+    let entry = |at: Point, words: &str, ink: Color| {
+        let mut item = Item::of_text(words, plain(at.offset(12.0, 0.0), words, Anchor::Start, ink));
+        item.bounds = item.bounds.union(Rect::around(at, 16.0, 16.0));
+        item
+    };
+    let (dot, cross) = (layout.engine.at(10.0, -19.0), layout.engine.at(170.0, -19.0));
+    let update = entry(dot, "update to a replica", Color::Soft)
+        .shape(Shape::circle(dot, 6.0).solid(Color::Soft));
+    let is_cut = |source| set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
+    let cut = lesson.all_sources().any(is_cut).then(|| {
+        entry(cross, "connection cut", Color::Bad).shapes([
+            Shape::circle(cross, 7.0).tinted(Color::Bad),
+            Sign::Cross.shape(cross, Color::Bad, 0.55),
+        ])
+    });
+    [update].into_iter().chain(cut).collect()
+}

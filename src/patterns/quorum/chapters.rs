@@ -1,6 +1,6 @@
 //! The three chapters: a stale read, quorums that overlap, and a read that goes back in time.
 
-use super::scene::{NO_OVERLAP, NO_QUORUMS, NO_REPAIR, SETUP, WRITE_BACK};
+use super::scene::{NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, WRITE_BACK};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -45,17 +45,18 @@ const PROBLEM: Chapter = Chapter {
             "records-allergy",
             8,
             "A doctor records an allergy",
-            "[[Doctor 1]] records a penicillin allergy. Her clinic coordinates the write and \
-             reports success after the first reply. [[Clinic E]] is down, and the message to \
-             [[Clinic D]] is slow.",
+            "[[Doctor 1]] records a penicillin allergy. A program at her clinic, the coordinator, \
+             sends it to all five clinics. It reports success after one reply, although [[Clinic \
+             D]] and [[Clinic E]] lack the write.",
         )
         .about(&["writer"]),
         Part::new(
             "another-clinic",
             12,
             "The patient visits another clinic",
-            "[[Clinic E]] is back. At [[Clinic D]], [[Doctor 2]] wants to prescribe penicillin and \
-             opens the chart. She will see the first copy that arrives.",
+            "[[Clinic E]] is back. At [[Clinic D]], [[Doctor 2]] wants to prescribe penicillin \
+             and opens the chart. Her coordinator asks all five clinics and will trust the first \
+             reply.",
         )
         .about(&["reader"])
         .asking(Quiz {
@@ -87,9 +88,12 @@ const PATTERN: Chapter = Chapter {
             "three-of-five",
             0,
             "Wait for three of five",
-            "N\u{a0}=\u{a0}5 clinics keep a patient’s chart. A write waits for W\u{a0}=\u{a0}3 \
-             acknowledgments (ACKs), and a read waits for R\u{a0}=\u{a0}3 replies. Such a group is \
-             called a quorum.",
+            "Now every request waits for a quorum: three of the five clinics. A write needs three \
+             acknowledgments (ACKs), which mean “stored”. A read needs three replies.",
+        )
+        .detailed(
+            "The settings use the usual letters. N is the number of copies, W the number of ACKs \
+             that a write needs, and R the number of replies that a read needs.",
         )
         .cued(&[SETUP]),
         Part::new(
@@ -125,7 +129,7 @@ const PATTERN: Chapter = Chapter {
             options: &["Yes, if the old clinics are fastest", "No"],
             answer: 1,
             reason: "Only two clinics lack the write. Any three replies must include one from A, \
-                     B, or C. This holds whenever R\u{a0}+\u{a0}W\u{a0}>\u{a0}N.",
+                     B, or C.",
         }),
         Part::new(
             "replies-disagree",
@@ -148,8 +152,8 @@ const PATTERN: Chapter = Chapter {
             "quorums-overlap",
             20,
             "The quorums overlap",
-            "Three clinics stored the write, and three replied to the read. There are only five, \
-             so at least one is in [[both]]. Here, A and C are. This holds whenever \
+            "Three clinics stored the write (W), and three replied to the read (R). There are \
+             only five (N), so at least one is in [[both]] quorums. This holds whenever \
              R\u{a0}+\u{a0}W\u{a0}>\u{a0}N.",
         )
         .about(&["overlap-A", "overlap-C"])
@@ -159,11 +163,11 @@ const PATTERN: Chapter = Chapter {
             "read-repairs",
             24,
             "The read repairs old copies",
-            "The coordinator saw old charts at [[Clinic D]] and [[Clinic E]], so it sends them v2. \
-             This is called read repair. All five charts now agree.",
+            "[[Clinic D]] replied with the old chart, and so did [[Clinic E]] a little later. The \
+             coordinator of the read sends v2 to them. This is called read repair.",
         )
         .about(&["clinic-D", "clinic-E"])
-        .cued(&[NO_OVERLAP]),
+        .cued(&[NO_OVERLAP, REPAIR]),
     ],
 };
 
@@ -222,18 +226,23 @@ const LIMIT: Chapter = Chapter {
             "disappears-again",
             39,
             "The second read",
-            "[[Doctor 2]] reads again. Now C, D, and E reply first, and she sees \
-             [[“No allergies”]]. R\u{a0}+\u{a0}W\u{a0}>\u{a0}N protects only writes that were \
-             confirmed.",
+            "[[Doctor 2]] reads again. Now C, D, and E reply first, and she sees [[“No \
+             allergies”]]. The failed write reached only two clinics, so three others can miss \
+             it.",
         )
         .about(&["reader", "second-read-row"]),
         Part::new(
             "write-back-first",
             41,
             "Write back before answering",
-            "Quorums alone are not linearizable: reads can go back in time. To prevent that, a \
-             read first writes its result to W clinics and only then answers. The ABD algorithm \
-             works this way.",
+            "Here are the same two reads with a fix, called write-back. The first read stores v2 \
+             at three clinics before it answers. The next read must reach one of them, so the \
+             allergy stays visible.",
+        )
+        .detailed(
+            "A store is called linearizable if it behaves like a single copy, so that reads never \
+             go back in time. Quorums alone do not ensure that. The ABD algorithm, named after \
+             Attiya, Bar-Noy, and Dolev, adds write-back for this reason.",
         )
         .about(&["write-row"])
         .cued(&[WRITE_BACK])

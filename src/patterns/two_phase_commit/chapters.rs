@@ -1,5 +1,8 @@
 //! The three chapters: money is lost, two-phase commit keeps it, and the protocol blocks.
 
+use super::scene::notice::{
+    ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,
+};
 use super::scene::{DEPENDS, GOAL, REMEDIES};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -56,8 +59,9 @@ const PROBLEM: Chapter = Chapter {
             "debit",
             2,
             "One transfer, two steps",
-            "A [[customer]] sends $1,000 from A to B. The [[coordinator]] first tells [[Node 1]] \
-             to take the money from A.",
+            "A [[customer]] sends $1,000 from A to B. A third machine, the [[coordinator]], runs \
+             the transfer in two steps. First it tells [[Node 1]] to take the money from A (a \
+             debit).",
         )
         .about(&["bank-1"]),
         Part::new(
@@ -65,7 +69,7 @@ const PROBLEM: Chapter = Chapter {
             5,
             "$1,000 disappears",
             "[[Node 1]] took the money from A. Then the coordinator [[crashed]] before it told \
-             [[Node 2]] to add it to B.",
+             [[Node 2]] to add the money to B (a credit).",
         )
         .about(&["total"])
         .asking(Quiz {
@@ -79,8 +83,9 @@ const PROBLEM: Chapter = Chapter {
             "audit",
             13,
             "A restart does not help",
-            "The [[coordinator]] is back but remembers nothing. An audit finds [[$4,000]] instead \
-             of $5,000. A transfer has to change both accounts or neither.",
+            "The [[coordinator]] is back but remembers nothing. An audit reads both balances \
+             (READ) and finds [[$4,000]] instead of $5,000. A transfer has to change both \
+             accounts or neither.",
         )
         .about(&["total"]),
     ],
@@ -97,9 +102,9 @@ const PATTERN: Chapter = Chapter {
             "start",
             0,
             "Two accounts, one transfer",
-            "Accounts A and B are on different nodes, and each holds $2,500. With two-phase \
-             commit, the [[coordinator]] makes sure that a transfer changes both accounts or \
-             neither.",
+            "A transfer must either commit (change both accounts for good) or abort (change \
+             neither). With two-phase commit, the [[coordinator]] makes sure of that. Each \
+             account starts with $2,500.",
         )
         .about(&["coordinator"])
         .cued(&[GOAL]),
@@ -107,25 +112,29 @@ const PATTERN: Chapter = Chapter {
             "ask-first",
             1,
             "Phase 1: ask first",
-            "A [[customer]] sends $1,000 from A to B. Before any money moves, the [[coordinator]] \
-             asks both nodes to [[prepare]] their part.",
+            "A [[customer]] sends $1,000 from A to B. The [[coordinator]] notes BEGIN in its log, \
+             a list of records that it saves to disk. Before any money moves, it asks both nodes \
+             to [[prepare]].",
         )
+        .cued(&[PHASE_ONE])
         .about(&["coordinator"]),
         Part::new(
             "check-and-lock",
             3,
             "Check and lock",
-            "[[Node 1]] checks that A has enough money. Each node locks its account and writes \
-             [[PREPARED]] to its log. No balance has changed yet.",
+            "[[Node 1]] checks that A has enough money. Each node locks its account against other \
+             transfers and writes [[PREPARED]] to its own log. No balance has changed yet.",
         )
+        .cued(&[CHECK])
         .about(BANKS),
         Part::new(
             "promise",
             5,
             "A yes is a promise",
-            "Once PREPARED is on disk, each node votes [[yes]]. It has promised to commit if told \
-             to, even after a crash. Until it hears the decision, it is [[in doubt]].",
+            "Once PREPARED is on disk, each node votes [[yes]]. It promises to make its change if \
+             told to, even after a crash. Until it hears the decision, it is [[in doubt]].",
         )
+        .cued(&[PROMISE])
         .about(BANKS),
         Part::new(
             "every-vote",
@@ -134,6 +143,7 @@ const PATTERN: Chapter = Chapter {
             "The [[coordinator]] has a yes from both nodes, so it writes [[COMMIT]] to its log. A \
              single no, or a vote missing after 300\u{a0}ms, would abort the transfer.",
         )
+        .cued(&[ALL_VOTES])
         .about(&["coordinator"])
         .asking(Quiz {
             question: "Both nodes have voted yes. From which moment is the transfer certain to \
@@ -151,9 +161,10 @@ const PATTERN: Chapter = Chapter {
             "point-of-commit",
             8,
             "The commit point",
-            "Both nodes voted [[yes]], and [[COMMIT]] is on the coordinator’s disk. From now on no \
-             crash can undo the transfer.",
+            "[[COMMIT]] is now on the coordinator’s disk, so no crash can undo the transfer. This \
+             moment is the commit point. Only now does the [[coordinator]] tell the nodes.",
         )
+        .cued(&[COMMIT_POINT])
         .about(&["coordinator"]),
         Part::new(
             "commit",
@@ -162,6 +173,7 @@ const PATTERN: Chapter = Chapter {
             "Each node makes its change and unlocks its account. A now has $1,500 and B has \
              $3,500.",
         )
+        .cued(&[PHASE_TWO])
         .about(BANKS)
         .detailed(
             "B changed a few milliseconds before A. An audit could not have seen that, because it \
@@ -171,8 +183,8 @@ const PATTERN: Chapter = Chapter {
             "both-or-neither",
             14,
             "Both or neither",
-            "Both nodes have saved the decision and [[acknowledged]] it, so the coordinator can \
-             forget the transfer. The bank still has [[$5,000]].",
+            "Both nodes have saved the decision and [[acknowledged]] it (ACK). The coordinator \
+             writes END to its log and can forget the transfer. The bank still has [[$5,000]].",
         )
         .about(&["total"]),
     ],
@@ -189,7 +201,7 @@ const LIMIT: Chapter = Chapter {
             "once-more",
             0,
             "The same transfer once more",
-            "Both accounts hold $2,500 again, and the bank still uses two-phase commit. Every \
+            "We start over with $2,500 in each account, still using two-phase commit. Every \
              decision depends on one machine, the [[coordinator]].",
         )
         .about(&["coordinator"])
@@ -197,9 +209,9 @@ const LIMIT: Chapter = Chapter {
         Part::new(
             "crash-after-votes",
             8,
-            "A crash after the votes",
-            "Both nodes have locked their accounts and voted [[yes]]. Then the coordinator \
-             [[crashes]], and the votes are lost.",
+            "A crash before the votes arrive",
+            "Both nodes have locked their accounts and voted [[yes]]. The coordinator [[crashes]] \
+             before the votes arrive, so they are lost.",
         )
         .about(&["coordinator"])
         .asking(Quiz {
@@ -218,25 +230,32 @@ const LIMIT: Chapter = Chapter {
             "blocking",
             12,
             "Both accounts stay locked",
-            "The coordinator [[crashed]] after the votes. Both nodes are [[in doubt]]: they may \
-             not guess, so they wait. This is called blocking.",
+            "Both nodes are [[in doubt]]. If one committed alone and the other aborted, the total \
+             would be wrong. So they keep their locks and wait for the coordinator. This is \
+             called blocking.",
         )
         .about(BANKS),
         Part::new(
             "abort",
             27,
-            "Only the coordinator can end it",
+            "The coordinator returns",
             "The [[coordinator]] restarts, finds no decision in its log and answers [[ABORT]]. No \
              money is lost, but both accounts were locked for 430\u{a0}ms.",
         )
+        .cued(&[LOCK_TIME])
         .about(BANKS),
         Part::new(
             "remedies",
             31,
             "How systems avoid the wait",
-            "Databases replicate the [[coordinator]] with Paxos or Raft, so that a backup can \
-             decide. Microservices often use a saga instead: no locks across services, and a \
-             compensating step for each change.",
+            "Databases add backups that can decide when the [[coordinator]] is down. \
+             Microservices often use a saga, which runs one step at a time without locks. If a \
+             step fails, the earlier steps are undone.",
+        )
+        .detailed(
+            "The backups agree on each decision with a consensus algorithm such as Paxos or Raft. \
+             In a saga, a step that undoes another one, such as a refund to A, is called a \
+             compensating step.",
         )
         .about(&["remedies"])
         .cued(&[REMEDIES])

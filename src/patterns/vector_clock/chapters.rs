@@ -71,14 +71,15 @@ const PROBLEM: Chapter = Chapter {
             "later-write",
             4,
             "The later write wins",
-            "[[Server 2]] receives a count of 1 and already has a count of 1. Its own was written \
-             later, so it keeps that one.",
+            "[[Server 1]] sends its count, written at 10\u{a0}ms. [[Server 2]] wrote its own \
+             count at 12\u{a0}ms. The later write wins, so Server 2 ignores the count from Server \
+             1.",
         )
         .about(&["server-2"]),
         Part::new(
             "lost-like",
             6,
-            "The servers agree",
+            "The count after the exchange",
             "Both servers keep the count that was written last, so the like from [[User B]] is \
              [[overwritten]]. Two users liked the post, but the count says 1.",
         )
@@ -96,9 +97,10 @@ const PATTERN: Chapter = Chapter {
         Part::new(
             "counters",
             0,
-            "One counter for each server",
-            "Now every copy of the post has a vector clock: one counter for each server. It \
-             records how many changes from each server this copy has seen.",
+            "One entry for each server",
+            "Now each server keeps a vector clock: a list with one number, or entry, for each \
+             server. The entry [[S1]] counts the likes made on [[Server 1]] that this copy has \
+             seen.",
         )
         .about(SERVERS),
         Part::new(
@@ -136,8 +138,8 @@ const PATTERN: Chapter = Chapter {
             "compare",
             4,
             "The two clocks are compared",
-            "[[Server 2]] compares entry by entry. Each clock is larger in one place, so each copy \
-             has something that the other lacks. The copies are [[concurrent]].",
+            "[[Server 2]] compares the clocks entry by entry. Only [[Server 1]] has B’s like, and \
+             only Server 2 has C’s. Neither copy is newer, so they are called [[concurrent]].",
         )
         .about(INSET)
         .cued(&[COMPARE])
@@ -151,16 +153,18 @@ const PATTERN: Chapter = Chapter {
             "maximum",
             4,
             "Merge: the maximum of each entry",
-            "The copies are [[concurrent]], so [[Server 2]] keeps the larger number in each entry: \
-             [1,\u{a0}1]. One like from each server makes [[2 likes]].",
+            "To merge the copies, [[Server 2]] keeps the larger number in each entry: \
+             [1,\u{a0}1]. One like from each server makes [[2 likes]]. An acknowledgment (ACK) \
+             tells [[Server 1]] that its copy arrived.",
         )
         .about(INSET),
         Part::new(
             "catch-up",
             7,
             "A copy travels back",
-            "[[Server 1]] receives [1,\u{a0}1]. No entry is smaller than in its own [1,\u{a0}0], \
-             and one is larger. This copy is [[newer]], so Server 1 catches up.",
+            "[[Server 1]] has [1,\u{a0}0] and receives [1,\u{a0}1]. The received copy has \
+             everything that Server 1 has, plus one more like. It is [[newer]], so Server 1 \
+             catches up.",
         )
         .about(INSET),
         Part::new(
@@ -228,10 +232,15 @@ const LIMIT: Chapter = Chapter {
         Part::new(
             "safe-merge",
             7,
-            "Use a merge that is safe to repeat",
-            "Vector clocks detect a conflict but do not resolve it. Keeping one count for each \
-             server and taking each maximum would give [[3 likes]]. This counter is a CRDT \
-             (conflict-free replicated data type).",
+            "A safe merge counts each like once",
+            "Vector clocks detect concurrent copies, but the merge rule decides the count. Taking \
+             the maximum of each entry would count D’s like only once. That would give [[3 \
+             likes]] instead of 4.",
+        )
+        .detailed(
+            "Concurrent copies of the same data are also called a conflict. A data type whose \
+             merge gives the same result in any order, however often it is repeated, is a CRDT \
+             (conflict-free replicated data type). This like count, merged by maximum, is one.",
         )
         .about(INSET)
         .cued(&[SAFE_MERGE])

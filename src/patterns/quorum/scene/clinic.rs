@@ -96,8 +96,11 @@ fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
         let plain = [version.clone(), chart::short_version(copy)];
         let is_repaired = color == WRITE && set.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
-        let versions: Vec<String> = with_hints.chain(repaired).chain(plain).collect();
-        (chart::capitalized(&chart::allergies(copy)), fitting(&versions, room))
+        let value = fitting(&[chart::capitalized(&chart::allergies(copy))], room);
+        let names_drug = frame.height > 45.0 && !value.is_empty() && !chart::is_blank(copy);
+        let allergy = names_drug.then(|| format!("allergy, {version}"));
+        let versions: Vec<_> = with_hints.chain(repaired).chain(allergy).chain(plain).collect();
+        (value, fitting(&versions, room))
     } else {
         (fitting(&["Fallback".to_string(), "Spare".to_string()], room), fitting(hints, room))
     };

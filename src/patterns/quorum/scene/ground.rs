@@ -3,7 +3,7 @@
 use super::chart::{self, fitting};
 use super::clinic::is_current;
 use super::requests::Request;
-use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE};
+use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE, repair};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::Quorum;
@@ -48,7 +48,7 @@ fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
     };
     let mut rows = vec![Row { key: "write-row", title, color: WRITE, request: write }];
     let reads = match &set.requests.earlier_read {
-        Some(earlier) => vec![("Earlier read", Some(earlier)), ("Latest read", read)],
+        Some(earlier) => vec![("First read", Some(earlier)), ("Next read", read)],
         None if read.is_some_and(Request::has_failed) => vec![("Failed read", read)],
         None => vec![("Read quorum", read)],
     };
@@ -72,7 +72,14 @@ fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
             Some((_, copy)) => ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On),
             _ => {
                 let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
-                ("empty", hull, Vec::new(), Color::Soft)
+                let read = row.request.filter(|_| row.color == READ);
+                match read.and_then(|it| repair::reply(set, it, id)).map(chart::short_version) {
+                    Some(it) => {
+                        let wordings = vec![format!("late reply: {it}"), format!("late {it}"), it];
+                        ("late", hull, wordings, row.color)
+                    }
+                    None => ("empty", hull, Vec::new(), Color::Soft),
+                }
             }
         };
         let label = Shape::label(frame.center(), fitting(&wordings, frame.width - 6.0), MIN_SIZE);

@@ -1,6 +1,6 @@
 //! The tracks of the active coordinator, and the messages on them.
 
-use super::chart::{allergies, capitalized, contents, short_version};
+use super::chart::{allergies, capitalized, contents, short_version, version};
 use super::clinic::is_current;
 use super::{NO_QUORUMS, NO_REPAIR, Set, WRITE, color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
@@ -38,7 +38,7 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
         if flight.progress == Progress::Arrived && cargo.color == Some(Color::Bad) {
             scene.send(flight, track, cargo);
         } else if is_aside(set, flight, sent.message) {
-            let label = aside(set, sent.message);
+            let label = aside(set, &sent);
             scene.deliver(flight, track, Cargo { color: cargo.color, ..label });
         } else {
             scene.deliver(flight, track, cargo);
@@ -48,11 +48,11 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
 
 /// Returns the label of a message that no longer counts. It has one only if it explains a stale
 /// chart: the latest write, or a reply that would have changed the answer.
-fn aside(set: &Set<'_>, message: &Message) -> Cargo {
+fn aside(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     let latest = |ask: Ask, op: &OpId| set.requests.latest(ask).filter(|it| it.op == *op);
-    match message {
+    match sent.message {
         Message::Write { op, .. } if latest(Ask::Write, op).is_some() => {
-            Cargo::new("slow write", "slow")
+            Cargo::new(format!("slow write to {}", letter(sent.to.0)), "slow")
         }
         Message::Has { op, copy, .. } if set.layout.is_wide() => {
             let answer = latest(Ask::Read, op).and_then(|read| read.answer());
@@ -119,7 +119,9 @@ fn cargo(set: &Set<'_>, message: &Message) -> Cargo {
         Cargo::new(format!("{verb}: {}", capitalized(&allergies(copy))), short_version(copy))
     };
     match message {
-        Message::Write { copy, .. } => carrying("Write", copy).colored(WRITE),
+        Message::Write { copy, .. } => {
+            Cargo::new(format!("Write {}", version(copy)), short_version(copy)).colored(WRITE)
+        }
         Message::Hint { copy, owner, .. } => carrying(&format!("For {}", letter(owner.0)), copy),
         Message::Ack { .. } | Message::Replayed { .. } => Cargo::new("ACK", "ACK").colored(WRITE),
         Message::Read { .. } => Cargo::new("Read", "Read").colored(color(Ask::Read)),

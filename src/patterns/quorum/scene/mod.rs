@@ -10,6 +10,7 @@ mod layout;
 mod messages;
 mod poster;
 mod remedy;
+mod repair;
 mod requests;
 mod seat;
 mod setup;
@@ -35,6 +36,8 @@ pub(super) const NO_OVERLAP: &str = "no-overlap";
 pub(super) const SETUP: &str = "setup";
 /// Cue: do not show read repair yet.
 pub(super) const NO_REPAIR: &str = "no-repair";
+/// Cue: show the paths of read repair in place of the messages.
+pub(super) const REPAIR: &str = "repair";
 /// Cue: show the last two reads as they would have gone with write-back.
 pub(super) const WRITE_BACK: &str = "write-back";
 
@@ -70,6 +73,8 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     let mut scene = Scene::new(room);
     if let Some(write_back) = &set.write_back {
         write_back.add_tracks(&set, &mut scene);
+    } else if shot.has_cue(REPAIR) {
+        repair::add_tracks(&set, &mut scene);
     } else {
         messages::add_tracks(&set, &mut scene);
         messages::add_messages(&set, &mut scene);

@@ -3,7 +3,7 @@
 use super::chart::short_version;
 use super::requests::{Requests, State};
 use super::{Set, WRITE};
-use crate::draw::{Scene, things};
+use crate::draw::{Color, Point, Room, Scene, things};
 use crate::patterns::quorum::Conflict;
 use crate::patterns::quorum::message::Ask;
 use crate::patterns::quorum::record::Copy;
@@ -31,6 +31,12 @@ impl WriteBack {
 
     /// Draws the paths of the write-back in place of the run's tracks and messages.
     pub(super) fn add_tracks(&self, set: &Set<'_>, scene: &mut Scene) {
+        let center = match set.layout.room {
+            Room::Wide => Point::new(170.0, 150.0),
+            Room::Presenting => Point::new(130.0, 134.0),
+            Room::Narrow => Point::new(94.0, 108.0),
+        };
+        scene.add(things::chip("replay", center, "Replay with write-back", Color::Warn, None));
         let version = short_version(&self.copy);
         let words = if set.layout.is_wide() { format!("Write back {version}") } else { version };
         for id in &self.clinics {

@@ -8,7 +8,7 @@ use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape};
 use crate::patterns::quorum::algorithm::Line;
 use crate::patterns::quorum::message::Ask;
-use crate::patterns::quorum::record::{Copy, letter};
+use crate::patterns::quorum::record::{Copy, clinic, letter};
 use crate::sim::Status;
 
 /// A doctor's speech bubble, in wordings from long to short. The last one has no user input.
@@ -42,6 +42,7 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
     let speech = speech(set, ask);
     let mood = speech.as_ref().map_or(Mood::Plain, |speech| speech.mood);
     let mut items = vec![things::person(key, feet, name, (color(ask), Outfit::Doctor), mood)];
+    items.extend(workplace(set, ask, &items[0]));
     if set.layout.room == Room::Narrow && ask != set.requests.active() {
         return items;
     }
@@ -57,6 +58,16 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
     let key = if set.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
     items.push(coordinator(set, ask, &key));
     items
+}
+
+/// Names the clinic of a doctor's latest request, below her name.
+fn workplace(set: &Set<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
+    let request = set.requests.latest(ask).filter(|_| set.layout.is_wide())?;
+    let words = format!("at {}", clinic(request.op.at));
+    let margin = text::width(&words, MIN_SIZE) / 2.0 + 3.0;
+    let x = doctor.bounds.center().x.clamp(margin, set.layout.room.area().width - margin);
+    let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), words, MIN_SIZE);
+    Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(ask))))
 }
 
 pub(super) fn speech(set: &Set<'_>, ask: Ask) -> Option<Speech> {
@@ -127,9 +138,8 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
     let status = home.map_or(Status::Up, |home| set.shot.status(home));
     let (item, body) = match set.layout.room {
         Room::Wide | Room::Presenting => {
-            let place = home.map(|home| format!(" at {}", letter(home.0))).unwrap_or_default();
-            let item =
-                things::server(key, frame, &format!("Coordinator{place}"), color(ask), status);
+            let name = if ask == Ask::Write { "Write coordinator" } else { "Read coordinator" };
+            let item = things::server(key, frame, name, color(ask), status);
             (item, frame.part(0.0, 34.0, frame.width, 56.0))
         }
         Room::Narrow => {
@@ -144,8 +154,6 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
         (_, Ask::Read) if set.write_back.is_some() => Some("Writes back, then answers"),
         (Some(State::Lost), _) => Some("A crash lost the request"),
         (Some(State::Asking), _) => Some("Reads the versions first"),
-        (_, Ask::Write) if set.shot.has_cue(NO_QUORUMS) => Some("Done after the first reply"),
-        (_, Ask::Read) if set.shot.has_cue(NO_QUORUMS) => Some("Shows the first reply"),
         _ => None,
     };
     let item = item.children(match note {
@@ -160,23 +168,25 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
     }
 }
 
-/// Returns "ACKs: 2 of W = 3" above a circle for each reply that the request needs.
+/// Returns "ACKs: 2 of 3 needed" above a circle for each reply that the request needs.
 fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let request = set.requests.latest(ask);
-    let (noun, symbol, setting, needs) = match ask {
-        Ask::Write => ("ACKs", "W", set.lesson.w, set.lesson.acks_needed()),
-        Ask::Read => ("Replies", "R", set.lesson.r, set.lesson.answers_needed()),
+    let (noun, needs) = match ask {
+        Ask::Write => ("ACKs", set.lesson.acks_needed()),
+        Ask::Read => ("Replies", set.lesson.answers_needed()),
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
-    let target = if needs == setting { format!("{symbol} = {needs}") } else { needs.to_string() };
+    let takes_first = set.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && set.lesson.keeps(Line::NewestCopy));
     let tally = match (chosen, request) {
+        _ if takes_first && ask == Ask::Write => "Waits for only one reply".to_string(),
+        _ if takes_first => "Trusts the first reply".to_string(),
         (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
         (_, Some(request)) if request.state == State::WritingBack => {
             "Writes the newest back".to_string()
         }
-        _ => format!("{noun}: {} of {target}", counted.len()),
+        _ => format!("{noun}: {} of {needs} needed", counted.len()),
     };
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
     let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
@@ -198,5 +208,11 @@ fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
         };
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
     };
-    std::iter::once(Item::of_text(noun, tally)).chain((0..needs).map(pip)).collect()
+    let is_at_risk = takes_first && ask == Ask::Read && request.is_some_and(Request::is_open);
+    let warning = is_at_risk.then(|| {
+        let frame = body.grown(-3.0);
+        let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);
+        Item::new("warning", frame).shape(panel).backdrop()
+    });
+    warning.into_iter().chain([Item::of_text(noun, tally)]).chain((0..needs).map(pip)).collect()
 }

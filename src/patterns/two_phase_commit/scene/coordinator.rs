@@ -80,7 +80,7 @@ fn remark(set: &Set<'_>, row: Rect) -> Item {
     });
     let (words, color) = match (set.shot.status(COORDINATOR), uncredited(set), latest.flatten()) {
         (Status::Down, Some(id), _) => {
-            (format!("Forgot the credit for {}", account(id)), Color::Bad)
+            (format!("Crashed before {} was credited", account(id)), Color::Bad)
         }
         (Status::Down, ..) if decides_alone && lesson.banks().any(in_doubt) => {
             ("The nodes wait for its decision".to_string(), Color::Bad)
@@ -144,7 +144,12 @@ fn tally(deal: &Deal, row: Rect) -> Vec<Item> {
         let (color, sign) = look(answer);
         let center = row.at(106.0 + 96.0 * f64::from(place), 13.0);
         let key = format!("{title}-{}-{answer:?}", id.0);
-        let mut slot = things::chip(&key, center, &node(id), color, sign.or(Some(Sign::Wait)));
+        let name = match (title, deal.changes.get(&id)) {
+            ("Steps", Some(..=-1)) => format!("Debit {}", account(id)),
+            ("Steps", Some(1..)) => format!("Credit {}", account(id)),
+            _ => node(id),
+        };
+        let mut slot = things::chip(&key, center, &name, color, sign.or(Some(Sign::Wait)));
         if answer.is_none() {
             slot.shapes[0].dash = Dash::Dashed;
         }

@@ -31,7 +31,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
 fn speech(set: &Set<'_>) -> Option<(String, Mood, Color)> {
     let (lesson, world) = (set.lesson, set.shot.world);
     if set.shot.has_cue(DEPENDS) {
-        let words = format!("Let’s send\n{} again.", money(lesson.amount));
+        let words = format!("I am about to\nsend {}.", money(lesson.amount));
         return Some((words, Mood::Plain, Color::Ink));
     }
     let transfers = world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer);

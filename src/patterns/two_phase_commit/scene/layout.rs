@@ -48,6 +48,15 @@ impl Layout {
         }
     }
 
+    /// Returns the frame of the notice: between two banks, or on a phone in place of the speech.
+    pub(super) fn notice(&self) -> Rect {
+        match self.room {
+            Room::Wide => Rect::new(390.0, 368.0, 260.0, 52.0),
+            Room::Presenting => Rect::new(314.0, 292.0, 236.0, 52.0),
+            Room::Narrow => Rect::new(80.0, 2.0, 150.0, 52.0),
+        }
+    }
+
     /// Returns the frame of a bank or a backup.
     pub(super) fn node(&self, node: NodeId) -> Rect {
         let place = f64::from(node.0 - 1);

@@ -41,8 +41,8 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
         items.push(disk(slot));
     }
     let place = newest.first().map(|(.., storage)| match storage {
-        Storage::Disk => "on disk",
-        Storage::Memory => "in memory",
+        Storage::Disk => &["on disk"][..],
+        Storage::Memory => &["not on disk yet", "not on disk", "unsaved"][..],
     });
     let mut corner = slot.at(indent, (slot.height - CHIP_HEIGHT) / 2.0);
     for (number, words, color, storage) in newest.into_iter().rev() {
@@ -56,7 +56,7 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
         corner.x += things::record_width(&words) + GAP;
     }
     let has_room = |words: &&str| corner.x + text::width(words, MIN_SIZE) <= slot.right();
-    items.extend(place.filter(has_room).map(|words| {
+    items.extend(place.and_then(|all| all.iter().copied().find(has_room)).map(|words| {
         let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), words, MIN_SIZE);
         Item::of_text(words, label.fill(Color::Soft))
     }));

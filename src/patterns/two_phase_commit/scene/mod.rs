@@ -6,6 +6,7 @@ mod coordinator;
 mod customer;
 mod layout;
 mod log;
+pub(super) mod notice;
 mod poster;
 mod remedies;
 mod total;
@@ -51,6 +52,10 @@ pub(super) fn draw(
     let mut scene = Scene::new(room);
     set.add_tracks(&mut scene);
     scene.items.extend(customer::items(&set));
+    if let Some(card) = notice::card(&set) {
+        scene.items.retain(|item| room != Room::Narrow || item.key != "speech");
+        scene.add(card);
+    }
     scene.add(coordinator::coordinator(&set));
     scene.add(if shot.has_cue(REMEDIES) { remedies::inset(&set) } else { total::inset(&set) });
     scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));

@@ -24,6 +24,7 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
         .shapes([
             line(frame.at(66.0, 54.0), "Backup coordinators decide"),
             undo.stroke(Color::Warn, 2.2),
-            line(frame.at(66.0, 89.0), "A saga: undo, never lock"),
+            line(frame.at(66.0, 80.0), "A saga takes no locks and"),
+            line(frame.at(66.0, 98.0), "refunds A if a step fails"),
         ])
 }

@@ -7,6 +7,9 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
+/// The room for the verdict in the smaller of the two full insets.
+const VERDICT_WIDTH: f64 = 228.0;
+
 /// One segment of the bar.
 struct Segment {
     label: String,
@@ -21,7 +24,13 @@ pub(super) fn verdict(set: &Set<'_>) -> String {
     let balances = set.lesson.banks().map(|id| view(set.lesson, set.shot.world, id).balance);
     let moving = (opening(set.lesson) - balances.sum::<i64>()).abs();
     match set.missing() {
-        0 if moving > 0 => format!("{sum}, {} moving", money(moving)),
+        0 if moving > 0 => {
+            let moving = money(moving);
+            let wordings =
+                [format!("{sum} with {moving} in transit"), format!("{sum}, {moving} moving")];
+            text::first_fitting(&wordings, 14.0, VERDICT_WIDTH).to_string()
+        }
+        0 if set.shot.world.history().deeds().next().is_none() => format!("{sum} in total"),
         0 => format!("{sum}, as before"),
         missing @ 1.. => format!("{sum}: {} is gone", money(missing)),
         extra => format!("{sum}: {} too much", money(-extra)),

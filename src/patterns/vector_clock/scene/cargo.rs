@@ -29,7 +29,8 @@ pub(super) fn cargo(set: &Set<'_>, flight: Flight, body: &Body) -> Cargo {
             let is_routine =
                 set.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };
-            Cargo::new(label, label).colored(Color::Soft)
+            let explained = if set.lesson.servers == 2 { "ACK: got it" } else { label };
+            Cargo::new(explained, label).colored(Color::Soft)
         }
         Body::Comment(comment) => {
             let kind = if comment.answers.is_some() { "Reply" } else { "Comment" };

@@ -69,7 +69,7 @@ impl<'a, 's> Sheet<'a, 's> {
         let name = slot::server(self.id);
         let has_news = matches!(self.comparison.found, Found::Newer | Found::Concurrent);
         if self.set.shot.has_cue(cue::SAFE_MERGE) {
-            "With a safe merge instead".to_string()
+            "What a safe merge would give".to_string()
         } else if !(self.is_short && self.set.layout.is_wide()) {
             format!("{name} compares")
         } else if has_news && self.comparison.merges == Merges::By(Merge::Add) {

@@ -10,6 +10,7 @@ use crate::patterns::vector_clock::Merge;
 use crate::patterns::vector_clock::feed::Found;
 use crate::patterns::vector_clock::likes::Likes;
 use crate::patterns::vector_clock::message::{Comparison, Merges};
+use crate::patterns::vector_clock::slot;
 use crate::sim::Dot;
 
 pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
@@ -114,11 +115,12 @@ impl<'s> Sheet<'_, 's> {
         });
         let mut items: Vec<Item> = larger.collect();
         let (received, own) = (self.received(), self.own());
-        let sides = [
-            (layout.pick("Only the received copy has", "Received"), &received, &own),
-            (layout.pick("Only its own copy has", "Its own"), &own, &received),
-        ];
-        for (side, (name, clicks, others)) in (0..).zip(sides) {
+        let sides = [(self.comparison.from, &received, &own), (self.id, &own, &received)];
+        for (side, (id, clicks, others)) in (0..).zip(sides) {
+            let name = layout.pick(
+                format!("Known only to {}", slot::server(id)),
+                format!("Only {}", slot::code(id)),
+            );
             let only: Vec<&Click<'_>> =
                 clicks.iter().copied().filter(|it| !is_among(it, others)).collect();
             let side = f64::from(side);
@@ -127,9 +129,9 @@ impl<'s> Sheet<'_, 's> {
                 (row.at(0.0, 19.0), row.part(200.0, 0.0, 80.0, 38.0))
             } else {
                 let row = self.frame.part(12.0 + 114.0 * side, 106.0, 100.0, 32.0);
-                (row.at(0.0, 16.0), row.part(62.0 - 10.0 * side, 0.0, 36.0, 32.0))
+                (row.at(0.0, 16.0), row.part(60.0, 0.0, 36.0, 32.0))
             };
-            let label = caption(start, name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
+            let label = caption(start, &name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
             items.push(Item::of_text(format!("only-{name}"), label));
             items.extend(heart_row(&only, area, &|click| click.key()));
         }

@@ -139,7 +139,10 @@ impl<'s> Set<'s> {
     }
 
     fn accuracy(&self, id: NodeId) -> Accuracy {
-        if self.is_down(id) || !self.post(id).clock.counts().covers(self.world.history().given()) {
+        let has_heard = |id| self.post(id).clock.counts().covers(self.world.history().given());
+        // Without clocks, a like counts as lost only when the exchange is complete.
+        let is_early = !self.shows_clocks() && !self.lesson.ids().all(has_heard);
+        if self.is_down(id) || !has_heard(id) || is_early {
             Accuracy::Behind
         } else if self.count(id) == self.given() {
             Accuracy::Right

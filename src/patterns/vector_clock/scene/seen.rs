@@ -3,7 +3,7 @@
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};
 use super::{INSET, Set, color};
-use crate::draw::text::MIN_SIZE;
+use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Rect, Shape, things};
 use crate::patterns::vector_clock::Merge;
 use crate::patterns::vector_clock::slot::{self, Slot};
@@ -22,9 +22,12 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
     let columns = Columns::new(&clocks, &own, area, 130.0);
     let prefix =
         if set.clicks.iter().all(|click| click.is_like) { "Likes at " } else { "Clicks at " };
-    let mut item = things::inset(INSET, frame, "What each server has seen", Color::Edge)
+    let shows_rule = set.lesson.merge == Merge::Add && layout.is_spacious();
+    let titles = ["Vector clocks: what each server has seen", "Each server’s vector clock"];
+    let room = frame.width - if shows_rule { 160.0 } else { 24.0 };
+    let mut item = things::inset(INSET, frame, first_fitting(&titles, MIN_SIZE, room), Color::Edge)
         .children(columns.names(prefix, area.y - layout.pick(16.0, 11.0)));
-    if set.lesson.merge == Merge::Add && layout.is_spacious() {
+    if shows_rule {
         const RULE: &str = "merge: add totals";
         let center = frame.at(frame.width - 12.0 - things::chip_width(RULE, None) / 2.0, 21.0);
         item = item.child(things::chip("rule", center, RULE, Color::Warn, None));

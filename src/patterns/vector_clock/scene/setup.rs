@@ -32,9 +32,9 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
         ])
     };
     let totals = [
-        (0.16, layout.pick("Total at S1", "At S1"), color(NodeId(0))),
-        (0.5, layout.pick("Total at S2", "At S2"), color(NodeId(1))),
-        (0.84, layout.pick("New total", "New"), Color::Warn),
+        (0.16, layout.pick("Server 1", "S1"), color(NodeId(0))),
+        (0.5, layout.pick("Server 2", "S2"), color(NodeId(1))),
+        (0.84, layout.pick("New total", "Sum"), Color::Warn),
     ];
     let signs = [(0.33, "+"), (0.67, "=")].map(|(share, sign)| {
         Item::of_text(sign, Shape::label(at(share), sign, layout.pick(30.0, 20.0)))

@@ -93,6 +93,7 @@ fn adding_counts_the_shared_like_twice_and_the_maximum_counts_it_once() {
 fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
     for (id, color) in [
         ("two-likes", Color::Soft),
+        ("later-write", Color::Soft),
         ("travels", Color::Soft),
         ("two-more", Color::Soft),
         ("lost-like", Color::Bad),

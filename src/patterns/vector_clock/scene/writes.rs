@@ -33,7 +33,7 @@ pub(super) fn inset(set: &Set<'_>) -> Option<Item> {
     }
     let ink = if is_wrong { Color::Bad } else { Color::Ink };
     let shown = match merger {
-        None => ("After the exchange".to_string(), "?".to_string()),
+        None => ("Phones will show".to_string(), "?".to_string()),
         Some(id) if is_wrong => ("Likes shown".to_string(), number(set.count(id), 40.0)),
         Some(id) => (format!("{} keeps", slot::server(id)), number(set.count(id), 40.0)),
     };

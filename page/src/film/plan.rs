@@ -244,7 +244,7 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
         let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
         let is_news = at == 0 || announced || done || !record.breaks.is_empty();
         // A chapter's parts tell everything that matters in it.
-        if parts.is_empty() && is_news && session.part().is_none() {
+        if parts.is_empty() && is_news && (session.part().is_none() || at == 0) {
             all.push(said(at, "", &happened(trace, at)));
         }
         for part in parts {

@@ -105,7 +105,7 @@ impl<'s> Set<'s> {
     }
 
     /// Returns the log of a node. A crashed node has only the one on its disk.
-    fn log(&self, id: NodeId, server: &'s Server) -> &'s Log {
+    fn log_of(&self, id: NodeId, server: &'s Server) -> &'s Log {
         if self.is_down(id) { &server.disk.log } else { &server.log }
     }
 
@@ -134,7 +134,7 @@ impl<'s> Set<'s> {
         let mut summary = format!("The machine is {}.", self.plant.condition().word());
         for (id, server) in self.servers() {
             let (role, _) = node::role(self, id, server);
-            let log = self.log(id, server);
+            let log = self.log_of(id, server);
             summary += &format!(" {}: {role}", text::node(id));
             if self.is_replicated() {
                 summary += &format!(", term {}", node::term(self, id, server));

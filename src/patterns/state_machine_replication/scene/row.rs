@@ -32,7 +32,7 @@ pub(super) struct Window {
 impl Window {
     pub fn of(set: &Set<'_>) -> Window {
         let grid = &set.layout.grid;
-        let logs: Vec<&Log> = set.servers().map(|(id, server)| set.log(id, server)).collect();
+        let logs: Vec<&Log> = set.servers().map(|(id, server)| set.log_of(id, server)).collect();
         let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
         let hidden = longest.saturating_sub(grid.columns);
         let conflict = |a: &Log, b: &Log| {
@@ -111,7 +111,7 @@ fn tiles(
     (id, server): (NodeId, &Server),
     struck: Option<(u32, &[Entry])>,
 ) -> Vec<Item> {
-    let (log, committed) = (set.log(id, server), set.shot.world.history().committed());
+    let (log, committed) = (set.log_of(id, server), set.shot.world.history().committed());
     let span = |from: u32, to: u32| Rect {
         x: window.edge(from - 1),
         width: window.edge(to) - window.edge(from - 1),

@@ -106,7 +106,7 @@ fn commit_line(set: &Set<'_>, window: &Window, title: &str) -> Option<Item> {
     }
     item = item.shape(bar(Rect::new(previous, top, 0.0, y - top)));
     for (id, server) in set.servers() {
-        let log = set.log(id, server);
+        let log = set.log_of(id, server);
         let conflicts = |index: &u32| {
             let is_struck = removed.iter().any(|it| it.0 == id && it.1 == *index);
             let differs = log.get(*index).is_some_and(|it| *it != committed[*index as usize - 1]);

@@ -1,8 +1,8 @@
 //! The inset that sorts the members by how their lists show one member.
 
-use super::super::{INSET, caption, label, seconds};
 use super::{Group, member_name};
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
+use crate::patterns::failure_detector::scene::{INSET, caption, label, seconds};
 use crate::patterns::failure_detector::swim::standing::State;
 use crate::sim::{NodeId, Span};
 

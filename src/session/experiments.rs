@@ -22,8 +22,24 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(|preset| !preset.link.is_empty()).find(is_asked)
 }
 
-/// Removes the parts of `trace` that `story` tells in the same words and with the same answer.
+/// Returns the first event that is a request or a fault of the link, or an earlier one that breaks
+/// a guarantee. Without such an intervention, the result is `None`.
+fn first_own_event(trace: &Trace) -> Option<u32> {
+    let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
+    let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
+    let first = own.filter_map(|act| act.event).filter(is_seen).min()?;
+    Some(first_break(trace).map_or(first, |broken| broken.min(first)))
+}
+
+fn first_break(trace: &Trace) -> Option<u32> {
+    (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
+}
+
+/// Removes the parts of `trace` that come before its own interventions, and those that `story`
+/// tells in the same words and with the same answer.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
+    let first = first_own_event(trace).unwrap_or(0);
+    trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
     let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
     let is_repeat = |part: &NarratedPart| {
         story.beats.iter().filter(|told| told.at.is_some()).any(|told| {
@@ -58,12 +74,8 @@ impl Session {
     /// begins before its first part. Either way, no broken guarantee is skipped.
     pub(super) fn setup(&self) -> u32 {
         let trace = &self.trace;
-        let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
-        let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
-        let first_act = own.filter_map(|act| act.event).filter(is_seen).min();
-        let first_part = || trace.beats.iter().filter_map(|part| part.at).min();
-        let first_break = (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty());
-        let first = first_act.or_else(first_part).into_iter().chain(first_break).min();
+        let first_part = trace.beats.iter().filter_map(|part| part.at).chain(first_break(trace));
+        let first = first_own_event(trace).or(first_part.min());
         first.unwrap_or(0).saturating_sub(1).max(self.opening())
     }
 }

@@ -46,7 +46,7 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
     let piece = |words: &str, color: Color| (words.to_string(), color);
     let (stock, name) = (set.stock(id), letter(id));
     let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
-    let sign = if stock.shown == Some(set.truth) { '=' } else { '≠' };
+    let sign = if stock.shown == Some(set.truth) { '=' } else { '·' };
     let balance = vec![
         (format!("Record at {name}: {shown}"), stock.ink()),
         (format!("{sign} true stock: {}", amount(set.truth, 48.0)), Color::Ink),

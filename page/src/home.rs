@@ -38,6 +38,10 @@ pub fn keep_static_parts() {
     if let Ok(Some(links)) = document.query_selector("#home .documents") {
         DOCUMENTS.set(links.outer_html());
     }
+    // The live scene starts again on the next visit, even if the reader has crashed it.
+    if let Ok(Some(crashed)) = document.query_selector("#home .live details[open]") {
+        let _ = crashed.remove_attribute("open");
+    }
     for (name, _) in picture_names() {
         let css = format!("#home [data-picture={name}]");
         let drawn = document.query_selector(&css).ok().flatten().map(|it| it.inner_html());

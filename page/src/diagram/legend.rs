@@ -3,9 +3,13 @@
 use crate::panel::Panel;
 use yew::prelude::*;
 
+const LOG_STRIP: &str = "1 1 2";
+
 /// The key of the signs of this run.
 pub fn signs(panel: &Panel) -> Html {
-    let all = panel.session.trace.legend();
+    let mut all = panel.session.trace.legend();
+    // A scene spells its logs out, so the sign for the strips on cards does not apply.
+    all.retain(|(sign, _)| *sign != LOG_STRIP || panel.session.storyboard().is_none());
     html! {
         if !all.is_empty() {
             <p class="signs-key" data-test="signs">

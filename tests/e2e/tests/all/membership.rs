@@ -13,6 +13,7 @@ fn they_have_a_heading_among_the_experiments() {
     );
     let below = page.text(".topic[open] ul");
     assert!(below.starts_with("A new member is added") && !below.contains("lease"), "{below}");
+    page.click(".topic[open] + .topic > summary");
     page.click_text("Broken rule: a removed node skips the PreVote");
     page.wait_text("[data-test=watch]", "Node C is removed");
     page.assert_no_console_errors();

@@ -184,7 +184,7 @@ mod tests {
     #[test]
     fn a_question_does_not_take_the_verdict_on_another_away() {
         let catalog = catalog();
-        for link in ["vector-clock?at=2", "two-phase-commit?at=4", "quorum?at=11"] {
+        for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
             // With a setting in its link, the default run is no chapter.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");

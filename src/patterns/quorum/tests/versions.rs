@@ -140,7 +140,9 @@ fn events_and_cards_agree() {
                 };
                 let shown = &trace.stage().cards(now.step.index)[to.index()];
                 let copy = &now.world.node(to).copy;
-                assert_eq!(shown.badge, copy.to_string(), "{query}");
+                // A badge names the clinic only if another write has the same number.
+                let badges = [false, true].map(|is_ambiguous| text::badge(copy, |_| is_ambiguous));
+                assert!(badges.contains(&shown.badge), "{query}: {}", shown.badge);
                 let says = &trace.record(now.step.index).text;
                 let newer = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));

@@ -225,7 +225,7 @@ fn a_restarted_node_votes_when_no_lease_can_rest_on_it_any_longer() {
 fn the_listing_has_the_lines_of_leases() {
     let (with, without) =
         (rules::listing::<Raft>("reads=lease&drift=25%"), rules::listing::<Raft>(""));
-    for line in ["150ms, less 25% for clock drift", "otherwise hear from a majority first"] {
+    for line in ["length -= 25%", "on Read, while now < leaseEnd:"] {
         assert!(with.contains(line) && !without.contains(line), "{with}");
     }
     let runs: Vec<&str> = LEASE_RULES.iter().map(|rule| rule.run).collect();

@@ -177,10 +177,11 @@ fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
             &format!("all words and the button at {width}×{height}"),
             "(() => { const told = document.querySelector('.speech .telling');
                  const foot = document.querySelector('.speech .foot').getBoundingClientRect();
+                 const words = told.getBoundingClientRect();
                  const { top, bottom } = document.querySelector('[data-test=next-stop]')
                      .getBoundingClientRect();
                  return told.scrollHeight <= told.clientHeight + 1 && foot.bottom <= innerHeight
-                     && told.getBoundingClientRect().bottom <= top + 1 && bottom < innerHeight
+                     && top >= 0 && bottom <= words.top + 1 && words.bottom <= innerHeight + 1
              })()",
         );
     }

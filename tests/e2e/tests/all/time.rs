@@ -25,6 +25,7 @@ const RING: &str = "[data-test=dial-ring]";
 fn a_dial_is_turned_by_the_keyboard_and_is_one_intervention() {
     // At 2.5 s, where there is room for words beside the lane.
     let page = open("#/lease?latency=constant&at=23&select=A");
+    page.click("[data-test=diagram-large]");
     assert_eq!(page.attr(HAND, "aria-valuetext").as_deref(), Some("0"));
     focus(&page, HAND);
     for _ in 0..5 {

@@ -145,6 +145,8 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     command.env("E2E_DIST", &dist).env("E2E_BROWSER", browser);
     if browser == "firefox" {
         command.args(["--test", "all", "--"]).args(FIREFOX_TESTS);
+        // axe is slow in Firefox, and the dark theme differs only in colors, which Chromium checks.
+        command.args(["--skip", "on_a_desk_at_night", "--skip", "on_a_phone_at_night"]);
     }
     shell::run(&mut command)
 }

@@ -283,8 +283,8 @@ const LIMIT: Chapter = Chapter {
             50,
             "What the monitor sees",
             "The monitor treats a service as dead after 1.89\u{a0}s of silence. [[Service 2]], \
-             which has [[crashed]], got there first. Now [[Service 3]] follows, although it is \
-             only [[paused]] and about to resume.",
+             which has [[crashed]], reached that limit first. Now [[Service 3]] follows, although \
+             it is only [[paused]] and about to resume.",
         )
         .about(BOTH)
         .cued(&[VERDICTS]),

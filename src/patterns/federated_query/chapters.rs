@@ -208,8 +208,8 @@ const PATTERN: Chapter = Chapter {
             58,
             "The next result",
             "The result shows SAGE at [[$181.79]], although it trades at [[$165.36]]. The \
-             [[manager]] sees no warning, only that the price is 5.2 seconds old. A stale replica \
-             gives a stale result.",
+             [[manager]] is told only that the price is 5.2 seconds old. A stale replica gives a \
+             stale result.",
         )
         .about(SCREEN)
         .cued(&[PRICE])

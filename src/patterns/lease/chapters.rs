@@ -190,8 +190,8 @@ const PATTERN: Chapter = Chapter {
             "next-holder",
             38,
             "The lease passes to Node B",
-            "The coordinator's 5\u{a0}s are over. Even if [[Node A]] were alive, it would have \
-             stopped by now. A new lease, with [[token 34]], is on its way to [[Node B]].",
+            "The coordinator's 5\u{a0}s are over. Even if [[Node A]] were alive, it would no \
+             longer use its lease. A new lease, with [[token 34]], is on its way to [[Node B]].",
         )
         .about(&["coordinator"])
         .cued(&[cue::GRANT_SENT]),

@@ -93,7 +93,9 @@ const PATTERN: Chapter = Chapter {
         )
         .detailed(
             "The settings use the usual letters. N is the number of copies, W the number of ACKs \
-             that a write needs, and R the number of replies that a read needs.",
+             that a write needs, and R the number of replies that a read needs. With R = W = 3, \
+             reads and writes both survive two failed clinics. R = 1 and W = 5 make reads fast, \
+             but then one failed clinic stops every write.",
         )
         .cued(&[SETUP]),
         Part::new(
@@ -105,8 +107,10 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["writer"])
         .detailed(
-            "The coordinator is the part of her clinic that runs her request. Versions are ordered \
-             by timestamp, then by number, then by clinic. The scene shows only the number.",
+            "The coordinator is the part of her clinic that runs her request. Versions are \
+             ordered by timestamp, then by number, then by clinic. The scene shows only the \
+             number. If two doctors write at the same moment, the later timestamp wins and the \
+             other write is lost, unless both are kept as siblings.",
         ),
         Part::new(
             "three-acks",
@@ -227,7 +231,7 @@ const LIMIT: Chapter = Chapter {
             39,
             "The second read",
             "[[Doctor 2]] reads again. Now C, D, and E reply first, and she sees [[“No \
-             allergies”]]. The failed write reached only two clinics, so three others can miss \
+             allergies”]]. The failed write reached only two clinics, so a read of three can miss \
              it.",
         )
         .about(&["reader", "second-read-row"]),

@@ -104,7 +104,7 @@ const PATTERN: Chapter = Chapter {
             0,
             "Same inputs, same order",
             "Five nodes run the same program. Each keeps a log, a numbered list of inputs. If \
-             their logs match, they reach the same state. In Raft, the nodes elect a leader to \
+             their logs match, they reach the same state. The Raft algorithm elects a leader to \
              choose the order.",
         )
         .about(LOGS)
@@ -149,8 +149,8 @@ const PATTERN: Chapter = Chapter {
             85,
             "Every input goes through the log",
             "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, \
-             its followers. The entry is now committed, which means final. The dots answer \
-             heartbeats, the leader's regular signs of life.",
+             its followers. The entry is now committed, which means final. The small dots are \
+             routine messages: heartbeats and their replies.",
         )
         .about(LOGS)
         .cued(&[cue::ROUTINE])

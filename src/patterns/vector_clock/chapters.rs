@@ -146,8 +146,10 @@ const PATTERN: Chapter = Chapter {
         .detailed(
             "This clock counts only changes to the post, so it is also called a version vector. A \
              classic vector clock counts every event, including sends and receives. Here, that \
-             clock is [2,\u{a0}0] on the message and [2,\u{a0}2] at Server 2 afterward. Both kinds \
-             are compared in the same way.",
+             clock is [2,\u{a0}0] on the message and [2,\u{a0}2] at Server 2 afterward. Both \
+             kinds are compared in the same way, without any time of day: an event came first if \
+             its clock is smaller in some entry and larger in none. So it does not matter that \
+             the servers’ own clocks disagree.",
         ),
         Part::new(
             "maximum",

@@ -62,7 +62,7 @@ fn wording(set: &Set<'_>) -> Option<(Vec<String>, String)> {
         remark(&["Check mark: this copy is confirmed", "5 mm/s: a vibration reading"], "")
     } else if has(cue::UP_TO_DATE) {
         let main = format!("{}'s log is up to date", letter(set.leaders().next()?.0));
-        remark(&[&main, "A stale log would not get the votes"], &main)
+        remark(&[&main, "An older log would get no votes"], &main)
     } else if has(cue::STEPS_DOWN) {
         let id = set.servers().map(|it| it.0).find(|id| steps_down(set, *id))?;
         let heard = set.voters.iter().filter(|it| *it == id || !set.shot.is_cut(id, *it)).count();

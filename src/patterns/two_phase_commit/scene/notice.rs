@@ -56,7 +56,7 @@ fn content(set: &Set<'_>) -> Option<(String, Vec<String>, Color)> {
         say("YES is a promise", &["The nodes cannot back out", "Cannot back out"], Color::Warn)
     } else if shot.has_cue(ALL_VOTES) {
         let heading = format!("Needs {0} of {0} YES", lesson.participants);
-        say(&heading, &["A NO or a missing vote: ABORT", "or else ABORT"], Color::Request)
+        say(&heading, &["One NO or missing vote: ABORT", "or else ABORT"], Color::Request)
     } else if shot.has_cue(COMMIT_POINT) {
         say("Commit point", &["COMMIT on disk: no way back", "No way back"], Color::Request)
     } else if shot.has_cue(PHASE_TWO) {

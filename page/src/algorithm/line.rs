@@ -169,7 +169,7 @@ fn value(panel: &Panel, name: &str) -> Html {
         let input: HtmlInputElement = event.target_unchecked_into();
         editor.say(input.value());
     });
-    // What is typed takes the place of what is there.
+    // Select the value, so that typing replaces it.
     let onfocus = Callback::from(|event: FocusEvent| {
         event.target_unchecked_into::<HtmlInputElement>().select();
     });

@@ -1,10 +1,10 @@
 //! The engines of patternscope, a browser lab for learning distributed design patterns.
 //!
-//! A [`Link`](lesson::Link) is the whole input of a run. Running it gives a
-//! [`Trace`](lesson::Trace), which is identical natively and in every browser:
+//! A [`Link`](link::Link) is the whole input of a run. Running it gives a
+//! [`Trace`](run::Trace), which is identical natively and in every browser:
 //!
 //! ```
-//! use patternscope::lesson::Link;
+//! use patternscope::link::Link;
 //!
 //! let link = Link::parse("#/quorum?r=1&w=1&do=12ms.crash.B");
 //! let catalog = patternscope::patterns::catalog();
@@ -36,18 +36,25 @@
 //!
 //! In the repository, `docs/architecture.md` has the data flow, the invariants and a glossary.
 //! `docs/links.md` describes the link syntax, and `docs/command-line.md` describes the fields of
-//! the [JSON document](lesson::document::Document).
+//! the [JSON document](export::document::Document).
 
 #[cfg(test)]
 extern crate self as patternscope;
 
+pub mod check;
+mod compat;
 pub mod draw;
+pub mod encoding;
+pub mod exercise;
+pub mod export;
 pub mod guide;
 pub mod lesson;
+pub mod link;
 pub mod logs;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod native;
 pub mod patterns;
+pub mod run;
 pub mod session;
 pub mod sim;
 pub mod view;

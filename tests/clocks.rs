@@ -4,9 +4,11 @@
 mod notes;
 
 use notes::Notes;
-use patternscope::lesson::document::Document;
-use patternscope::lesson::trace::Relation;
-use patternscope::lesson::{Catalog, Durability, Link, Listed, Trace};
+use patternscope::export::document::Document;
+use patternscope::lesson::{Catalog, Durability, Listed};
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::run::trace::Relation;
 use patternscope::session::{Accord, Action, Session};
 use patternscope::sim::NodeId;
 use patternscope::view::{

@@ -13,12 +13,13 @@
 
 mod support;
 
-use patternscope::lesson::digest::digest;
-use patternscope::lesson::document::lecture;
-use patternscope::lesson::mermaid::mermaid;
-use patternscope::lesson::shiviz::shiviz;
-use patternscope::lesson::{AnyLesson, Kind, Link, Shows, Value};
+use patternscope::export::document::lecture;
+use patternscope::export::mermaid::mermaid;
+use patternscope::export::shiviz::shiviz;
+use patternscope::lesson::{AnyLesson, Kind, Shows, Value};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::digest::digest;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;

@@ -6,8 +6,10 @@ mod support;
 
 use patternscope::draw::{POSTER, Room, Scene, layout_problems};
 use patternscope::lesson::storyboard::{Chapter, Storyboard};
-use patternscope::lesson::{AnyLesson, Direction, Link, SortedMap, Trace};
+use patternscope::lesson::{AnyLesson, Direction, SortedMap};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::session::{Action, Guess, NodeId, Session};
 use patternscope::view::stage;
 use support::Rules;

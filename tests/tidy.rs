@@ -26,14 +26,22 @@ const CHANCE: &[&str] = &["SystemTime", "Instant", "thread_rng", "RandomState", 
 const INSTANCES: &[&str] =
     &["BTreeMap", "BTreeSet", ".sort()", ".sort_by(", ".sort_by_key(", ".sort_unstable"];
 
+/// Forbidden in the folders between the kernel and the patterns.
+const CORE: &[&[&str]] =
+    &[&["crate::patterns", "crate::view", "crate::session"], BROWSER, CHANCE, FLOATS];
+
 /// Where, and what must not be said there.
 const RULES: &[(&str, &[&[&str]])] = &[
     ("src/sim/", &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, CHANCE, FLOATS]),
     ("src/sim/", &[&["crate::session", "std::thread", "static mut", "serde_json"]]),
     ("src/draw/", &[&["crate::lesson", "crate::patterns", "crate::view", "crate::session"]]),
     ("src/draw/", &[BROWSER, CHANCE, FLOATS]),
-    ("src/lesson/", &[&["crate::patterns", "crate::view", "crate::session"]]),
-    ("src/lesson/", &[BROWSER, CHANCE, FLOATS]),
+    ("src/link/", CORE),
+    ("src/lesson/", CORE),
+    ("src/run/", CORE),
+    ("src/check/", CORE),
+    ("src/exercise/", CORE),
+    ("src/export/", CORE),
     ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),
     ("src/view/", &[&["World<", "crate::patterns", "crate::session"], BROWSER, CHANCE]),
     ("src/view/", &[FLOATS]),
@@ -53,7 +61,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     // Hundreds of thousands of states, in which a sorted vector would be slow.
     ("src/sim/linearizable.rs", "BTreeSet"),
     // An object of JSON for `serde`, written by the command and by Share.
-    ("src/lesson/document.rs", "BTreeMap"),
+    ("src/export/document.rs", "BTreeMap"),
 ];
 
 const COLUMNS: usize = 100;
@@ -184,8 +192,8 @@ fn nobody_names_a_pattern() {
         catalog.iter().map(|lesson| format!("\"{}\"", lesson.about().name)).collect();
     let mut wrong = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
-        let general = ["src/sim/", "src/lesson/", "src/view/", "src/session", "page/"];
-        if general.iter().any(|place| source.path.starts_with(place)) {
+        let exempt = ["src/patterns/", "src/guide/", "src/native/", "src/logs/", "src/draw/"];
+        if !exempt.iter().any(|place| source.path.starts_with(place)) {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {
                     wrong.push(format!("{}:{number} names a pattern: {line}", source.path));

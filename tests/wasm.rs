@@ -4,9 +4,9 @@
 //! natively. So one file a pattern ties native code, this browser and every other together.
 #![cfg(target_arch = "wasm32")]
 
-use patternscope::lesson::Link;
-use patternscope::lesson::digest::{Reproduced, compare, digest};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::digest::{Reproduced, compare, digest};
 use patternscope::session::{Action, Place};
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};

@@ -13,10 +13,12 @@
 
 mod scale;
 
-use patternscope::lesson::{AnyLesson, Check, Entry, Expected, Lesson, Link, Trace, limits};
+use patternscope::lesson::{AnyLesson, Check, Entry, Expected, Lesson, limits};
+use patternscope::link::Link;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::state_machine_replication::Raft;
+use patternscope::run::Trace;
 use patternscope::sim::random::{Random, Tag, below};
 use patternscope::sim::simulation::Priority;
 use patternscope::sim::{Intervention, NodeId, Simulation, Time};

@@ -1,7 +1,7 @@
 //! Ten times the usual size: whether time grows as the work does, and how much memory it takes.
 
 use super::{Line, timed};
-use patternscope::lesson::check::STATES_MAX;
+use patternscope::check::STATES_MAX;
 use patternscope::lesson::{AnyLesson, Bounds, Check, Entry, Found};
 use patternscope::patterns::quorum::Quorum;
 use patternscope::session::survey::{Survey, Tally};

@@ -8,8 +8,8 @@
 //! ```
 
 use gloo_timers::callback::Timeout;
-use patternscope::lesson::Link;
 use patternscope::lesson::SortedSet;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Action;
 use std::cell::RefCell;

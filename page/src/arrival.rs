@@ -10,7 +10,9 @@
 use super::{App, Msg};
 use crate::background_run::derive;
 use crate::later;
-use patternscope::lesson::{Catalog, Link, Trace};
+use patternscope::lesson::Catalog;
+use patternscope::link::Link;
+use patternscope::run::Trace;
 use patternscope::session::Place;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;

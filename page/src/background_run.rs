@@ -8,7 +8,8 @@
 
 use super::{App, Msg};
 use gloo_timers::callback::Timeout;
-use patternscope::lesson::{Deriving, Link, Trace};
+use patternscope::link::Link;
+use patternscope::run::{Deriving, Trace};
 use patternscope::session::{Action, Place};
 use yew::prelude::*;
 

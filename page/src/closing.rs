@@ -18,7 +18,7 @@ const SEEN: usize = 3;
 /// Returns the parts to look back at in a run that is not a chapter, in that run's own words.
 fn seen(session: &Session) -> Vec<Seen> {
     let parts = seen_parts(session.declared.about.name);
-    let told = |part: &patternscope::lesson::trace::NarratedPart| {
+    let told = |part: &patternscope::run::trace::NarratedPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(Seen { title, text, at: part.at? })
     };

@@ -19,7 +19,8 @@ use patternscope::guide::home::{
 };
 use patternscope::guide::write::Place;
 use patternscope::guide::{Page, pages, pictures};
-use patternscope::lesson::{Catalog, Complaint, Link};
+use patternscope::lesson::Catalog;
+use patternscope::link::{Complaint, Link};
 use patternscope::patterns::catalog_with_exercises;
 use std::cell::RefCell;
 use std::rc::Rc;

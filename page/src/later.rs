@@ -29,9 +29,9 @@ use crate::share::Share;
 use crate::stage::toolbar::toolbar;
 use crate::story::end;
 use crate::story::experiments::experiments;
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::view::aside::Side;
+use patternscope::view::ring::overlay::Side;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@
 
 use crate::address::window;
 use crate::widgets::svg::number;
-use patternscope::lesson::Trace;
+use patternscope::run::Trace;
 use patternscope::session::{Session, Time};
 use patternscope::view::{Dial, Motion};
 use std::cell::RefCell;

@@ -14,7 +14,7 @@ use super::stage::{Props as Run, Stage};
 use super::story::{onward, progress, told};
 use super::widgets::scroll::show;
 use super::widgets::size::use_size;
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::Action;
 use web_sys::Element;
 use yew::prelude::*;

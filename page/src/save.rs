@@ -4,13 +4,13 @@ use crate::address::window;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Reflect};
 use patternscope::draw::Room;
-use patternscope::lesson::Trace;
-use patternscope::lesson::document::Document;
-use patternscope::lesson::mermaid::{self, mermaid};
-use patternscope::lesson::shiviz::shiviz;
+use patternscope::export::document::Document;
+use patternscope::export::mermaid::{self, mermaid};
+use patternscope::export::shiviz::shiviz;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::session::Session;
-use patternscope::view::pixels::Pixels;
+use patternscope::view::svg::raster::Pixels;
 use patternscope::view::{
     Scene, Sheet, SpacetimeOptions, TopologyOptions, keepsake, stage, svg, topology,
 };

@@ -9,7 +9,7 @@ use crate::film::Film;
 use crate::panel::Panel;
 use crate::save::{self, File};
 use crate::widgets::icon::icon;
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::{Embed, Session};
 use patternscope::view::Sheet;
 use patternscope::view::svg::Escaped;

@@ -23,7 +23,7 @@ pub fn seen_parts(pattern: &str) -> Vec<(Seen, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
     let part = |item: &Item<'static>| {
-        let link = crate::lesson::Link::parse(item.shown.first()?.link);
+        let link = crate::link::Link::parse(item.shown.first()?.link);
         let at = link.at?.parse().ok()?;
         let [title, text] = [0, 1].map(|part| item.part(part).to_string());
         Some((Seen { title, text, at }, item.part(2)))

@@ -8,7 +8,9 @@ pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
 use super::read::{Item, Section, sections};
 use super::{HOME, pictures};
-use crate::lesson::{Catalog, Direction, Link, Trace};
+use crate::lesson::{Catalog, Direction};
+use crate::link::Link;
+use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 use maud::{Markup, PreEscaped, html};
 

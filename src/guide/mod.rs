@@ -116,7 +116,7 @@ impl Page {
             Page::Interview => "interview",
             Page::Exercises => "exercises",
             Page::Mark => "mark-hand-ins",
-            Page::Log => crate::lesson::recorded::NAME,
+            Page::Log => crate::run::imported::NAME,
             Page::Glossary => "glossary",
             Page::Comparison(id) => id,
         }

@@ -4,8 +4,8 @@ use super::home::entries;
 use super::read::{Item, sections};
 use super::write::{Place, plain, question, seen, sources};
 use super::{COMPARISONS, GLOSSARY, Page, WHICH, closing};
+use crate::exercise::declared;
 use crate::lesson::Catalog;
-use crate::lesson::exercise::declared;
 use maud::{Markup, html};
 
 /// What a page says.

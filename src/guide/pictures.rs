@@ -1,7 +1,8 @@
 //! Scenes as inline SVG. Colors are CSS variables, so a picture follows the page's theme.
 
 use crate::draw::{Item, POSTER, Rect, Room, Shape};
-use crate::lesson::{AnyLesson, Direction, Trace};
+use crate::lesson::{AnyLesson, Direction};
+use crate::run::Trace;
 use crate::view::stage::{self, Element, element};
 use crate::view::{Sheet, number, svg, tableau};
 use maud::{Markup, PreEscaped, html};

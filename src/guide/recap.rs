@@ -6,8 +6,9 @@
 use super::pictures;
 use super::read::{Item, sections};
 use super::write::Place;
+use crate::lesson::Catalog;
 use crate::lesson::storyboard::Chapter;
-use crate::lesson::{Catalog, Link};
+use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 

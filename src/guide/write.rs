@@ -20,7 +20,7 @@ pub enum Place {
 impl Place {
     /// The address of a run.
     pub fn run(self, link: &str) -> String {
-        let link = crate::lesson::Link::parse(link).address();
+        let link = crate::link::Link::parse(link).address();
         match self {
             Place::Lab => format!("#{link}"),
             Place::Document => format!("{LAB}#{link}"),

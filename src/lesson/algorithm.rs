@@ -24,8 +24,8 @@ mod tokens;
 pub(crate) use pseudocode::Pseudocode;
 pub use tokens::Token;
 
-use super::check::Check;
-use super::params::{Params, Values};
+use crate::check::Check;
+use crate::link::params::{Params, Values};
 use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;

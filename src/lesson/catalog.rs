@@ -1,11 +1,11 @@
 //! Every lesson there is.
 
-use super::complaint::Complaint;
-use super::exercise::{self, Exercise};
 use super::lesson::{About, AnyLesson, Entry, Lesson, Preset};
-use super::link::Link;
-use super::spelling::{fold, nearest, same};
-use super::trace::Trace;
+use crate::exercise::{self, Exercise};
+use crate::link::Link;
+use crate::link::complaint::Complaint;
+use crate::link::spelling::{fold, nearest, same};
+use crate::run::trace::Trace;
 use std::cell::RefCell;
 
 /// A lesson in a catalog: what a table of contents says of it, and the way to the lesson itself,

@@ -13,8 +13,8 @@
 //! them the least and the greatest, so that the longest run is drawn as fast as a short one.
 
 use super::inspect::Tone;
-use super::params::{Kind, Param, Value, Values};
-use super::trace::Trace;
+use crate::link::params::{Kind, Param, Value, Values};
+use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Span, Time};
 
 /// A chart over the time of a run.

@@ -1,15 +1,10 @@
 //! A lesson (typed, one per pattern) and the one place where its types are forgotten.
 
-use super::act::{Arg, CommandSpec};
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
-use super::check::{Check, Checking};
-use super::deriving::Deriving;
 use super::inspect::{Card, Lasting, Tone};
-use super::link::Link;
 use super::metric::{Costs, Measured, Metric, Milestone, Theory};
 use super::outline::Outline;
-use super::params::{Params, Values};
 use super::phrase::{Phrase, Phrases, find};
 use super::shot::Shot;
 use super::statement::Statements;
@@ -17,9 +12,14 @@ use super::story::{Beat, Cue, Moment};
 use super::storyboard::Storyboard;
 use super::study::Study;
 use super::sweep::Sweep;
-use super::trace::{Look, Trace};
 use super::tree::{Detail, Tree};
+use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
+use crate::link::Link;
+use crate::link::intervention::{Arg, CommandSpec};
+use crate::link::params::{Params, Values};
+use crate::run::Deriving;
+use crate::run::trace::{Look, Trace};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::{Envelope, Limits};
@@ -135,7 +135,7 @@ pub trait Lesson: Protocol {
     fn phrases() -> Phrases {
         Phrases::default()
     }
-    /// Its exercises, as [`exercise`](super::exercise) reads them.
+    /// Its exercises, as [`exercise`](crate::exercise) reads them.
     fn exercises() -> &'static str {
         ""
     }
@@ -169,7 +169,7 @@ pub trait Lesson: Protocol {
     }
     /// Begins one of them.
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        super::check::begin::<Self>(check)
+        crate::check::begin::<Self>(check)
     }
     /// The pattern under these values.
     fn new(values: &Values) -> Self;
@@ -185,7 +185,7 @@ pub trait Lesson: Protocol {
         Span(0)
     }
     /// Whether a step may take longer than a frame. Then a page has it worked out ahead, slice by
-    /// slice: the protocol keeps what it works out [`in_slices`](super::in_slices).
+    /// slice: the protocol keeps what it works out [`in_slices`](crate::run::in_slices).
     fn is_slow(&self) -> bool {
         false
     }
@@ -565,7 +565,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn asked(&self, check: &Check) -> Vec<String> {
-        super::check::asked::<L>(check)
+        crate::check::asked::<L>(check)
     }
 
     fn check(&self, check: &Check) -> Box<dyn Checking> {
@@ -573,11 +573,11 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn derive(&self, link: &Link) -> Deriving {
-        super::recorder::derive::<L>(link, EVENTS_MAX)
+        crate::run::recorder::derive::<L>(link, EVENTS_MAX)
     }
 
     fn measure(&self, link: &Link) -> Measured {
-        super::recorder::measure::<L>(link)
+        crate::run::recorder::measure::<L>(link)
     }
 
     fn measure_each(
@@ -586,15 +586,15 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         seeds: (u32, u32),
         take: &mut dyn FnMut(u32, Measured) -> bool,
     ) {
-        super::recorder::measure_each::<L>(link, seeds.0..=seeds.1, take);
+        crate::run::recorder::measure_each::<L>(link, seeds.0..=seeds.1, take);
     }
 
     fn run_within(&self, link: &Link, events: u32) -> Trace {
-        super::recorder::record_within::<L>(link, events)
+        crate::run::recorder::record_within::<L>(link, events)
     }
 
     #[cfg(test)]
     fn replays(&self, link: &Link, events: u32) -> Result<(), String> {
-        super::replay_tests::replays::<L>(link, events)
+        crate::run::replay_tests::replays::<L>(link, events)
     }
 }

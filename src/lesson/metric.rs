@@ -1,6 +1,6 @@
 //! What statistics count over many runs, and what a run costs.
 
-use super::trace::Verdict;
+use crate::run::trace::Verdict;
 use crate::sim::OpId;
 use crate::sim::simulation::End;
 use serde::Serialize;

@@ -1,6 +1,6 @@
 //! Nodes that belong together at a moment, such as a quorum: the stage draws a line around them.
 
-use super::trace::{Look, Trace};
+use crate::run::trace::{Look, Trace};
 use crate::sim::time::NodeId;
 
 /// A line around some nodes.

@@ -107,7 +107,7 @@ const fn same(a: &str, b: &str) -> bool {
 }
 
 /// Of `all`, the one with this id, if there is one.
-pub(super) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> {
+pub(crate) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> {
     all.iter().find(|phrase| phrase.id == id)
 }
 
@@ -125,7 +125,7 @@ impl Phrases {
     }
 
     /// The id of the property of this name, if it has one, and how exports call it.
-    pub(super) fn export(&self, name: &'static str) -> (Option<&'static str>, &'static str) {
+    pub(crate) fn export(&self, name: &'static str) -> (Option<&'static str>, &'static str) {
         let known = self.exported.iter().find(|(id, export)| *id == name || *export == name);
         known.map_or((None, name), |(id, export)| (Some(id), export))
     }

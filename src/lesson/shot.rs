@@ -1,7 +1,7 @@
 //! The input of a scene: one moment of a finished run, with its types.
 
-use super::trace::{Ending, Look, Message, Trace};
 use crate::draw::{Flight, Progress};
+use crate::run::trace::{Ending, Look, Message, Trace};
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
@@ -28,9 +28,9 @@ pub struct Shot<'s, P: Protocol> {
     pub before: &'s World<P>,
     /// The whole run. A scene must not give away what happens after the current event.
     pub trace: &'s Trace,
-    pub(super) direction: &'s Direction,
-    pub(super) notes: &'s [(u32, NodeId, P::Note)],
-    pub(super) payloads: &'s [P::Message],
+    pub(crate) direction: &'s Direction,
+    pub(crate) notes: &'s [(u32, NodeId, P::Note)],
+    pub(crate) payloads: &'s [P::Message],
 }
 
 /// A message that has been sent.

@@ -7,7 +7,7 @@
 use super::lesson::AnyLesson;
 use super::metric::figure;
 use super::text::capital;
-use super::trace::Verdict;
+use crate::run::trace::Verdict;
 
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
@@ -162,8 +162,8 @@ pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Link;
-    use crate::lesson::exercise::{Goal, declared, named};
+    use crate::exercise::{Goal, declared, named};
+    use crate::link::Link;
     use crate::patterns::catalog;
 
     #[test]

@@ -3,9 +3,9 @@
 //! A chapter is a link, so its run is fixed and its parts are tied to event numbers. Any other run
 //! of the pattern is narrated by [`Lesson::beats`](super::Lesson::beats), which fit every run.
 
-use super::link::Link;
-use super::trace::{NarratedPart, Question};
 use crate::draw::Color;
+use crate::link::Link;
+use crate::run::trace::{NarratedPart, Question};
 
 /// The chapters of a pattern, and the settings that stand above its scene.
 #[derive(Copy, Clone, Debug)]

@@ -10,7 +10,7 @@
 //! Whoever declares one says what is varied and what is read off; the runs, the statistics, the
 //! drawing and the table are the same for all patterns.
 
-use super::link::Link;
+use crate::link::Link;
 
 /// How values are spaced along an axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 
 use super::lesson::Lesson;
 use super::phrase::{Phrase, phrase};
-use super::trace::Actor;
+use crate::run::trace::Actor;
 use crate::sim::SortedSet;
 use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span};
@@ -12,7 +12,7 @@ use std::fmt::Display;
 
 // Settings that most patterns have: what the form calls them, and what they control.
 
-pub(super) const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("loss", "Loss", "How many messages never arrive"),
     phrase("dup", "Duplication", "How many messages arrive twice"),
     phrase(
@@ -29,7 +29,7 @@ pub(super) const SETTINGS: &[Phrase] = &[
 // Events.
 
 /// The first event of every run.
-pub(super) const START: &str = "The cluster starts.";
+pub(crate) const START: &str = "The cluster starts.";
 
 /// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation.
 pub(crate) fn in_sentence(title: &str) -> String {
@@ -47,7 +47,7 @@ pub(crate) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
 }
 
 /// A message is lost.
-pub(super) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
+pub(crate) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
     format!("{message} from {from} to {to} is lost: {why}.")
 }
 
@@ -62,12 +62,12 @@ pub(crate) fn is_on_disk(node: &str) -> String {
 }
 
 /// A person asks a node for something.
-pub(super) fn is_asked(node: &str, command: &dyn Display, void: Option<&str>) -> String {
+pub(crate) fn is_asked(node: &str, command: &dyn Display, void: Option<&str>) -> String {
     with_effect(format!("{node} is asked: {command}"), void)
 }
 
 /// An intervention, as a sentence that says so when it has no effect.
-pub(super) fn with_effect(words: String, void: Option<&str>) -> String {
+pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
     match void {
         None => format!("{}.", capital(&words)),
         Some(why) => format!("{}. It has no effect: {why}.", capital(&words)),
@@ -75,7 +75,7 @@ pub(super) fn with_effect(words: String, void: Option<&str>) -> String {
 }
 
 /// What is added when a node crashes in the middle of a step.
-pub(super) fn crashes_in_it(node: &str) -> String {
+pub(crate) fn crashes_in_it(node: &str) -> String {
     format!("{node} crashes in the middle of it.")
 }
 

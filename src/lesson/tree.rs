@@ -12,7 +12,7 @@
 //! are, so that it fills in as the run proceeds and can be taken back exactly.
 
 use super::inspect::Tone;
-use super::trace::Trace;
+use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
 
 /// A tree at a moment.

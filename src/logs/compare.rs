@@ -1,10 +1,10 @@
 //! Two executions side by side: what one has and the other has not.
 
 use super::Execution;
-use crate::lesson::Trace;
 use crate::lesson::inspect::Tone;
-use crate::lesson::recorded::Recorded;
-use crate::lesson::trace::Announcement;
+use crate::run::Trace;
+use crate::run::imported::Recorded;
+use crate::run::trace::Announcement;
 use crate::sim::sorted::sort_by;
 use std::cmp::Ordering;
 use std::rc::Rc;

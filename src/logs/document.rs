@@ -3,8 +3,8 @@
 use super::execution::{Execution, Told};
 use super::{EVENTS_MAX, Log};
 use crate::lesson::inspect::Tone;
-use crate::lesson::recorded::Recorded;
-use crate::lesson::trace::{
+use crate::run::imported::Recorded;
+use crate::run::trace::{
     Actor, Announcement, Ending, Look, Message, Record, RecordKind, Stretch, StretchKind,
 };
 use crate::sim::fault::MessageName;

@@ -55,7 +55,7 @@ pub struct Log {
 
 /// The text of a file, however an editor or a spreadsheet has saved it, with `\n` between lines.
 pub fn text_of(bytes: &[u8]) -> String {
-    lines_of(crate::lesson::file::text_of(bytes))
+    lines_of(crate::encoding::text_of(bytes))
 }
 
 /// A text with `\n` between lines, whatever was there.

@@ -4,7 +4,7 @@ use super::columns::{Columns, Meaning, Reading, meanings};
 use super::entry::{Entry, is_nothing};
 use super::notes::Notes;
 use super::{EVENTS_MAX, Execution, Log};
-use crate::lesson::csv::{BOM, unguard};
+use crate::export::csv::{BOM, unguard};
 
 /// What may stand between two columns.
 const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];

@@ -2,10 +2,11 @@
 //! last two clocks are counted anew, from 1 at every host, so that others accept them.
 
 use super::{Execution, FIELDS_MAX, Told};
-use crate::lesson::csv::{BOM, escape};
-use crate::lesson::document::Document;
-use crate::lesson::trace::{Ending, Record, RecordKind};
-use crate::lesson::{Link, Trace};
+use crate::export::csv::{BOM, escape};
+use crate::export::document::Document;
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{Ending, Record, RecordKind};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Write;

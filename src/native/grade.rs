@@ -1,8 +1,9 @@
 //! `--grade LINK FILE`: marks a list of hand-ins and prints the marks as CSV.
 
-use crate::lesson::exercise::hand_in::{LINES_MAX, Marker, csv};
-use crate::lesson::file::text_of;
-use crate::lesson::{Catalog, Link};
+use crate::encoding::text_of;
+use crate::exercise::hand_in::{LINES_MAX, Marker, csv};
+use crate::lesson::Catalog;
+use crate::link::Link;
 use std::fs;
 use std::io::{self, Read, Write};
 

@@ -75,7 +75,7 @@ fn cores() -> usize {
 #[cfg(test)]
 mod tests {
     use super::{in_order, measure};
-    use crate::lesson::Link;
+    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::session::survey::Survey;
     use std::io;

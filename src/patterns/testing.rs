@@ -4,8 +4,10 @@ pub(crate) mod rules;
 #[path = "../../tests/support/mod.rs"]
 pub(crate) mod support;
 
-use crate::lesson::trace::{Standing, Trace, Verdict};
-use crate::lesson::{AnyLesson, Entry, Lesson, Link, Measured, Metric, Moment, watch};
+use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
+use crate::link::Link;
+use crate::run::trace::{Standing, Trace, Verdict};
+use crate::run::watch;
 use crate::sim::{NodeId, Time};
 
 /// The run of `L` under this query, which may hold nothing that cannot be used.

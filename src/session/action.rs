@@ -1,8 +1,8 @@
 //! What a person, or the player, wants done.
 
 use super::notes::Note;
-use crate::lesson::Link;
-use crate::lesson::cut::Cut;
+use crate::link::Link;
+use crate::run::cut::Cut;
 use crate::sim::time::{NodeId, Time};
 use crate::view::Target;
 

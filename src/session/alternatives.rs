@@ -1,7 +1,9 @@
 //! Other trees for the same question: each is the same experiment with other parameters, so what
 //! it costs on the same luck can be measured by running it.
 
-use crate::lesson::{Alternative, AnyLesson, Link, Trace, figure};
+use crate::lesson::{Alternative, AnyLesson, figure};
+use crate::link::Link;
+use crate::run::Trace;
 
 /// The experiment of `link` with the parameters of `other`.
 pub fn experiment(link: &Link, other: &Alternative) -> Link {

@@ -6,8 +6,9 @@
 use super::Session;
 use super::variants::Outcome;
 use crate::lesson::algorithm::Line;
-use crate::lesson::trace::{Standing, Verdict};
-use crate::lesson::{AnyLesson, Link, Tone};
+use crate::lesson::{AnyLesson, Tone};
+use crate::link::Link;
+use crate::run::trace::{Standing, Verdict};
 
 /// The part that a rule which is off plays in a broken guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

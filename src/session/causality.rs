@@ -3,9 +3,9 @@
 
 use super::Session;
 use super::columns::{Column, by_entries, order};
-use crate::lesson::Trace;
 use crate::lesson::text::capital;
-use crate::lesson::trace::{Record, RecordKind, Relation};
+use crate::run::Trace;
+use crate::run::trace::{Record, RecordKind, Relation};
 use crate::sim::time::NodeId;
 use crate::view::Target;
 use std::cmp::Ordering;

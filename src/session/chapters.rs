@@ -1,8 +1,9 @@
 //! Chapters: which one a session tells, its current part, and the way to the next one.
 
 use super::{END, Guess, Session};
+use crate::lesson::Direction;
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
-use crate::lesson::{Direction, Link};
+use crate::link::Link;
 
 impl Session {
     /// Returns the storyboard, if the pattern draws a scene.

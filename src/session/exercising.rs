@@ -2,9 +2,10 @@
 
 use super::Session;
 use super::progress::Progress;
-use crate::lesson::exercise::{Allowed, Attempt, Exercise, Words};
-use crate::lesson::trace::{RecordKind, Source};
-use crate::lesson::{Catalog, Link, Param, Value};
+use crate::exercise::{Allowed, Attempt, Exercise, Words};
+use crate::lesson::{Catalog, Param, Value};
+use crate::link::Link;
+use crate::run::trace::{RecordKind, Source};
 
 /// The origin of the interventions and settings in an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,10 @@
 //! Experiments: prepared runs that open at their own setup and do not repeat the story.
 
 use super::Session;
-use crate::lesson::trace::{NarratedPart, RecordKind, Source, Standing};
-use crate::lesson::{AnyLesson, Link, Preset, Trace};
+use crate::lesson::{AnyLesson, Preset};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{NarratedPart, RecordKind, Source, Standing};
 
 /// The value of `at` that stands for the moment at which an experiment's own part begins.
 pub(super) const SETUP: &str = "setup";

@@ -1,7 +1,7 @@
 //! One line that tells what can be done with what is pointed at, selected, or there at all.
 
 use super::Session;
-use crate::lesson::trace::Ending;
+use crate::run::trace::Ending;
 use crate::view::Target;
 
 impl Session {
@@ -53,7 +53,7 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Link;
+    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::session::Action;
 

@@ -8,8 +8,11 @@
 use super::alternatives;
 use super::survey::Tally;
 use super::variants::Outcome;
-use crate::lesson::exercise::{proof, solver::Solver};
-use crate::lesson::{AnyLesson, Catalog, Checked, Checking, Deriving, Link, Trace};
+use crate::exercise::proof;
+use crate::exercise::solver::Solver;
+use crate::lesson::{AnyLesson, Catalog, Checked, Checking};
+use crate::link::Link;
+use crate::run::{Deriving, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 

@@ -1,8 +1,8 @@
 //! The algorithm beside the run: which lines have run, and the experiment without one of them.
 
 use super::Session;
-use crate::lesson::Link;
 use crate::lesson::algorithm::{Line, Lit, Row};
+use crate::link::Link;
 use crate::sim::lines::Lines;
 
 /// What stands between the names of rules in `off=`.

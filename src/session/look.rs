@@ -3,10 +3,12 @@
 use super::chapters::split_part;
 use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
-use crate::lesson::cut::Cut;
 use crate::lesson::lesson::ACTS_MAX;
-use crate::lesson::trace::Ending;
-use crate::lesson::{CommandSpec, Complaint, Link, Params, Trace, act, inspect};
+use crate::lesson::{CommandSpec, Params, inspect};
+use crate::link::{Complaint, Link, intervention};
+use crate::run::Trace;
+use crate::run::cut::Cut;
+use crate::run::trace::Ending;
 use crate::sim::time::NodeId;
 use crate::view::Target;
 
@@ -65,7 +67,7 @@ pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: L
     let mut link = seen(trace, link);
     link.params = params.exactly(&link.params);
     for text in link.acts.iter_mut().take(ACTS_MAX) {
-        *text = act::exactly(commands, &trace.cast, text);
+        *text = intervention::exactly(commands, &trace.cast, text);
     }
     link
 }
@@ -76,7 +78,7 @@ fn seen(trace: &Trace, mut link: Link) -> Link {
         let number = text.trim_matches(|c: char| !c.is_ascii_digit());
         (!text.contains(['-', '−'])).then(|| number.to_string())
     };
-    let thing = |text: &str| Some(act::thing(&trace.cast, text));
+    let thing = |text: &str| Some(intervention::thing(&trace.cast, text));
     let listed = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
     let is_thing = |text: &str| pointer::read(trace, text).is_some();
     let repair = |said: &mut Option<String>,

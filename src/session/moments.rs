@@ -82,9 +82,9 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Link;
-    use crate::lesson::trace::{RecordKind, StretchKind};
+    use crate::link::Link;
     use crate::patterns::catalog;
+    use crate::run::trace::{RecordKind, StretchKind};
     use crate::session::{Action, Place};
 
     fn open(link: &str) -> Session {

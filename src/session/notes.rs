@@ -3,7 +3,7 @@
 //! A note stands at an event, and playing stops there; `note=17-.…` lets the run go on.
 
 use super::Session;
-use crate::lesson::Complaint;
+use crate::link::Complaint;
 
 /// So many notes are shown of a link.
 pub const NOTES_MAX: usize = 20;

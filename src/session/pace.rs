@@ -1,7 +1,7 @@
 //! How fast a run is played: slowly enough to be seen, and to its end within a few minutes.
 
 use super::{SPEEDS, Session};
-use crate::lesson::Trace;
+use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 
 /// From one event to the next at 1×, where the gap is the usual one.
@@ -113,7 +113,7 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Link;
+    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::session::Action;
 

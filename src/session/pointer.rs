@@ -1,7 +1,7 @@
 //! A selected thing ⇄ text in a link: `B`, `event.12`, `A-B.3`, `A-B.3.2` (its second copy).
 
-use crate::lesson::Trace;
-use crate::lesson::trace::Message;
+use crate::run::Trace;
+use crate::run::trace::Message;
 use crate::view::Target;
 
 /// How a link says `target`.

@@ -8,7 +8,7 @@
 //! is told whether another question has opened, or the event that showed it was jumped over.
 
 use super::{Guess, Session};
-use crate::lesson::trace::{self, NarratedPart};
+use crate::run::trace::{self, NarratedPart};
 use crate::sim::sorted::sort_by_key;
 
 /// A question that the story has come to.
@@ -101,7 +101,8 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::{Catalog, Link};
+    use crate::lesson::Catalog;
+    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::session::Action;
 

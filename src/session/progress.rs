@@ -12,7 +12,7 @@
 //! A later version reads this one; fields are only added.
 
 use super::Session;
-use crate::lesson::Link;
+use crate::link::Link;
 use serde::{Deserialize, Serialize};
 
 /// The version of the format.

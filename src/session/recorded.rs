@@ -2,8 +2,10 @@
 
 use super::pace::Pace;
 use super::{Action, Declared, Session};
-use crate::lesson::recorded::NAME;
-use crate::lesson::{About, Link, Params, Study, Trace, Values};
+use crate::lesson::{About, Params, Study, Values};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::imported::NAME;
 use crate::sim::sorted::SortedMap;
 use std::rc::Rc;
 

@@ -1,8 +1,10 @@
 //! Another experiment, seen at the same moment: interventions, parameters, Back and Forward.
 
 use super::{Action, Authorship, Guess, Session, pointer};
-use crate::lesson::trace::{RecordKind, Source};
-use crate::lesson::{Catalog, Link, Trace, act};
+use crate::lesson::Catalog;
+use crate::link::{Link, intervention};
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, Source};
 use crate::sim::sorted::SortedMap;
 use crate::sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
@@ -85,7 +87,8 @@ impl Session {
         let rate = f64::from(rate_ppm) / 10_000.0;
         let act = format!("{}.{order}{sign}{offset},{rate}%", time.exact());
         let earlier = |text: &String| {
-            act::split_time(text).is_some_and(|(at, rest)| at == time && rest.starts_with(&order))
+            intervention::split_time(text)
+                .is_some_and(|(at, rest)| at == time && rest.starts_with(&order))
         };
         let place = self.link.acts.iter().position(earlier);
         (place.unwrap_or(self.link.acts.len()), act)
@@ -142,7 +145,7 @@ impl Session {
         let act = format!("{}.{order}{span}", letter.sent.exact());
         let mut link = self.link.clone();
         let earlier = |act: &&mut String| {
-            act::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&order))
+            intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&order))
         };
         match link.acts.iter_mut().find(earlier) {
             Some(place) => *place = act,

@@ -12,9 +12,10 @@ mod tally;
 
 use crate::lesson::statement::violation_by_title;
 use crate::lesson::{
-    AnyLesson, Figures, Kind, Link, Param, Params, Plot, Spacing, Summary, Sweep, Theory, Value,
-    Values,
+    AnyLesson, Figures, Kind, Param, Params, Plot, Spacing, Sweep, Theory, Value, Values,
 };
+use crate::link::Link;
+use crate::run::Summary;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;

@@ -7,7 +7,7 @@
 
 use super::predictions::Question;
 use super::{Guess, Session};
-use crate::lesson::trace::NarratedPart;
+use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
 
 /// What is told at one event: one part of the story, or several.
@@ -192,7 +192,7 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Link;
+    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::session::Action;
 

@@ -13,11 +13,12 @@ mod table;
 mod values;
 
 use super::pointer;
-use crate::lesson::act;
-use crate::lesson::document::end_word;
+use crate::export::document::end_word;
 use crate::lesson::statement::violation_by_title;
-use crate::lesson::trace::{Planned, Source, Standing, Trace, Verdict};
-use crate::lesson::{AnyLesson, Group, Kind, Link, Param, Params, Tone, Value, Values, figure};
+use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values, figure};
+use crate::link::Link;
+use crate::link::intervention;
+use crate::run::trace::{Planned, Source, Standing, Trace, Verdict};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
@@ -379,7 +380,7 @@ fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
     };
     // An order about a message is taken, and waits for a message of that name to be sent.
     let sent = |name| pointer::read(trace, name).is_some();
-    let unsent = typed.and_then(act::message).is_some_and(|name| !sent(name));
+    let unsent = typed.and_then(intervention::message).is_some_and(|name| !sent(name));
     let why = match (&planned.unread, planned.void, planned.event) {
         (Some(why), ..) => why.as_str(),
         (None, Some(why), _) => why,

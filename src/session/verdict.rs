@@ -3,7 +3,7 @@
 use super::Session;
 use super::blame::Blame;
 use crate::lesson::text::capital;
-use crate::lesson::trace::{Standing, Verdict};
+use crate::run::trace::{Standing, Verdict};
 
 /// The sign beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

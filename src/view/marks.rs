@@ -1,8 +1,8 @@
 //! Small signs, each with one meaning in every view: disc, diamond, triangle, cross, bars, tick.
 
-use super::scene::{Dial, Group, Point, Shape, Track};
-use super::stroke::Stroke;
-use crate::lesson::trace::{Look, Trace};
+use super::shapes::{Dial, Group, Point, Shape, Track};
+use super::svg::path::Stroke;
+use crate::run::trace::{Look, Trace};
 use crate::sim::time::NodeId;
 
 /// The sign of a message: a disc, a hollow diamond, a triangle.

@@ -1,65 +1,40 @@
-//! Pure layout: a trace and a cursor become shapes. No yew, no kernel generics, no pattern.
+//! Layout: turns a trace and a cursor into shapes, and shapes into SVG.
 //!
-//! The classes that the shapes carry are listed in [`scene`].
+//! | Module | Draws |
+//! |---|---|
+//! | [`stage`] | A pattern's own scene, with highlighting and motion |
+//! | [`ring`] | Nodes as cards on a ring, for patterns without a scene and for crowds |
+//! | [`diagram`] | The space-time diagram |
+//! | [`chart`] | Time series, histograms and sweeps |
+//! | [`mod@svg`] | Any of these as a standalone SVG file |
+//!
+//! Nothing here depends on a pattern or on the browser. [`shapes`] lists the CSS classes in use.
 
-mod arrow_labels;
-mod arrows;
-pub mod aside;
-mod bars;
-mod cards;
 pub mod chart;
-mod crowd;
-mod cuts;
-mod dense;
-pub mod dial;
-mod dress;
-mod events;
-mod flights;
-mod focus;
-pub mod fold;
-mod ghosts;
-pub mod graph;
-pub mod histogram;
-pub mod keepsake;
-mod lanes;
-mod local;
+pub mod diagram;
+pub mod labels;
 mod marks;
-mod outlines;
-mod overlaps;
-mod pictures;
-pub mod pixels;
-mod playhead;
-mod plot;
-mod ring;
-mod rise;
-mod routes;
-mod scale;
-pub mod scene;
-mod small;
-pub mod spacetime;
+pub mod ring;
+pub mod shapes;
 pub mod stage;
-mod strip;
-mod stroke;
 pub mod svg;
-pub mod tableau;
-mod tags;
-pub mod topology;
 pub mod tree;
-pub mod window;
-pub mod words;
 
 pub use chart::ChartOptions;
-pub use keepsake::keepsake;
-pub use plot::lane_height;
-pub use rise::Rise;
-pub use scene::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
-pub use spacetime::{Axis, Ghost, SpacetimeOptions, event_near, share_of, sides, spacetime};
-pub use strip::group_class;
-pub use stroke::number;
+pub use chart::y_axis::Rise;
+pub use diagram::export::keepsake;
+pub use diagram::layout::lane_height;
+pub use diagram::viewport::{frontier_at, least_width, panned, share_at, time_at, zoomed};
+pub use diagram::{Axis, Ghost, SpacetimeOptions, event_near, share_of, sides, spacetime};
+pub use ring::log_strip::group_class;
+pub use ring::thumbnail::tableau;
+pub use ring::{TopologyOptions, enlarged, sides_of_line, topology};
+pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
+pub use svg::path::number;
 pub use svg::{Sheet, svg};
-pub use tableau::tableau;
-pub use topology::{TopologyOptions, enlarged, sides_of_line, topology};
-pub use window::{frontier_at, least_width, panned, share_at, time_at, zoomed};
+
+#[doc(hidden)]
+pub use crate::compat::view::*;
 
 #[cfg(test)]
 mod tests;

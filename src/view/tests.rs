@@ -5,14 +5,15 @@ mod looking;
 mod paper;
 mod time;
 
-use super::scene::{Group, Point, Scene, Shape, Target};
-use super::spacetime::{
+use super::diagram::{
     Axis, ELEMENTS_MAX, SpacetimeOptions, event_near, scale_of, share_of, sides, spacetime,
 };
-use super::topology::{TopologyOptions, topology};
-use crate::lesson::act::ArgKind;
-use crate::lesson::trace::{Ending, Relation, Trace};
-use crate::lesson::{AnyLesson, Link};
+use super::ring::{TopologyOptions, topology};
+use super::shapes::{Group, Point, Scene, Shape, Target};
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::link::intervention::ArgKind;
+use crate::run::trace::{Ending, Relation, Trace};
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
 use paper::{check, class_of, finite, groups, texts};

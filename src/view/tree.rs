@@ -7,8 +7,8 @@
 //! └─●        second child
 //! ```
 
-use super::scene::{Class, Point, Scene, Shape};
-use super::stroke::Stroke;
+use super::shapes::{Class, Point, Scene, Shape};
+use super::svg::path::Stroke;
 use crate::lesson::tree::{Operator, Progress, Tree};
 
 /// How high a row is, in units.

@@ -2,9 +2,9 @@
 
 use crate::assert_no_problems;
 use crate::manual::Page;
-use patternscope::lesson::Link;
-use patternscope::lesson::document::Document;
-use patternscope::lesson::exercise::hand_in::HEAD;
+use patternscope::exercise::hand_in::HEAD;
+use patternscope::export::document::Document;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use regex::Regex;
 use serde_json::Value;

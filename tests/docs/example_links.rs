@@ -2,11 +2,12 @@
 
 use crate::assert_no_problems;
 use crate::manual::{Page, pages};
-use patternscope::lesson::digest::Reproduced;
-use patternscope::lesson::exercise::Goal;
-use patternscope::lesson::trace::Source;
-use patternscope::lesson::{Catalog, Link};
+use patternscope::exercise::Goal;
+use patternscope::lesson::Catalog;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::digest::Reproduced;
+use patternscope::run::trace::Source;
 use patternscope::session::{Place, Session};
 use regex::Regex;
 

@@ -2,8 +2,8 @@
 
 use crate::manual::{read, root};
 use crate::reference::{self, code_list, table};
+use patternscope::exercise::declared;
 use patternscope::guide::home::{Entry, entries};
-use patternscope::lesson::exercise::declared;
 use patternscope::patterns::catalog;
 use std::{env, fs};
 

@@ -2,8 +2,10 @@
 
 use crate::manual::anchor;
 use patternscope::lesson::{
-    AnyLesson, ArgKind, ArgSpec, Catalog, Kind, Link, Listed, Param, Params, Trace, Value, Values,
+    AnyLesson, ArgKind, ArgSpec, Catalog, Kind, Listed, Param, Params, Value, Values,
 };
+use patternscope::link::Link;
+use patternscope::run::Trace;
 
 /// Settings as a link gives them.
 type Settings = Vec<(String, String)>;

@@ -1,8 +1,8 @@
 //! Lists of hand-ins as spreadsheets and learning platforms export them.
 
-use patternscope::lesson::Link;
-use patternscope::lesson::exercise::hand_in::{Marker, Row, csv};
-use patternscope::lesson::file::text_of;
+use patternscope::encoding::text_of;
+use patternscope::exercise::hand_in::{Marker, Row, csv};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use std::io::Write;
 use std::process::{Command, Stdio};

@@ -4,11 +4,12 @@
 mod lists;
 mod progress;
 
-use patternscope::lesson::exercise::hand_in::{Marker, Row, csv};
-use patternscope::lesson::exercise::solver::Solver;
-use patternscope::lesson::exercise::{Least, declared, has_more, named, proof};
-use patternscope::lesson::file::text_of;
-use patternscope::lesson::{Found, Link};
+use patternscope::encoding::text_of;
+use patternscope::exercise::hand_in::{Marker, Row, csv};
+use patternscope::exercise::solver::Solver;
+use patternscope::exercise::{Least, declared, has_more, named, proof};
+use patternscope::lesson::Found;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
 

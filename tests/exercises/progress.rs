@@ -1,7 +1,8 @@
 //! Only the learner's own solutions count as progress, and forms do not give answers away.
 
-use patternscope::lesson::exercise::declared;
-use patternscope::lesson::{ArgKind, Link};
+use patternscope::exercise::declared;
+use patternscope::lesson::ArgKind;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session};

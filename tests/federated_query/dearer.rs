@@ -1,6 +1,7 @@
 //! What sources do for a question is never dearer than fetching whole tables.
 
-use patternscope::lesson::{AnyLesson, Link};
+use patternscope::lesson::AnyLesson;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 
 /// Estimates know how many rows a table has and how often a value is there, but not how many rows

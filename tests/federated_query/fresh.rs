@@ -1,9 +1,9 @@
 //! How old data is, and which answers are whole: over every bound, kind of source and state of its
 //! copies.
 
-use patternscope::lesson::Link;
-use patternscope::lesson::trace::{Standing, Trace};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::trace::{Standing, Trace};
 
 fn run(query: &str) -> Trace {
     let catalog = catalog();

@@ -2,9 +2,10 @@
 //! one place would say of the versions that were read, and says what is missing from it.
 
 use crate::random::Draw;
-use patternscope::lesson::trace::Standing;
-use patternscope::lesson::{Link, Trace};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::Standing;
 
 const RUNS: u64 = 1_200;
 

@@ -21,7 +21,7 @@
 //!
 //! A number is equal when it is so with the digits that are written.
 
-use patternscope::lesson::trace::{Relation, Standing, Trace};
+use patternscope::run::trace::{Relation, Standing, Trace};
 use patternscope::sim::NodeId;
 use patternscope::sim::world::Status;
 

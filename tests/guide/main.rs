@@ -6,9 +6,9 @@ mod previews;
 
 use patternscope::guide;
 use patternscope::guide::read::{self, Shown};
-use patternscope::lesson::Link;
-use patternscope::lesson::trace::Trace;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::trace::Trace;
 use patternscope::session::Session;
 use std::collections::BTreeMap;
 

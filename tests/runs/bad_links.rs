@@ -3,8 +3,8 @@
 //! Ten thousand mutated links, and a table of bad ones with the complaint each must get.
 
 use crate::support::{Rules, chance, disturbed, drawn, pick, sound, stories};
-use patternscope::lesson::Link;
 use patternscope::lesson::lesson::{ACTS_MAX, EVENTS_MAX};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::{Place, Session};
 use patternscope::sim::random::below;

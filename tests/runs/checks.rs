@@ -1,9 +1,10 @@
 //! Every check of every pattern: what is said to be proved is proved, and what is said to break
 //! breaks, in a shortest story that anybody can open as a link.
 
-use patternscope::lesson::trace::{Message, RecordKind, Standing};
-use patternscope::lesson::{AnyLesson, Check, Expected, Found, Trace};
+use patternscope::lesson::{AnyLesson, Check, Expected, Found};
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Message, RecordKind, Standing};
 use patternscope::sim::NodeId;
 
 /// Checks whose run cannot take the very path: the timers of one node keep the order of its clock,

@@ -1,6 +1,6 @@
 //! The native command, as built: what it prints, and how it refuses.
 
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use serde_json::Value;
 use std::collections::BTreeSet;

@@ -1,7 +1,8 @@
 //! Public items of the first release (e1bfe16) that 158ba08 lacked, used by their old paths.
 #![allow(deprecated)]
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::lease::protocol::Lease;
 use patternscope::patterns::lease::state::{Node, Registry, Shop};
 use patternscope::sim::{NodeId, World};

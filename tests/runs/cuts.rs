@@ -2,9 +2,9 @@
 //! pattern; and the order of events is what the records say.
 
 use crate::support::{Rules, chance, disturbed, drawn, pick};
-use patternscope::lesson::trace::{Ending, RecordKind, Relation};
-use patternscope::lesson::{Cut, Trace};
 use patternscope::patterns::catalog;
+use patternscope::run::trace::{Ending, RecordKind, Relation};
+use patternscope::run::{Cut, Trace};
 use patternscope::sim::NodeId;
 use patternscope::sim::random::below;
 use rand_pcg::Pcg32;

@@ -5,9 +5,10 @@
 //! edges that lead through people, which `Trace::relation` has, are left out.
 
 use crate::support::{Rules, chance, disturbed, drawn, stories};
-use patternscope::lesson::trace::{Ending, Record};
-use patternscope::lesson::{AnyLesson, Trace};
+use patternscope::lesson::AnyLesson;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Record};
 use patternscope::sim::VectorClock;
 use std::cmp::Ordering;
 

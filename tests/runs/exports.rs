@@ -1,12 +1,14 @@
 //! What leaves the program for others to read, judged by the rules of those who read it.
 
 use crate::support::{Rules, chance, disturbed, drawn, stories};
-use patternscope::lesson::mermaid::mermaid;
-use patternscope::lesson::shiviz::shiviz;
-use patternscope::lesson::trace::{Ending, RecordKind};
-use patternscope::lesson::{AnyLesson, Link, Trace};
+use patternscope::export::mermaid::mermaid;
+use patternscope::export::shiviz::shiviz;
+use patternscope::lesson::AnyLesson;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::view::scene::{Anchor, Group, Point, Scene, Shape};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, RecordKind};
+use patternscope::view::shapes::{Anchor, Group, Point, Scene, Shape};
 use patternscope::view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 use std::collections::BTreeMap;
 
@@ -172,9 +174,8 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
                 assert!(right, "{link}: {a} is no reason for {b} here");
             }
         }
-        let lost = |letter: &&patternscope::lesson::trace::Message| {
-            matches!(letter.ending, Ending::Lost(..))
-        };
+        let lost =
+            |letter: &&patternscope::run::trace::Message| matches!(letter.ending, Ending::Lost(..));
         assert_eq!(
             text.matches("is never received: ").count(),
             trace.letters.iter().filter(lost).count(),
@@ -211,7 +212,7 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
 /// Mermaid by itself refuses long texts: whoever is about to save one is told what to do.
 #[test]
 fn a_text_that_mermaid_refuses_is_announced() {
-    use patternscope::lesson::mermaid::caution;
+    use patternscope::export::mermaid::caution;
     runs(|link, trace| {
         let text = mermaid(link, trace);
         let long = text.encode_utf16().count() > 50_000;
@@ -276,9 +277,8 @@ fn mermaid_tells_every_message_and_every_other_event_once() {
                 panic!("{link}: {why}");
             }
         }
-        let ended = |letter: &&patternscope::lesson::trace::Message| {
-            !matches!(letter.ending, Ending::Open(_))
-        };
+        let ended =
+            |letter: &&patternscope::run::trace::Message| !matches!(letter.ending, Ending::Open(_));
         let arrows = told.iter().filter(|line| !line.starts_with("    Note ")).count();
         assert_eq!(arrows, trace.letters.iter().filter(ended).count(), "{link}");
         let others = trace

@@ -5,8 +5,10 @@
 use crate::support::agreement::{disagreement, texts};
 use crate::support::nemesis::schedule;
 use crate::support::{Rules, broken_promise, chance, drawn, sound};
-use patternscope::lesson::{AnyLesson, Kind, Link, Trace};
+use patternscope::lesson::{AnyLesson, Kind};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::sim::random::below;
 use std::collections::BTreeMap;
 

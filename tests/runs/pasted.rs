@@ -5,9 +5,10 @@ mod forms;
 
 use crate::support::{Rules, chance, disturbed, drawn, pick};
 use forms::{AROUND, Form, SHARED, WITHIN};
-use patternscope::lesson::digest::Reproduced;
-use patternscope::lesson::{Link, Trace};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::digest::Reproduced;
 use patternscope::session::{Action, Place, Session};
 use patternscope::sim::random::below;
 use std::process::Command;

@@ -7,10 +7,12 @@
 use crate::support::{
     Rules, broken_promise, chance, disturbed, drawn, moment, sound, stories, within,
 };
-use patternscope::lesson::document::lecture;
+use patternscope::export::document::lecture;
 use patternscope::lesson::lesson::EVENTS_MAX;
-use patternscope::lesson::{AnyLesson, Kind, Link, Preset, Shows, Trace, Value, Values};
+use patternscope::lesson::{AnyLesson, Kind, Preset, Shows, Value, Values};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::session::survey::Survey;
 use patternscope::session::variants::Variants;
 use patternscope::sim::{End, Time};
@@ -108,7 +110,8 @@ fn an_intervention_changes_nothing_before_it() {
             let mut touched = link.clone();
             touched.acts.push(act.clone());
             let after = lesson.run_within(&touched, made.within);
-            let (at, _) = patternscope::lesson::act::split_time(&act).expect("it has a time");
+            let (at, _) =
+                patternscope::link::intervention::split_time(&act).expect("it has a time");
             same_until(&touched, at, &before, &after);
         }
     }

@@ -1,7 +1,8 @@
 //! Outside the chapters, too, the next part answers a question, and the right answer moves around.
 
-use patternscope::lesson::{Link, Trace};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::session::Session;
 
 /// Runs with the general story: the usual one of each pattern, and some with faults.

@@ -6,10 +6,11 @@
 //! commit. These files never change, and `UPDATE=1` does not rewrite them. If a bug fix changes a
 //! run, add it to [`CORRECTED`] and to the CHANGELOG.
 
-use patternscope::lesson::digest::{Reproduced, compare, digest};
-use patternscope::lesson::document::{kind_word, standing_word};
-use patternscope::lesson::{Link, Trace};
+use patternscope::export::document::{kind_word, standing_word};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::digest::{Reproduced, compare, digest};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;

@@ -1,9 +1,10 @@
 //! The page names messages in the field's words, and exports keep the released labels.
 
-use patternscope::lesson::document::Document;
-use patternscope::lesson::trace::Standing;
-use patternscope::lesson::{Link, Trace};
+use patternscope::export::document::Document;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::Standing;
 
 fn run(link: &str) -> Trace {
     catalog().run(&Link::parse(link)).expect("a pattern of the catalog")

@@ -1,7 +1,7 @@
 //! Number agreement in generated text: finds "1 clinics", "2 clinics is" and "the only node have".
 
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::Standing;
+use patternscope::run::Trace;
+use patternscope::run::trace::Standing;
 
 /// Nouns that texts count, in the singular. The check ignores all other words.
 const NOUNS: &str = "acknowledgement answer backup byte change clinic comment confirmation \

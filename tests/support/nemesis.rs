@@ -5,8 +5,10 @@
 //! leader, coordinator or lease holder) and at messages that are really sent.
 
 use super::{Rules, chance, command, drawn, pick, stories};
-use patternscope::lesson::trace::Message;
-use patternscope::lesson::{AnyLesson, CommandSpec, Kind, Link, Trace};
+use patternscope::lesson::{AnyLesson, CommandSpec, Kind};
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::run::trace::Message;
 use patternscope::sim::NodeId;
 use patternscope::sim::random::below;
 use rand_pcg::Pcg32;

@@ -6,9 +6,10 @@
 //! S1 ──note──▶ U ──note──▶ S3        nor what passes through somebody without a clock
 //! ```
 
+use patternscope::lesson::choice;
 use patternscope::lesson::{
     About, Arg, ArgKind, ArgSpec, Beat, Card, Cell, CommandSpec, Cue, Durability, Group, Lesson,
-    Look, Metric, Moment, Param, Params, Preset, Row, Run, Tone, Value, Values, choice,
+    Look, Metric, Moment, Param, Params, Preset, Row, Run, Tone, Value, Values,
 };
 use patternscope::sim::{
     Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,

@@ -9,7 +9,8 @@
 //! model is this loop: four delays for each replica, sorted. The engine runs the whole protocol
 //! instead, with its messages, its history and its properties, and answers much else besides.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::measures::wars_means;

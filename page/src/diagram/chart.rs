@@ -9,10 +9,12 @@ use crate::widgets::gesture::{Wishes, within};
 use crate::widgets::svg::{Drawing, number, picture};
 use patternscope::draw::{Room, Subject};
 use patternscope::lesson::chart::{Chart, Level, Line};
-use patternscope::lesson::{Trace, sort_by_key};
+use patternscope::lesson::sort_by_key;
+use patternscope::run::Trace;
 use patternscope::session::{Action, Session};
+use patternscope::view::chart::histogram;
 use patternscope::view::{
-    Axis, ChartOptions, Rise, SpacetimeOptions, Target, chart, histogram, sides, time_at,
+    Axis, ChartOptions, Rise, SpacetimeOptions, Target, chart, sides, time_at,
 };
 use std::rc::Rc;
 use web_sys::{Element, HtmlSelectElement};

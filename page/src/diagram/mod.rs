@@ -19,13 +19,14 @@ use crate::widgets::wheel::{Turn, use_wheel};
 use chart::{Beside, ChartOfRun};
 use legend::signs;
 use pane::Pane;
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::RecordKind;
+use patternscope::run::Trace;
+use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
-use patternscope::view::spacetime::with_labels;
+use patternscope::view::diagram::fold;
+use patternscope::view::diagram::with_labels;
 use patternscope::view::{
-    Axis, Ghost, Grip, SpacetimeOptions, Target, event_near, fold, frontier_at, lane_height,
-    share_at, sides, time_at,
+    Axis, Ghost, Grip, SpacetimeOptions, Target, event_near, frontier_at, lane_height, share_at,
+    sides, time_at,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -225,7 +226,7 @@ impl Desk {
             }
             Some(Grip::Line) => {
                 let event = event_near(trace, options, to);
-                send.emit(Action::Cut(Some(patternscope::lesson::cut::Cut::at(trace, event))));
+                send.emit(Action::Cut(Some(patternscope::run::cut::Cut::at(trace, event))));
             }
             Some(Grip::Playhead) => send.emit(Action::Go(event_near(trace, options, to))),
             None if from.y < AXIS => send.emit(Action::Go(event_near(trace, options, to))),

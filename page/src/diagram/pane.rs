@@ -1,6 +1,6 @@
 //! What part of the diagram's axis is shown: it follows the playhead until the reader looks away.
 
-use patternscope::lesson::Trace;
+use patternscope::run::Trace;
 use patternscope::session::Session;
 use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
 use std::rc::Rc;

@@ -1,8 +1,9 @@
 //! "Can it be done with fewer?": every order of events with one intervention less, here and now.
 
 use crate::workers::{self, Job};
-use patternscope::lesson::exercise::proof;
-use patternscope::lesson::{Checked, Found, Link, figure};
+use patternscope::exercise::proof;
+use patternscope::lesson::{Checked, Found, figure};
+use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order};
 use yew::prelude::*;
 

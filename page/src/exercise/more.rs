@@ -3,7 +3,7 @@
 
 use super::seek::Seek;
 use crate::address::{href, window};
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::jobs::Sought;
 use std::cell::RefCell;
 use yew::prelude::*;

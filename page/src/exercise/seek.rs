@@ -2,7 +2,7 @@
 
 use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order, Sought};
 use yew::prelude::*;
 

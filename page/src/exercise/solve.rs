@@ -9,9 +9,10 @@ use crate::progress::{change, progress};
 use crate::save::copy;
 use crate::widgets::icon::icon;
 use crate::words::{capital, prose, time};
-use patternscope::lesson::exercise::{Allowed, Attempt, Exercise, Least, noun};
-use patternscope::lesson::trace::{Planned, Source};
-use patternscope::lesson::{Link, exercise};
+use patternscope::exercise;
+use patternscope::exercise::{Allowed, Attempt, Exercise, Least, noun};
+use patternscope::link::Link;
+use patternscope::run::trace::{Planned, Source};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -253,7 +254,7 @@ fn interventions(count: u32) -> String {
 
 /// Why a guarantee broke, in the engine's words, and where.
 fn broken(panel: &Panel) -> Html {
-    use patternscope::lesson::trace::Standing;
+    use patternscope::run::trace::Standing;
     let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
     let names = goals.filter_map(|goal| match goal {
         exercise::Goal::Break(name) => Some(name.as_str()),

@@ -17,8 +17,9 @@ use js_sys::{Object, Promise, Reflect};
 use patternscope::draw::Room;
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::session::{Session, Time};
+use patternscope::view::diagram::fold;
 use patternscope::view::{
-    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, enlarged, fold,
+    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, enlarged,
     lane_height, share_of, spacetime, stage, svg, topology,
 };
 use std::rc::Rc;

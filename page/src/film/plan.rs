@@ -4,8 +4,9 @@
 //! event 2 ── stands until its caption is read ── a few pictures on the way ── event 3 ── …
 //! ```
 
-use patternscope::lesson::trace::{Ending, RecordKind};
-use patternscope::lesson::{Trace, sort_by_key};
+use patternscope::lesson::sort_by_key;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, RecordKind};
 use patternscope::session::{Session, Time};
 
 /// Longer films are not made: nobody watches them in a chat.
@@ -278,9 +279,9 @@ pub fn happened(trace: &Trace, at: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use patternscope::lesson::Link;
-    use patternscope::lesson::trace::NarratedPart;
+    use patternscope::link::Link;
     use patternscope::patterns::catalog;
+    use patternscope::run::trace::NarratedPart;
     use patternscope::session::Action;
 
     fn open(link: &str) -> Session {

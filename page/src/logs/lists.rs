@@ -2,8 +2,8 @@
 
 use super::{Msg, YourLog};
 use patternscope::lesson::many;
-use patternscope::lesson::trace::Relation;
 use patternscope::logs::Execution;
+use patternscope::run::trace::Relation;
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -37,7 +37,7 @@ use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
 /// How static/boot.js calls it, and how links do.
-pub const NAME: &str = patternscope::lesson::recorded::NAME;
+pub const NAME: &str = patternscope::run::imported::NAME;
 
 fn inside(begin: &Begin) -> Html {
     html! { <YourLog ..begin.clone() /> }

@@ -3,7 +3,7 @@
 use crate::panel::{Panel, Stands, go_to};
 use crate::widgets::icon::icon;
 use crate::words;
-use patternscope::lesson::trace::Verdict;
+use patternscope::run::trace::Verdict;
 use patternscope::session::verdict::Sign;
 use patternscope::view::Target;
 use yew::prelude::*;

@@ -4,9 +4,9 @@
 use crate::panel::{Panel, Stands};
 use crate::widgets::icon::icon;
 use crate::words;
-use patternscope::lesson::act::split_time;
 use patternscope::lesson::sort_by_key;
-use patternscope::lesson::trace::{Planned, Source};
+use patternscope::link::intervention::split_time;
+use patternscope::run::trace::{Planned, Source};
 use patternscope::session::Action;
 use patternscope::view::Target;
 use web_sys::HtmlInputElement;

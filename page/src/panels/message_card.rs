@@ -3,7 +3,7 @@
 use crate::panel::{Panel, Stands, go_to};
 use crate::stage::toolbar::letter_buttons;
 use crate::words;
-use patternscope::lesson::trace::{Ending, Message};
+use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;
 use patternscope::view::Target;
 use yew::prelude::*;

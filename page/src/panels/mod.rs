@@ -21,7 +21,7 @@ mod survey;
 use crate::later::{Part, later};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::lesson::trace::Verdict;
+use patternscope::run::trace::Verdict;
 use patternscope::session::Session;
 use patternscope::session::verdict::Sign;
 use yew::prelude::*;

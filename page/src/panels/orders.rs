@@ -6,9 +6,9 @@ use crate::words::{capital, prose};
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
-    AnyLesson, Bounds, Check, Checked, Counterexample, Expected, Found, Link, Mail, Pace, Timers,
-    figure,
+    AnyLesson, Bounds, Check, Checked, Counterexample, Expected, Found, Mail, Pace, Timers, figure,
 };
+use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::jobs::{News, Order};
 use std::rc::Rc;

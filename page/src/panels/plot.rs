@@ -3,9 +3,10 @@
 
 use crate::address::href;
 use crate::widgets::svg::{number, overlaid, picture};
-use patternscope::lesson::{Figures, Plot, Spacing, Summary, reading};
+use patternscope::lesson::{Figures, Plot, Spacing, reading};
+use patternscope::run::Summary;
 use patternscope::session::survey::{Survey, SurveyLine, SurveyRow};
-use patternscope::view::graph::{Graph, GraphLine, graph, legend};
+use patternscope::view::chart::sweep::{Graph, GraphLine, graph, legend};
 use std::rc::Rc;
 use yew::prelude::*;
 

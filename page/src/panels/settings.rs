@@ -2,7 +2,8 @@
 
 use crate::panel::Panel;
 use crate::panels::field::field;
-use patternscope::lesson::{Group, Kind, Link, Param};
+use patternscope::lesson::{Group, Kind, Param};
+use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::panel::Panel;
 use crate::words;
-use patternscope::lesson::trace::RecordKind;
+use patternscope::run::trace::RecordKind;
 use patternscope::session::Session;
 use patternscope::view::stage::cuts_in_words;
 use yew::prelude::*;

@@ -4,7 +4,7 @@
 use crate::stage::dial::{DialOfClock, Setting, offset_words};
 use crate::words;
 use patternscope::session::{Action, LocalTime, NodeId, Session};
-use patternscope::view::dial::Dial;
+use patternscope::view::diagram::dial::Dial;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

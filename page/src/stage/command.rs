@@ -1,7 +1,8 @@
 //! A command of the pattern, as a form made from its declaration.
 
 use crate::widgets::forms::{node_select, nodes};
-use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row, Trace};
+use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row};
+use patternscope::run::Trace;
 use patternscope::session::{Action, NodeId, Session};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -3,7 +3,7 @@
 
 use gloo_timers::callback::Timeout;
 use patternscope::session::{LocalTime, Span};
-use patternscope::view::dial::{Dial, angle_of, place, rate_angle, rate_at, rate_of, way};
+use patternscope::view::diagram::dial::{Dial, angle_of, place, rate_angle, rate_at, rate_of, way};
 use patternscope::view::{Point, number};
 use web_sys::Element;
 use yew::prelude::*;

@@ -24,7 +24,7 @@ use key_settings::key_settings;
 use partition_gesture::{Knife, choice, drawn};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
-use patternscope::view::aside::{Side, aside, beside};
+use patternscope::view::ring::overlay::{Side, aside, beside};
 use patternscope::view::{Target, TopologyOptions, enlarged, sides_of_line, topology};
 use scene::{Fitted, SceneView};
 use std::rc::Rc;

@@ -5,7 +5,7 @@ use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
 use patternscope::session::{Action, NodeId};
 use patternscope::view::Point;
-use patternscope::view::aside::Side;
+use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
 
 /// The line, and who is on its left and right.

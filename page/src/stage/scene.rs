@@ -7,7 +7,7 @@ use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};
 use patternscope::session::{Lit, NodeId, Session, Status};
 use patternscope::view::stage::{menu_position, sides_of_line};
-use patternscope::view::{Target, number, words};
+use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -98,16 +98,16 @@ fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
             Status::Paused => "node paused",
             Status::Down => "node down",
         };
-        let since = words::stopped_at(trace, node, cursor).unwrap_or_default();
-        handle(Target::Node(node), kind, words::node(trace, node, &card, status, since))
+        let since = labels::stopped_at(trace, node, cursor).unwrap_or_default();
+        handle(Target::Node(node), kind, labels::node(trace, node, &card, status, since))
     });
     let messages = scene.visible_capsules().map(|capsule| {
         let (flight, now) = (capsule.flight, trace.record(cursor).time);
         let message = &trace.letters[flight.id as usize];
         let label = if flight.is_under_way() {
-            words::letter_so_far(trace, message, now, flight.progress == Progress::Waiting)
+            labels::letter_so_far(trace, message, now, flight.progress == Progress::Waiting)
         } else {
-            words::letter(trace, message)
+            labels::letter(trace, message)
         };
         let kind = if flight.progress == Progress::Held { "letter held" } else { "letter" };
         handle(Target::Letter(flight.id), kind, label)

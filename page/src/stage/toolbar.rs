@@ -5,11 +5,11 @@ use super::command::{Command, Fields};
 use super::disk::Disk;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::lesson::trace::Message;
+use patternscope::run::trace::Message;
 use patternscope::session::pointer::message_name;
 use patternscope::session::{Action, NodeId, Session, Status};
 use patternscope::view::Target;
-use patternscope::view::aside::Side;
+use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
 
 /// Number of commands that the menu shows directly, each with its amount or value.

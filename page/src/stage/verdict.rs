@@ -5,7 +5,7 @@ use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
 use crate::words::{capital, prose};
 use crate::workers::{self, Job};
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Action;
 use patternscope::session::blame::Blame;

@@ -2,8 +2,8 @@
 
 use crate::address::href;
 use crate::panel::Panel;
-use patternscope::lesson::Link;
 use patternscope::lesson::storyboard::{Chapter, Part};
+use patternscope::link::Link;
 use patternscope::session::Session;
 use yew::prelude::*;
 

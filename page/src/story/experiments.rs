@@ -3,7 +3,8 @@
 use super::about::about;
 use crate::address::href;
 use crate::panel::Panel;
-use patternscope::lesson::{Link, Preset, Shows};
+use patternscope::lesson::{Preset, Shows};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@
 use crate::address::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
-use patternscope::lesson::Link;
-use patternscope::lesson::digest::Reproduced;
+use patternscope::link::Link;
+use patternscope::run::digest::Reproduced;
 use patternscope::session::{Action, End};
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::address::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::Judged;
 use patternscope::session::{Action, Guess};

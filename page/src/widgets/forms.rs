@@ -1,7 +1,8 @@
 //! Small parts of forms: choosing a node, from a list or, of many, by typing a part of its name.
 
 use crate::panel::Panel;
-use patternscope::lesson::{SortedSet, Trace};
+use patternscope::lesson::SortedSet;
+use patternscope::run::Trace;
 use patternscope::session::NodeId;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -103,7 +104,7 @@ pub fn node_lists(panel: &Panel) -> Html {
     kinds.insert("");
     let list = |kind: &&str| {
         let fits =
-            |actor: &&patternscope::lesson::trace::Actor| kind.is_empty() || actor.kind == *kind;
+            |actor: &&patternscope::run::trace::Actor| kind.is_empty() || actor.kind == *kind;
         let actors = trace.cast.iter().filter(fits);
         html! {
             <datalist id={list_id(kind)}>

@@ -15,7 +15,7 @@ use crate::address::window;
 use crate::arrival::{is_here, when_there};
 use crate::part::part;
 use js_sys::Function;
-use patternscope::lesson::Link;
+use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order};
 use patternscope::session::variants::{Outcome, Variants};
 use std::rc::Rc;

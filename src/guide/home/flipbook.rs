@@ -122,7 +122,8 @@ fn flatten(items: &[Item], inherited: f64, out: &mut Vec<(String, u32)>) {
 mod tests {
     use super::*;
     use crate::draw::Room;
-    use crate::lesson::{Direction, Link};
+    use crate::lesson::Direction;
+    use crate::link::Link;
     use crate::view::stage::scene;
 
     #[test]

@@ -5,8 +5,9 @@
 
 use super::flipbook::Flipbook;
 use crate::draw::{Rect, Room, Scene};
-use crate::lesson::trace::RecordKind;
-use crate::lesson::{Catalog, Direction, Trace};
+use crate::lesson::{Catalog, Direction};
+use crate::run::Trace;
+use crate::run::trace::RecordKind;
 use crate::sim::{NodeId, Status};
 use crate::view::{number, stage};
 use maud::{Markup, PreEscaped, html};

@@ -1,9 +1,9 @@
 //! The foot of the home page: four ways to go on, and links to the other pages of the guide.
 
+use crate::exercise::declared;
 use crate::guide::read::sections;
 use crate::guide::{CLOSINGS, Page, WHICH};
 use crate::lesson::Catalog;
-use crate::lesson::exercise::declared;
 use maud::{Markup, html};
 
 /// A page of the guide that has an icon and a sentence.

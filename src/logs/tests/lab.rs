@@ -2,13 +2,14 @@
 
 use super::find::one;
 use super::sound;
-use crate::lesson::dials::Dials;
-use crate::lesson::document::Document;
-use crate::lesson::recorded::Recorded;
-use crate::lesson::shiviz::shiviz;
-use crate::lesson::trace::{Ending, RecordKind, Trace};
-use crate::lesson::{Link, SortedSet};
+use crate::export::document::Document;
+use crate::export::shiviz::shiviz;
+use crate::lesson::SortedSet;
+use crate::link::Link;
 use crate::patterns::catalog;
+use crate::run::clocks::Dials;
+use crate::run::imported::Recorded;
+use crate::run::trace::{Ending, RecordKind, Trace};
 use crate::view::{Axis, SpacetimeOptions, spacetime};
 
 /// Every pattern with the run of its story.
@@ -82,7 +83,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
             theirs.iter().filter(|(from, to)| trace.record(*from).node != trace.record(*to).node)
         {
             let related = ours.relation(place(from), place(to));
-            assert_eq!(related, crate::lesson::trace::Relation::Before, "{link}: {from} → {to}");
+            assert_eq!(related, crate::run::trace::Relation::Before, "{link}: {from} → {to}");
         }
     }
 }

@@ -8,8 +8,8 @@ mod odd;
 mod shiviz;
 mod tables;
 
-use crate::lesson::trace::Ending;
 use crate::logs::Execution;
+use crate::run::trace::Ending;
 
 /// The arrows of an execution: `alice 1 → bob 2`, by the place of an event at its host.
 fn arrows(execution: &Execution) -> Vec<String> {
@@ -22,7 +22,7 @@ fn arrows(execution: &Execution) -> Vec<String> {
             format!("{} {}", trace.name(node), counts[node.index()])
         }));
     }
-    let arrow = |letter: &crate::lesson::trace::Message| match letter.ending {
+    let arrow = |letter: &crate::run::trace::Message| match letter.ending {
         Ending::Arrived(event) => {
             format!("{} → {}", names[letter.sent_by as usize], names[event as usize])
         }

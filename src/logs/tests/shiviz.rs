@@ -2,8 +2,8 @@
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};
-use crate::lesson::trace::Relation;
 use crate::logs::{Execution, Expressions};
+use crate::run::trace::Relation;
 use crate::sim::random::{Random, Tag, below};
 use serde_json::Value;
 use std::{env, fs};
@@ -181,7 +181,7 @@ fn agree(ours: &Execution, theirs: &Value) {
     assert_eq!(arrows(ours), edges);
     let mut told: Vec<(String, String)> = Vec::new();
     for (at, actor) in cast.iter().enumerate() {
-        let mine = |record: &&crate::lesson::trace::Record| {
+        let mine = |record: &&crate::run::trace::Record| {
             record.node.is_some_and(|node| node.index() == at)
         };
         let texts = ours.trace.records.iter().filter(mine).map(|record| record.text.clone());

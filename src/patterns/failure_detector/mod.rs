@@ -53,12 +53,13 @@ pub mod watch;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Chart, Check, Choice, CommandSpec, Cue,
     Distribution, Elsewhere, Group, Kind, Lasting, Lesson, Look, Metric, Moment, Param, Params,
-    Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values, choice,
+    Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};

@@ -7,7 +7,7 @@
 
 use super::plan::{Cursor, Plan, Progress};
 use super::relation::{Error, Relation, Row, Schema, Snapshot};
-use crate::lesson::in_slices;
+use crate::run::in_slices;
 use std::cell::RefCell;
 
 /// As many rows are kept as results and between operators, the latest plans first.

@@ -83,13 +83,14 @@ mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::inspect::Lasting;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
     Detail, Group, Latency, Lesson, Look, Metric, Milestone, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Tree, Value, Values, choice,
+    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Tree, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -561,7 +562,7 @@ impl Lesson for Federation {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::lesson::check::begin_counted::<Federation>(check)
+        crate::check::begin_counted::<Federation>(check)
     }
 
     fn new(values: &Values) -> Federation {

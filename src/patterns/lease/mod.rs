@@ -53,13 +53,14 @@ mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::phrase::said_of;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
     Group, Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase,
-    Phrases, Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values, choice,
+    Phrases, Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -368,7 +369,7 @@ impl Lesson for Lease {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::lesson::check::begin_counted::<Lease>(check)
+        crate::check::begin_counted::<Lease>(check)
     }
 
     fn new(values: &Values) -> Lease {

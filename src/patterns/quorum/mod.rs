@@ -42,12 +42,13 @@ use crate::draw::{Item, Room, Scene};
 use crate::lesson::Choice;
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
     Look, Metric, Milestone, Moment, Outline, Param, Params, Phrase, Phrases, Preset, Run, Study,
-    Sweep, Switch, Theory, Tone, Value, Values, choice,
+    Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};

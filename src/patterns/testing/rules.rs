@@ -2,8 +2,8 @@
 //! is needed.
 
 use super::{run, standing};
-use crate::lesson::trace::{Standing, Trace};
 use crate::lesson::{AnyLesson, Entry, Expected, Found, Lesson, Rule};
+use crate::run::trace::{Standing, Trace};
 use crate::sim::Lines;
 
 /// The lines that were run in the whole of it.
@@ -87,7 +87,7 @@ pub(crate) fn lit(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
 
 /// The listing under the settings of this query, as text.
 pub(crate) fn listing<L: Lesson>(query: &str) -> String {
-    let typed = crate::lesson::Link::parse(&format!("{}?{query}", L::about().name)).params;
+    let typed = crate::link::Link::parse(&format!("{}?{query}", L::about().name)).params;
     let values = L::params().resolve(&typed).0;
     L::new(&values).algorithm().text(&L::params(), &values)
 }
@@ -97,7 +97,7 @@ pub(crate) fn listing<L: Lesson>(query: &str) -> String {
 #[track_caller]
 pub(crate) fn lists<L: Lesson>(query: &str, ids: &str) {
     const COLUMNS: usize = 42;
-    let typed = crate::lesson::Link::parse(&format!("{}?{query}", L::about().name)).params;
+    let typed = crate::link::Link::parse(&format!("{}?{query}", L::about().name)).params;
     let (values, complaints) = L::params().resolve(&typed);
     assert_eq!(complaints, [], "{query}");
     let algorithm = L::new(&values).algorithm();

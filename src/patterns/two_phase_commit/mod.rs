@@ -53,13 +53,14 @@ mod verdicts;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::phrase::said_of;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Study, Sweep, Theory, Tone, Value, Values, choice,
+    Preset, Run, Study, Sweep, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};

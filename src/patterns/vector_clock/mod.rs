@@ -39,12 +39,13 @@ mod verdicts;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
+use crate::lesson::choice;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
     Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Study,
-    Sweep, Tone, Value, Values, choice,
+    Sweep, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};

@@ -1,8 +1,9 @@
 //! What some runs of a row have measured, as it comes from whoever made them.
 
 use super::{Sample, SurveyRow};
-use crate::lesson::trace::Standing;
-use crate::lesson::{AnyLesson, Link, Measured, Theory};
+use crate::lesson::{AnyLesson, Measured, Theory};
+use crate::link::Link;
+use crate::run::trace::Standing;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;

@@ -11,7 +11,7 @@ fn a_message_let_go_is_seen_to_arrive() {
         &[Action::Go(1), act("hold.A-B.1"), Action::End, act("deliver.A-B.1")],
     );
     let record = session.trace.record(session.cursor);
-    assert_eq!(record.kind, crate::lesson::trace::RecordKind::Deliver);
+    assert_eq!(record.kind, crate::run::trace::RecordKind::Deliver);
     let name = pointer::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Letter), Some(name));
     let back = session.update(&catalog, Action::RemoveAct(2));
@@ -98,7 +98,7 @@ fn what_cannot_be_read_is_listed_to_be_mended() {
 
 #[test]
 fn two_events_are_told_how_they_are_related() {
-    use crate::lesson::trace::Relation;
+    use crate::run::trace::Relation;
     let catalog = catalog();
     let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let last = session.trace.last();
@@ -161,7 +161,7 @@ fn a_question_is_asked_only_when_what_it_assumes_is_so() {
             .trace
             .stretches
             .iter()
-            .any(|stretch| matches!(stretch.kind, crate::lesson::trace::StretchKind::Down(_)));
+            .any(|stretch| matches!(stretch.kind, crate::run::trace::StretchKind::Down(_)));
         assert_eq!(about_down == 1, asked && crashed, "{text}");
     }
 }

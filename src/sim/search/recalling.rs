@@ -249,7 +249,8 @@ impl<S: Local> Space for Recalling<S> {
 
 #[cfg(test)]
 mod tests {
-    use crate::lesson::{Lesson, Link};
+    use crate::lesson::Lesson;
+    use crate::link::Link;
     use crate::patterns::lease::Lease;
     use crate::patterns::quorum::Quorum;
     use crate::patterns::quorum::message::Command;

@@ -1,6 +1,6 @@
 //! The connections that are cut, in words.
 
-use crate::lesson::Trace;
+use crate::run::Trace;
 use crate::sim::NodeId;
 
 /// Returns one phrase for each group of cut connections after `event`: "A, B | C, D" where nothing
@@ -41,7 +41,7 @@ pub fn cuts_in_words(trace: &Trace, event: u32) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::cuts_in_words;
-    use crate::lesson::Link;
+    use crate::link::Link;
     use crate::patterns::catalog;
 
     #[test]

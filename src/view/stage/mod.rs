@@ -12,7 +12,8 @@ pub use motion::frame;
 pub use placement::{menu_position, sides_of_line};
 
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction, Trace};
+use crate::lesson::{AnyLesson, Direction};
+use crate::run::Trace;
 
 /// Returns the scene after `event`, or `None` if the pattern draws none.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {

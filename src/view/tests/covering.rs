@@ -2,12 +2,12 @@
 //! diagram do not cover each other.
 
 use super::runs;
-use crate::view::aside::{aside, beside};
-use crate::view::scene::{Anchor, Group, Point, Shape, Target};
-use crate::view::spacetime::{SpacetimeOptions, spacetime};
-use crate::view::tags::Space;
-use crate::view::topology::{TopologyOptions, topology};
-use crate::view::words::{Face, SMALL, text_width};
+use crate::view::diagram::tags::Space;
+use crate::view::diagram::{SpacetimeOptions, spacetime};
+use crate::view::labels::{Face, SMALL, text_width};
+use crate::view::ring::overlay::{aside, beside};
+use crate::view::ring::{TopologyOptions, topology};
+use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
 const PANEL: (f64, f64) = (400.0, 46.0);
 
@@ -79,7 +79,7 @@ fn words_of_strands_are_not_covered() {
     let catalog = crate::patterns::catalog();
     let mut told = 0;
     for query in ["version-vector", "version-vector?skip=8", "version-vector?warehouses=4&skip=8"] {
-        let link = crate::lesson::Link::parse(query);
+        let link = crate::link::Link::parse(query);
         let trace = catalog.get(&link.pattern).expect("a pattern").run(&link);
         for lane_height in [60.0, 64.0, 70.0, 76.0, 84.0] {
             let options = SpacetimeOptions { lane_height, width: 1_100.0, ..Default::default() };

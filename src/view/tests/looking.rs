@@ -2,13 +2,13 @@
 
 use super::paper::{check, class_of, groups, texts};
 use super::runs;
-use crate::lesson::cut::Cut;
-use crate::lesson::trace::{Ending, Relation, StretchKind, Trace};
+use crate::run::cut::Cut;
+use crate::run::trace::{Ending, Relation, StretchKind, Trace};
 use crate::sim::time::{NodeId, Time};
-use crate::view::scene::{Grip, Group, Point, Scene, Target};
-use crate::view::spacetime::{Axis, Ghost, SpacetimeOptions, sides, spacetime};
-use crate::view::topology::{TopologyOptions, sides_of_line, topology};
-use crate::view::window::{frontier_at, least_width, share_at, time_at};
+use crate::view::diagram::viewport::{frontier_at, least_width, share_at, time_at};
+use crate::view::diagram::{Axis, Ghost, SpacetimeOptions, sides, spacetime};
+use crate::view::ring::{TopologyOptions, sides_of_line, topology};
+use crate::view::shapes::{Grip, Group, Point, Scene, Target};
 use std::rc::Rc;
 
 fn short_runs() -> Vec<(String, Trace)> {
@@ -40,7 +40,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
         let other = lesson
             .iter()
             .next()
-            .map(|lesson| Rc::new(lesson.run(&crate::lesson::Link::parse(other))));
+            .map(|lesson| Rc::new(lesson.run(&crate::link::Link::parse(other))));
         for cursor in (0..=trace.last()).step_by(1 + trace.records.len() / 12) {
             let skewed = Cut::at(trace, cursor).with(NodeId(0), trace.last() - cursor);
             for (axis, from, to, lane_height) in [
@@ -64,7 +64,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
                 };
                 let scene = spacetime(trace, cursor / 2, &options);
                 check(&scene, &format!("{link} at {cursor}, {axis:?} {from}..{to}"));
-                let few = crate::view::spacetime::ELEMENTS_MAX;
+                let few = crate::view::diagram::ELEMENTS_MAX;
                 assert!(scene.elements() <= few, "{link}: {}", scene.elements());
             }
         }
@@ -147,7 +147,7 @@ fn only_what_differs_of_another_run_is_its_ghost() {
     let (link, first) = &runs[0];
     let lessons = crate::patterns::catalog();
     let lesson = lessons.iter().next().expect("a pattern");
-    let run = |link: &str| Rc::new(lesson.run(&crate::lesson::Link::parse(link)));
+    let run = |link: &str| Rc::new(lesson.run(&crate::link::Link::parse(link)));
     let ghost_of = |trace: Rc<Trace>, axis| {
         let ghost = Some(Ghost { trace, from: 0 });
         let options = SpacetimeOptions { axis, ghost, ..SpacetimeOptions::default() };
@@ -187,7 +187,7 @@ fn a_dragged_message_is_shown_where_it_would_arrive() {
         let options = SpacetimeOptions { dragged, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last(), &options);
         let preview = find(&scene, "dragged").expect("drawn");
-        let says = crate::view::words::rounded(time).to_string();
+        let says = crate::view::labels::rounded(time).to_string();
         assert_eq!(texts(preview), [says.as_str()], "{link}");
         let old = group_of(&scene, "letter", Target::Letter(id)).expect("drawn");
         assert!(has(&old, "leaving"), "{link}");
@@ -293,7 +293,7 @@ fn what_is_cut_one_way_only_says_so() {
 #[test]
 fn what_stands_side_by_side_is_a_fork_of_the_lane() {
     let catalog = crate::patterns::catalog();
-    let link = crate::lesson::Link::parse("version-vector?skip=8");
+    let link = crate::link::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
     let fork = trace.bars.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
     assert_eq!(fork.what.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");

@@ -1,8 +1,8 @@
 //! What must hold of a drawing whatever it shows: finite, inside, apart, and told in words.
 
-use crate::view::scene::{Anchor, Group, Motion, Point, Scene, Shape, Track};
-use crate::view::tags::Space;
-use crate::view::words::{Face, SMALL, text_width};
+use crate::view::diagram::tags::Space;
+use crate::view::labels::{Face, SMALL, text_width};
+use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 
 /// Everything at once; `place` says where it failed.
 pub fn check(scene: &Scene, place: &str) {

@@ -2,9 +2,10 @@
 //! and where two of what one may have were there at once.
 
 use super::paper::{check, class_of, groups};
-use crate::lesson::{Link, Trace};
-use crate::view::scene::{Point, Scene, Shape};
-use crate::view::spacetime::{Axis, ELEMENTS_MAX, SpacetimeOptions, scale_of, spacetime};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::view::diagram::{Axis, ELEMENTS_MAX, SpacetimeOptions, scale_of, spacetime};
+use crate::view::shapes::{Point, Scene, Shape};
 
 fn run(query: &str) -> Trace {
     let catalog = crate::patterns::catalog();
@@ -41,7 +42,7 @@ fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
 
 /// The height of a lane.
 fn lane(trace: &Trace, scene: &Scene, code: &str) -> f64 {
-    let node = crate::view::scene::Target::Node(trace.node(code).expect("on stage"));
+    let node = crate::view::shapes::Target::Node(trace.node(code).expect("on stage"));
     let all = groups(&scene.shapes);
     let lane =
         all.iter().find(|group| group.class.starts_with("lane") && group.target == Some(node));

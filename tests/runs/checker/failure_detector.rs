@@ -3,7 +3,8 @@
 //! Heartbeats are numbered without end, so no search is ever complete: each looks at so many
 //! states, those that fewer moves lead to first.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
 use patternscope::patterns::failure_detector::message::{Command, FIRST};

@@ -1,7 +1,8 @@
 //! Leases in counted time: what holds for every clock within the drift bound, and the shortest run
 //! just outside it.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::lease::{Lease, guarantees, message::Command};
 use patternscope::sim::{Explored, Fault, NodeId, Span, TimedChecker};
 

@@ -1,6 +1,7 @@
 //! Quorum reads and writes: what is proved of them, and the shortest runs that go wrong.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::quorum::{Mistake, Quorum, guarantees};
 use patternscope::sim::{Checker, Explored, NodeId};

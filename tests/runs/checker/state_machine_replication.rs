@@ -13,7 +13,8 @@
 //! PreVote and CheckQuorum are off: they rest on time, which does not pass here, and only ever keep
 //! messages back.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::state_machine_replication::Raft;
 use patternscope::patterns::state_machine_replication::guarantees::{
     COMMITTED, COMPLETE, FORWARD, IN_ORDER, LED, MATCHING, ONE_LEADER, ONE_VOTE, SAME, STOPPED,

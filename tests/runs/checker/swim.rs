@@ -12,7 +12,8 @@
 //! m = 4       λ = 4    0         3         and as many restarts
 //! ```
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::swim::guarantees::{
     FORWARD, LIVES, OWNER, REFUTES, SUICIDE,

@@ -15,7 +15,8 @@
 //! With three participants and a crash of each node, basic has more than a million and a half
 //! states after two crashes: that is not proved here.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::two_phase_commit::TwoPhaseCommit;
 use patternscope::patterns::two_phase_commit::guarantees::{
     AGREEMENT, ATOMIC, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION,

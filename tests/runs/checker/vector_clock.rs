@@ -4,7 +4,8 @@
 //! Gossip is off, so that a run ends: states travel when somebody asks for a sync. Messages may
 //! arrive in any order, which takes in every order of syncs as well.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::vector_clock::message::Command;
 use patternscope::patterns::vector_clock::{VectorClocks, guarantees};
 use patternscope::sim::checker::Move;

@@ -4,7 +4,8 @@
 //! Periodic syncs are off, so that a run ends. Messages may arrive in any order, which takes in
 //! every order of syncs as well.
 
-use patternscope::lesson::{Lesson, Link};
+use patternscope::lesson::Lesson;
+use patternscope::link::Link;
 use patternscope::patterns::version_vector::message::Command;
 use patternscope::patterns::version_vector::{VersionVectors, guarantees};
 use patternscope::sim::checker::Move;

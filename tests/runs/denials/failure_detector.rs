@@ -2,8 +2,8 @@
 
 use super::seen::{announced, arrivals, bar, counted, figure, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Bar, StretchKind};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Bar, StretchKind};
 use patternscope::sim::{NodeId, Status};
 
 const MONITOR: &[Fact] = &[

@@ -2,8 +2,8 @@
 
 use super::seen::{announced, broken_promise, counted, figure, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Ending, StretchKind};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, StretchKind};
 use patternscope::sim::{NodeId, Time};
 
 /// So many queries are sent where they are measured: a run does not say how many it was to be.

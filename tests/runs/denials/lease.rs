@@ -2,8 +2,8 @@
 
 use super::seen::{announced, arrivals, counted, sent};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::StretchKind;
+use patternscope::run::Trace;
+use patternscope::run::trace::StretchKind;
 use patternscope::sim::NodeId;
 
 /// Whether a node had the lease after event `at`, and would still have it at event `then`, by its

@@ -16,8 +16,9 @@ mod version_vector;
 
 use crate::support::nemesis::{settings, with_faults};
 use crate::support::{Rules, chance, disturbed, drawn, link, pick, stories};
-use patternscope::lesson::{Link, Trace};
+use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 
 /// The id of a part, or its title where it has none, and the first event at which what its absence
 /// denies is seen.

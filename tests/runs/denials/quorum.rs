@@ -4,8 +4,8 @@ mod captions;
 
 use super::seen::{announced, down, of_kind, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{RecordKind, StretchKind};
+use patternscope::run::Trace;
+use patternscope::run::trace::{RecordKind, StretchKind};
 
 const FACTS: &[Fact] = &[
     ("crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),

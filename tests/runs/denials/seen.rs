@@ -1,8 +1,8 @@
 //! What is seen in a run, for facts of any pattern: who announced what, what was sent or arrived,
 //! what lasted, and what was counted.
 
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Ending, Message, Standing, StretchKind};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Message, Standing, StretchKind};
 use patternscope::sim::NodeId;
 
 /// The events at which this fact was announced.

@@ -5,9 +5,9 @@ use super::seen::{announced, broken_promise, down, number, of_kind};
 use super::{Fact, Table, USUAL, never_denied};
 use crate::support::nemesis::schedule;
 use crate::support::{Rules, chance, disturbed, link, stories};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Announcement, Ending, StretchKind};
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Announcement, Ending, StretchKind};
 use patternscope::sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -102,7 +102,7 @@ fn commits(note: &Announcement) -> Option<u32> {
 
 /// The nodes that work at event `at`.
 fn up(trace: &Trace, at: u32) -> Vec<NodeId> {
-    use patternscope::lesson::trace::StretchKind::{Down, Paused};
+    use patternscope::run::trace::StretchKind::{Down, Paused};
     let away = |id: &NodeId| {
         trace.stretches.iter().any(|it| {
             let here = it.from <= at && it.to.is_none_or(|to| at < to);

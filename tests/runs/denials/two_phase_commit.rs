@@ -4,8 +4,9 @@ mod captions;
 
 use super::seen::{announced, arrivals, bar, of_kind, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::trace::{Announcement, Message, StretchKind};
-use patternscope::lesson::{Durability, Trace};
+use patternscope::lesson::Durability;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Announcement, Message, StretchKind};
 use patternscope::sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -112,7 +113,7 @@ fn every_yes(trace: &Trace) -> Option<u32> {
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
     for at in 0..=trace.last() {
         let record = trace.record(at);
-        let crashes = |stretch: &patternscope::lesson::trace::Stretch| {
+        let crashes = |stretch: &patternscope::run::trace::Stretch| {
             stretch.from == at && stretch.kind == StretchKind::Down(C)
         };
         let heard = arrived.get(&at).filter(|letter| letter.name.to == C);

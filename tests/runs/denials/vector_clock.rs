@@ -2,8 +2,8 @@
 
 use super::seen::{announced, arrivals, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Message, StretchKind};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Message, StretchKind};
 use patternscope::sim::NodeId;
 use std::collections::BTreeMap;
 

@@ -2,9 +2,10 @@
 
 use super::seen::{announced, arrivals, bar, broken, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
-use patternscope::lesson::trace::{Message, StretchKind};
-use patternscope::lesson::{Card, Trace};
+use patternscope::lesson::Card;
 use patternscope::patterns::version_vector::guarantees::KEEPS;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Message, StretchKind};
 
 const FACTS: &[Fact] = &[
     ("write", |trace| first(trace, &MOVEMENTS)),

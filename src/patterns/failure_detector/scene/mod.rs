@@ -19,7 +19,7 @@ use super::{Detector, FailureDetector};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Point, Room, Scene, Shape, Sign};
 use crate::lesson::Shot;
-use crate::lesson::trace::StretchKind;
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Span};
 
 pub(super) use poster::poster;

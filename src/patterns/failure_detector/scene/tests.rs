@@ -2,9 +2,11 @@
 
 use super::seconds;
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction, Entry, Link, Trace};
+use crate::lesson::{AnyLesson, Direction, Entry};
+use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::chapters::STORYBOARD;
+use crate::run::Trace;
 use crate::sim::Span;
 use crate::view::stage;
 

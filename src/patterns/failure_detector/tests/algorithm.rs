@@ -1,7 +1,8 @@
 //! The listing and the engine say the same.
 
 use super::{events, run};
-use crate::lesson::{Lesson, Link};
+use crate::lesson::Lesson;
+use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::algorithm::RULES;
 use crate::patterns::testing::rules;

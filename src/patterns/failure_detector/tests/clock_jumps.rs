@@ -1,8 +1,8 @@
 //! The monitor tells a clock that was set forward from a pause, however small the jump.
 
 use super::{count, run};
-use crate::lesson::digest::{Reproduced, compare};
 use crate::patterns::testing::keeps_its_promises;
+use crate::run::digest::{Reproduced, compare};
 
 #[test]
 fn a_small_jump_forward_is_not_taken_for_a_pause_later() {

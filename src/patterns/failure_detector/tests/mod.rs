@@ -15,10 +15,11 @@ use super::guarantees::{
 };
 use super::message::Note;
 use super::{FailureDetector, phi};
-use crate::lesson::{Lesson, Trace};
+use crate::lesson::Lesson;
 use crate::patterns::testing::{
     badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised,
 };
+use crate::run::Trace;
 use crate::sim::random::{Random, Tag, unit};
 use crate::sim::{NodeId, Span, Time};
 

@@ -1,7 +1,6 @@
 //! The default story: what it tells and asks, and that its sentences fit the page.
 
 use super::{count, events, holds, keeps_its_promises, metric, run, shown, when};
-use crate::lesson::trace::Trace;
 use crate::lesson::{AnyLesson, Entry, Lesson, Picture};
 use crate::patterns::failure_detector::guarantees::SERVED;
 use crate::patterns::failure_detector::message::FIRST;
@@ -9,6 +8,7 @@ use crate::patterns::failure_detector::{FailureDetector, swim, text};
 use crate::patterns::testing::support::{
     Rules, broken_promise, chance, disturbed, drawn, link, pick, stories,
 };
+use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
 use std::collections::BTreeSet;
 

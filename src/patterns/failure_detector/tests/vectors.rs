@@ -11,7 +11,7 @@ use crate::sim::{LocalTime, Span};
 use std::collections::VecDeque;
 
 fn detector(query: &str) -> FailureDetector {
-    let link = crate::lesson::Link::parse(&format!("failure-detector?{query}"));
+    let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
     let (values, complaints) = FailureDetector::params().resolve(&link.params);
     assert_eq!(complaints, [], "{query}");
     FailureDetector::new(&values)

@@ -2,11 +2,12 @@
 
 use super::figures::price;
 use crate::draw::{Color, Item, Room, Scene};
-use crate::lesson::{Direction, Trace};
+use crate::lesson::Direction;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::chapters::STORYBOARD;
 use crate::patterns::federated_query::message::Note;
 use crate::patterns::testing::{notes, run};
+use crate::run::Trace;
 use crate::view::stage;
 
 fn part(id: &str, room: Room) -> Scene {

@@ -1,10 +1,11 @@
 //! The listing and the engine say the same.
 
 use super::run;
-use crate::lesson::{Lesson, Trace};
+use crate::lesson::Lesson;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::algorithm::RULES;
 use crate::patterns::testing::rules;
+use crate::run::Trace;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {

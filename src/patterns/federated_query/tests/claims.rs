@@ -1,12 +1,14 @@
 //! One test for every claim; each opens the experiment of the page.
 
 use super::{figure, link, results, run, shown, who};
-use crate::lesson::{AnyLesson, Entry, Lesson, Link, Trace};
+use crate::lesson::{AnyLesson, Entry, Lesson};
+use crate::link::Link;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::answer::Moments;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, NEEDED, SAID, YOUNG};
 use crate::patterns::federated_query::message::Note;
 use crate::patterns::testing::{holds, keeps_its_promises, mean, notes};
+use crate::run::Trace;
 use crate::sim::{Span, Time};
 
 /// The rows of the last result, without who they are from and how old that was.

@@ -8,8 +8,8 @@ mod story;
 use super::Federation;
 use super::answer::Answer;
 use super::message::Note;
-use crate::lesson::Trace;
 use crate::patterns::testing::{self, experiment, notes};
+use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 use std::rc::Rc;
 

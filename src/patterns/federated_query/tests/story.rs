@@ -1,13 +1,13 @@
 //! The story, its questions, and what breaks when a rule is left out.
 
 use super::{came, figure, run, shown, told};
-use crate::lesson::trace::{Standing, Trace};
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
 use crate::patterns::federated_query::message::Note;
 use crate::patterns::federated_query::text::{self, broken};
 use crate::patterns::testing::{breaks, keeps_its_promises, notes, standing};
+use crate::run::trace::{Standing, Trace};
 use crate::sim::NodeId;
 
 #[test]

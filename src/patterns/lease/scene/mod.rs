@@ -30,7 +30,7 @@ use super::roles::Node;
 use super::store::Store;
 use crate::draw::{Color, Room, Scene};
 use crate::lesson::Shot;
-use crate::lesson::trace::StretchKind;
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status, Time};
 use layout::Layout;
 use trades::Trade;

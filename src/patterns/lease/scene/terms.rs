@@ -3,9 +3,9 @@
 //! They are rebuilt from the notes so far, because the bars of a trace include later renewals.
 
 use crate::lesson::Shot;
-use crate::lesson::trace::StretchKind;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::message::{Loss, Note};
+use crate::run::trace::StretchKind;
 use crate::sim::{LocalTime, NodeId, Span, Status, Time};
 
 /// How many lease lengths to look back.

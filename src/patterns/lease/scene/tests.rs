@@ -1,10 +1,11 @@
 //! Checks the pictures against the chapters' texts and against the engine.
 
 use crate::draw::{Color, Item, Progress, Room, Scene};
-use crate::lesson::{Direction, Tone, Trace};
+use crate::lesson::{Direction, Tone};
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::chapters::STORYBOARD;
 use crate::patterns::testing::{experiment, metric, run};
+use crate::run::Trace;
 use crate::view::stage;
 
 fn scene(trace: &Trace, event: u32, room: Room) -> Scene {

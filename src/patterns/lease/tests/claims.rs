@@ -1,8 +1,7 @@
 //! The claims 1 to 5, 10 and 11: what is seen when things go well, and when they do not.
 
 use super::{bars, run, see, shown};
-use crate::lesson::trace::Standing;
-use crate::lesson::{Picture, Trace};
+use crate::lesson::Picture;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
 use crate::patterns::lease::message::{Note, Tenure};
@@ -11,6 +10,8 @@ use crate::patterns::lease::text::{broken, card};
 use crate::patterns::testing::{
     breaks, holds, keeps_its_promises, metric, moments, promised, standing,
 };
+use crate::run::Trace;
+use crate::run::trace::Standing;
 use crate::sim::{End, Span, Status, Time};
 
 #[track_caller]

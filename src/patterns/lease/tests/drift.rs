@@ -1,12 +1,12 @@
 //! Claim 6: rates matter, offsets do not; and the ratio to the last part per million.
 
 use super::{bars, run, see, shown};
-use crate::lesson::trace::Standing;
 use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{broken, unless};
 use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, standing};
+use crate::run::trace::Standing;
 use crate::sim::Span;
 
 #[test]

@@ -1,7 +1,8 @@
 //! Claim 7: shorter leases are replaced sooner and cost more, measured over many seeds.
 
 use super::{run, shown};
-use crate::lesson::{Lesson, Link};
+use crate::lesson::Lesson;
+use crate::link::Link;
 use crate::patterns::lease::Lease;
 use crate::patterns::testing::{mean, metric};
 

@@ -32,8 +32,8 @@ mod wrong;
 
 use super::Lease;
 use super::message::Note;
-use crate::lesson::Trace;
 use crate::patterns::testing::{experiment, notes};
+use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 use std::ops::Deref;
 

@@ -3,11 +3,11 @@
 //! A coordinator forgets a finished request, so these are rebuilt from the notes and deliveries.
 
 use crate::lesson::Shot;
-use crate::lesson::trace::StretchKind;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::algorithm::Line;
 use crate::patterns::quorum::message::{Ask, Message, Note};
 use crate::patterns::quorum::record::{Copy, Version};
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, OpId};
 
 /// How far a request has come.

@@ -2,10 +2,10 @@
 
 use super::run;
 use crate::lesson::Lesson;
-use crate::lesson::trace::{Record, RecordKind};
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::algorithm::{Line, RULES};
 use crate::patterns::testing::rules;
+use crate::run::trace::{Record, RecordKind};
 use crate::sim::Lines;
 
 #[test]

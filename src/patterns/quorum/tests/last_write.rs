@@ -1,10 +1,12 @@
 //! With quorums that meet, a read returns the latest confirmed write: judged by when writes were
 //! asked for and confirmed, and by what they said. Nothing here knows how versions are ordered.
 
-use crate::lesson::{AnyLesson, Entry, Link, Moment, watch};
+use crate::lesson::{AnyLesson, Entry, Moment};
+use crate::link::Link;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::Note;
 use crate::patterns::testing::support::{chance, disturbed, link, pick};
+use crate::run::watch;
 use crate::sim::OpId;
 use crate::sim::random::below;
 use std::collections::BTreeMap;

@@ -11,12 +11,14 @@ use super::guarantees::{CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST};
 use super::message::{Ask, Note};
 use super::record::{Copy, Item, Version};
 use super::{Quorum, text};
-use crate::lesson::trace::Standing;
-use crate::lesson::{Lesson, Link, Trace};
+use crate::lesson::Lesson;
+use crate::link::Link;
 use crate::patterns::testing::{
     badges, breaks, experiment, figure, holds, keeps_its_promises, measure, metric, notes,
     promised, standing,
 };
+use crate::run::Trace;
+use crate::run::trace::Standing;
 use crate::sim::{NodeId, SortedSet, Time};
 
 fn run(query: &str) -> Trace {

@@ -2,7 +2,7 @@
 //! from messages and copies alone, and the sentence made of it must be the one that was told.
 
 use super::{run, told};
-use crate::lesson::{AnyLesson, Entry, Lesson, Moment, watch};
+use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::quorum::message::{Command, Message, Note, Timer};
 use crate::patterns::quorum::record::{Copy, OPENING, Version};
@@ -10,6 +10,7 @@ use crate::patterns::quorum::text::{self, Loses, Miss};
 use crate::patterns::quorum::{Handoff, Line, Quorum};
 use crate::patterns::testing::support::nemesis::schedule;
 use crate::patterns::testing::support::{Rules, chance, disturbed, drawn, link, pick, stories};
+use crate::run::watch;
 use crate::sim::simulation::Journey;
 use crate::sim::{Event, NodeId, OpId, Protocol, Status, Time};
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,12 +5,12 @@ use super::tally::{self, Count};
 use super::{GUIDED, Set, cue, listeners, term_color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
-use crate::lesson::trace::RecordKind;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::log::Entry;
 use crate::patterns::state_machine_replication::message::Message;
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::text::{self, letter, names};
+use crate::run::trace::RecordKind;
 use crate::sim::{NodeId, Span};
 
 /// Only the latest messages are drawn; a paused node can have thousands waiting.

@@ -1,10 +1,11 @@
 //! Checks the chapters' claims and each variant's state against the runs and their pictures.
 
 use crate::draw::{Color, Item, Room, Scene};
-use crate::lesson::{Direction, Lesson, Trace};
+use crate::lesson::{Direction, Lesson};
 use crate::patterns::state_machine_replication::chapters::STORYBOARD;
 use crate::patterns::state_machine_replication::{Raft, lease, paper};
 use crate::patterns::testing::run;
+use crate::run::Trace;
 use crate::view::stage;
 
 fn part(id: &str, room: Room) -> Scene {

@@ -1,8 +1,7 @@
 //! The claims, each by the experiments that show it.
 
 use super::{Played, announces, link, run, told};
-use crate::lesson::trace::{Bar, Standing};
-use crate::lesson::{Latency, Trace};
+use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::*;
 use crate::patterns::state_machine_replication::machine::{Ask, Sensed, Status};
@@ -12,6 +11,8 @@ use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{
     breaks, holds, keeps_its_promises, mean, metric, promised, standing,
 };
+use crate::run::Trace;
+use crate::run::trace::{Bar, Standing};
 use crate::sim::NodeId;
 
 const E: NodeId = NodeId(4);

@@ -3,9 +3,6 @@
 
 use super::alone::Alone;
 use super::{Played, run};
-use crate::lesson::Trace;
-use crate::lesson::digest::{Reproduced, compare};
-use crate::lesson::trace::Standing;
 use crate::patterns::state_machine_replication::guarantees::{LINEARIZABLE, STOPPED};
 use crate::patterns::state_machine_replication::log::Position;
 use crate::patterns::state_machine_replication::machine::{Ask, Status};
@@ -13,6 +10,9 @@ use crate::patterns::state_machine_replication::message::{Course, Message, Note}
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::voters::Change;
 use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
+use crate::run::Trace;
+use crate::run::digest::{Reproduced, compare};
+use crate::run::trace::Standing;
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Span, Time};
 

@@ -3,8 +3,8 @@
 
 use super::alone::Alone;
 use super::{Played, announces, link, run, told};
+use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
-use crate::lesson::{Lesson, Trace};
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
 use crate::patterns::state_machine_replication::guarantees::{ALONE, LINEARIZABLE};
@@ -15,6 +15,7 @@ use crate::patterns::state_machine_replication::message::{Command, Message, Note
 use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, rules};
+use crate::run::Trace;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::Priority;
 use crate::sim::{

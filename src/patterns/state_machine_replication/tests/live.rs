@@ -1,12 +1,13 @@
 //! A run of a link as it is played, with all types: what every node knows at any moment.
 
-use crate::lesson::act::parse;
+use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
-use crate::lesson::trace::Actor;
-use crate::lesson::{Lesson, Link};
+use crate::link::Link;
+use crate::link::intervention::parse;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Server;
+use crate::run::trace::Actor;
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};
 

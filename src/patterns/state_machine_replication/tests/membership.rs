@@ -4,7 +4,8 @@
 use super::alone::Alone;
 use super::{Played, announces, link, raft, run, told};
 use crate::lesson::lesson::limits;
-use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Link, Tone};
+use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Tone};
+use crate::link::Link;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::RULES;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};

@@ -23,7 +23,9 @@ mod votes;
 
 use super::Raft;
 use super::message::Note;
-use crate::lesson::{Lesson, Link, Trace};
+use crate::lesson::Lesson;
+use crate::link::Link;
+use crate::run::Trace;
 use crate::sim::{NodeId, Time};
 
 fn run(query: &str) -> Trace {

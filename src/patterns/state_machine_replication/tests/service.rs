@@ -2,13 +2,13 @@
 
 use super::live::Script;
 use super::{announces, run};
-use crate::lesson::trace::Standing;
 use crate::patterns::state_machine_replication::guarantees::{ONCE, STOPPED, TAKEN};
 use crate::patterns::state_machine_replication::machine::Status;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::message::{Command, Item};
 use crate::patterns::state_machine_replication::state::{Role, Subscriber};
 use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
+use crate::run::trace::Standing;
 use crate::sim::NodeId;
 
 /// A calm cluster whose first leader is known: A's clock is fast until it leads.

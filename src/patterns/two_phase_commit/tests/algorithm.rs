@@ -1,10 +1,10 @@
 //! The listing and the engine say the same.
 
 use super::run;
-use crate::lesson::Trace;
 use crate::patterns::testing::rules;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::RULES;
+use crate::run::Trace;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {

@@ -2,12 +2,12 @@
 //! refusal. `tests/runs/denials` looks for the same faults in random runs.
 
 use super::{N1, N2, SECOND, TRANSFER, run, told};
-use crate::lesson::Trace;
-use crate::lesson::trace::Standing;
 use crate::patterns::testing::{metric, standing};
 use crate::patterns::two_phase_commit::guarantees::PROGRESS;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::patterns::two_phase_commit::text;
+use crate::run::Trace;
+use crate::run::trace::Standing;
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
     trace.beats.iter().find(|told| told.name == part)?.at

@@ -3,8 +3,6 @@
 use super::{
     N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
 };
-use crate::lesson::Trace;
-use crate::lesson::trace::Message;
 use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric, promised};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION,
@@ -13,6 +11,8 @@ use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision::{Abort, Commit};
 use crate::patterns::two_phase_commit::text::{broken, card, unless};
+use crate::run::Trace;
+use crate::run::trace::Message;
 use crate::sim::End;
 
 /// The badges of the participants at the end.
@@ -103,7 +103,7 @@ fn claim_5_in_doubt_and_blocked() {
     assert!(promised(&trace, TERMINATION).is_err());
     figures(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
-    let asks = |note: &&crate::lesson::trace::Announcement| note.fact == "asks-for-decision";
+    let asks = |note: &&crate::run::trace::Announcement| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
     let cards = trace.stage().cards(trace.last());
     let locked = cards[1].rows.iter().find(|row| row.name == card::LOCKED).expect("a row");

@@ -2,10 +2,10 @@
 //! as digests of an earlier version.
 
 use super::{N1, N2, T1, applied, run, time_of};
-use crate::lesson::digest::{Reproduced, compare};
 use crate::patterns::testing::{holds, keeps_its_promises};
 use crate::patterns::two_phase_commit::guarantees::AGREEMENT;
 use crate::patterns::two_phase_commit::record::Decision;
+use crate::run::digest::{Reproduced, compare};
 
 /// COMMIT is chosen by the coordinator, Node 5 and Node 6. Node 6 has a slow disk, so it accepts
 /// ballot 2 before its promise for ballot 1 leaves. That promise used to report nothing, so Node 3

@@ -9,10 +9,11 @@
 //! forced write more than theirs. `logs` shows what it is good for.
 
 use super::{link, run};
-use crate::lesson::{Costs, Trace};
+use crate::lesson::Costs;
 use crate::patterns::testing::{holds, mean, metric};
 use crate::patterns::two_phase_commit::guarantees::TERMINATION;
 use crate::patterns::two_phase_commit::measures::slowest_uniform;
+use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
 
 fn costs(protocol: &str, participants: u64, more: &str) -> Costs {

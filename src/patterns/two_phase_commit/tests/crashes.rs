@@ -1,9 +1,9 @@
 //! A crashed node shows what is on its disk and nothing else: what a restart finds there.
 
 use super::run;
-use crate::lesson::trace::{RecordKind, StretchKind, Trace};
 use crate::lesson::{Card, Durability, Tone};
 use crate::patterns::two_phase_commit::text::card as words;
+use crate::run::trace::{RecordKind, StretchKind, Trace};
 use crate::sim::NodeId;
 
 const PROTOCOLS: [&str; 6] =

@@ -1,8 +1,8 @@
 //! Disks that are set by hand: when every forced write is durable, reckoned a second time.
 
 use super::run;
-use crate::lesson::Trace;
-use crate::lesson::trace::{RecordKind, StretchKind};
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, StretchKind};
 use crate::sim::time::parse_us;
 use crate::sim::{NodeId, Time};
 

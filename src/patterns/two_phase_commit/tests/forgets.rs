@@ -1,13 +1,13 @@
 //! The coordinator forgets a transaction when its END is on disk, and no node can be in doubt then.
 
 use super::{T1, applied, money::stormy, run};
-use crate::lesson::Trace;
-use crate::lesson::trace::Standing;
 use crate::patterns::testing::{holds, metric, moments, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision;
+use crate::run::Trace;
+use crate::run::trace::Standing;
 use crate::sim::{Event, NodeId};
 
 /// The event at which a forced write brought exactly these records to the coordinator's disk.

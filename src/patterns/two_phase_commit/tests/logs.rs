@@ -1,11 +1,11 @@
 //! Logs: what a crash leaves, and that cards show it beforehand.
 
 use super::{link, run};
-use crate::lesson::trace::Trace;
 use crate::lesson::{Durability, Tone};
 use crate::patterns::testing::{holds, metric};
 use crate::patterns::two_phase_commit::guarantees::TERMINATION;
 use crate::patterns::two_phase_commit::record::{Log, Record, Tx};
+use crate::run::trace::Trace;
 
 /// The strip of `node` after event `at`: what it says, whether a crash loses it, and how.
 fn strip(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, Tone)> {

@@ -23,9 +23,9 @@ use super::TwoPhaseCommit;
 use super::message::{Note, Why};
 use super::nodes::COORDINATOR;
 use super::record::{Decision, Tx};
-use crate::lesson::Trace;
-use crate::lesson::trace::RecordKind;
 use crate::patterns::testing::{experiment, notes};
+use crate::run::Trace;
+use crate::run::trace::RecordKind;
 use crate::sim::{NodeId, Time};
 
 const T1: Tx = Tx(1);
@@ -81,7 +81,7 @@ fn time_of(trace: &Trace, fact: &str) -> u64 {
 /// When the first forced write of the coordinator was durable, in microseconds.
 #[track_caller]
 fn commit_point(trace: &Trace) -> u64 {
-    let is_it = |record: &&crate::lesson::trace::Record| {
+    let is_it = |record: &&crate::run::trace::Record| {
         record.kind == RecordKind::Forced && record.node == Some(COORDINATOR)
     };
     trace.records.iter().find(is_it).expect("the coordinator forces a record").time.0

@@ -2,11 +2,11 @@
 //! neither made nor lost, and no balance is below 0. Without a protocol it is lost.
 
 use super::run;
-use crate::lesson::Trace;
 use crate::patterns::testing::{holds, metric};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION, UNANIMITY,
 };
+use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
 
 /// Transfers in all directions, crashes in the middle of steps, splits, lost and doubled messages.

@@ -1,7 +1,6 @@
 //! Single rules, handler by handler where a run would not show them alone.
 
 use super::{N1, N2, T1, announced, applied, run, time_of, verdicts};
-use crate::lesson::trace::{self, Trace};
 use crate::lesson::{Durability, Lesson};
 use crate::patterns::testing::{badges, keeps_its_promises, metric, notes};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -9,6 +8,7 @@ use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, 
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, Tx, signed};
 use crate::patterns::two_phase_commit::text::card as words;
+use crate::run::trace::{self, Trace};
 use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;
 use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};

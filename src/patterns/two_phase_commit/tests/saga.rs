@@ -2,8 +2,7 @@
 
 use super::money::stormy;
 use super::{N1, N2, T1, T2, TRANSFER, announced, link, run, time_of, told};
-use crate::lesson::trace::Standing;
-use crate::lesson::{Picture, Trace};
+use crate::lesson::Picture;
 use crate::patterns::testing::{
     badges, breaks, holds, keeps_its_promises, metric, moments, promised, standing,
 };
@@ -16,6 +15,8 @@ use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Record};
 use crate::patterns::two_phase_commit::text::saga::Closes;
 use crate::patterns::two_phase_commit::text::{self, broken, card, open, unless};
+use crate::run::Trace;
+use crate::run::trace::Standing;
 use crate::sim::NodeId;
 
 /// The balances at the end, without the coordinator.

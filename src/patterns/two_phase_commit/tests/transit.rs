@@ -1,13 +1,13 @@
 //! Money that a message carries is not missing until that message is lost.
 
 use super::{TRANSFER, run, told};
-use crate::lesson::Trace;
-use crate::lesson::trace::{RecordKind, Standing};
 use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{ATOMIC, MONEY};
 use crate::patterns::two_phase_commit::text::saga::{self, Closes};
 use crate::patterns::two_phase_commit::text::{broken, open};
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, Standing};
 
 const SAGA: &str = "protocol=saga&latency=constant";
 

@@ -1,7 +1,6 @@
 //! Crashes: what the disk keeps, what memory loses, and how a card shows it.
 
 use super::{events, run, shown};
-use crate::lesson::trace::RecordKind;
 use crate::lesson::{Durability, Lesson};
 use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric};
 use crate::patterns::vector_clock::feed::Feed;
@@ -9,6 +8,7 @@ use crate::patterns::vector_clock::guarantees::{EXACT, OWNER, SAME};
 use crate::patterns::vector_clock::message::{Body, Command, Message, Revision};
 use crate::patterns::vector_clock::slot::Slot;
 use crate::patterns::vector_clock::{VectorClocks, text};
+use crate::run::trace::RecordKind;
 use crate::sim::random::Tag;
 use crate::sim::{Event, Fault, Listed, NodeId, Protocol, Random, Time, World};
 
@@ -19,7 +19,7 @@ fn a_crash_takes_nothing_from_a_disk_that_is_kept() {
     for merge in ["per-slot-max", "set-of-users", "last-writer-wins"] {
         let down = run(&format!("merge={merge}&gossip=off&{story}"));
         let up = run(&format!("merge={merge}&gossip=off&{story}~40ms.restart.S1"));
-        let disk = |trace: &crate::lesson::Trace, event: u32| {
+        let disk = |trace: &crate::run::Trace, event: u32| {
             let card = trace.stage().cards(event).remove(0);
             let rows = card.rows.into_iter().filter(|row| row.keep == Durability::Durable);
             let rows = rows.filter(|row| row.name != text::card::CLOCK);
@@ -64,7 +64,7 @@ fn a_lost_disk_is_seen_on_the_card() {
 fn comments_that_wait_are_lost_in_a_crash_and_come_again_by_gossip() {
     let story = "servers=3&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
                  30ms.comment.S2.C.To the lake!~50ms.crash.S3";
-    let waits = |trace: &crate::lesson::Trace, event: u32| {
+    let waits = |trace: &crate::run::Trace, event: u32| {
         let card = &trace.stage().cards(event)[2];
         let row = card.rows.iter().find(|row| row.name == "waiting S2.1");
         row.map(|row| (row.value.clone(), row.keep))

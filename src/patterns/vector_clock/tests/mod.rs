@@ -14,11 +14,11 @@ use super::guarantees::{
     CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
 };
 use super::message::{Comparison, Early, Note};
-use crate::lesson::Trace;
-use crate::lesson::trace::{Relation, Standing};
 use crate::patterns::testing::{
     badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised, standing,
 };
+use crate::run::Trace;
+use crate::run::trace::{Relation, Standing};
 
 fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<VectorClocks>(query)

@@ -1,10 +1,10 @@
 //! The default story: what it tells, how short it is, and what the ways to merge make of it.
 
 use super::{VectorClocks, badges, events, keeps_its_promises, run, shown};
-use crate::lesson::trace::Trace;
 use crate::lesson::{Cell, Lesson, Picture};
 use crate::patterns::testing::metric;
 use crate::patterns::vector_clock::text;
+use crate::run::trace::Trace;
 use crate::sim::NodeId;
 
 #[test]

@@ -1,7 +1,8 @@
 //! Checks what the chapters say against their runs and their pictures.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{AnyLesson, ArgKind, Direction, Entry, Link};
+use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
+use crate::link::Link;
 use crate::patterns::testing::{experiment, metric, run};
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::chapters::STORYBOARD;

@@ -4,7 +4,6 @@ use super::{
     A, B, C, bookings, comparisons, dot, due, events, link, mean, met, run, shown, stocks, told,
     versions,
 };
-use crate::lesson::trace::Standing;
 use crate::patterns::testing::{
     badges, breaks, holds, keeps_its_promises, metric, notes, promised, standing,
 };
@@ -18,6 +17,7 @@ use crate::patterns::version_vector::text::{broken, card};
 use crate::patterns::version_vector::vectors::Occurred::{After, Concurrent};
 use crate::patterns::version_vector::version::Vector;
 use crate::patterns::version_vector::{Resolve, VersionVectors};
+use crate::run::trace::Standing;
 use crate::sim::{LocalTime, Time, VectorClock};
 
 #[test]
@@ -164,7 +164,7 @@ fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     holds(&dotted, KEEPS);
     holds(&dotted, TRUE_CONFLICTS);
     // The same luck: the same commands and messages at the same times until the loss is sent on.
-    let times = |trace: &crate::lesson::Trace| -> Vec<_> {
+    let times = |trace: &crate::run::Trace| -> Vec<_> {
         trace.records.iter().map(|record| (record.time, record.kind, record.node)).collect()
     };
     assert_eq!(times(&vector), times(&dotted));

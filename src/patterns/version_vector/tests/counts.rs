@@ -1,11 +1,11 @@
 //! Counts of the shelves: the guarantees judge the stock against the latest count.
 
 use super::{events, run, shown, told};
-use crate::lesson::Trace;
-use crate::lesson::trace::Standing;
 use crate::patterns::testing::support::{chance, pick};
 use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, standing};
 use crate::patterns::version_vector::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
+use crate::run::Trace;
+use crate::run::trace::Standing;
 use crate::sim::random::below;
 
 fn run_acts(acts: &str) -> Trace {

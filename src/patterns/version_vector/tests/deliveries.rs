@@ -1,7 +1,7 @@
 //! The stock check rejects shipments only.
 
 use super::{events, run, shown};
-use crate::lesson::digest::{Reproduced, compare};
+use crate::run::digest::{Reproduced, compare};
 
 /// Both warehouses ship the last 10 pieces, and then show −10.
 const OVERSOLD: &str =

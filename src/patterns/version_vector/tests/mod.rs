@@ -18,8 +18,8 @@ use super::message::{Booking, Comparison, Note};
 use super::record::Tag;
 use super::vectors::Occurred;
 use super::version::parse_dot;
-use crate::lesson::Trace;
 use crate::patterns::testing::{experiment, notes};
+use crate::run::Trace;
 use crate::sim::{Dot, NodeId};
 
 const A: NodeId = NodeId(0);

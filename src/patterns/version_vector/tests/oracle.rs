@@ -5,7 +5,8 @@
 //! heard of what it wrote itself and of what whoever sent it a record had heard of when it did.
 //! The past of a write is what its writer had read, with the pasts of that.
 
-use crate::lesson::{Lesson, Link, limits};
+use crate::lesson::{Lesson, limits};
+use crate::link::Link;
 use crate::patterns::version_vector::message::{Command, Message};
 use crate::patterns::version_vector::warehouse::Node;
 use crate::patterns::version_vector::{CausalContext, Resolve, VersionVectors};

@@ -2,11 +2,11 @@
 //! the examples of two papers, played by the engine.
 
 use super::{A, C, bookings, dot, events, link, run, versions};
-use crate::lesson::Trace;
 use crate::patterns::testing::{badges, keeps_its_promises};
 use crate::patterns::version_vector::vectors::{
     Occurred, Pruning, counted, newest, occurred, prune,
 };
+use crate::run::Trace;
 use crate::sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
 
 /// Voldemort's `VectorClockTest`: clocks as multisets of increments.

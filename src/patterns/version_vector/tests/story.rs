@@ -1,8 +1,8 @@
 //! The default story: what it tells, how short it is, and what schemes and rules make of it.
 
 use super::{A, C, events, run, shown, stocks, told};
-use crate::lesson::trace::Message;
-use crate::lesson::{AnyLesson, Durability, Entry, Lesson, Link, Trace};
+use crate::lesson::{AnyLesson, Durability, Entry, Lesson};
+use crate::link::Link;
 use crate::patterns::testing::support::stories;
 use crate::patterns::testing::{
     answers_are_elsewhere, badges, keeps_its_promises, metric, notes, promised,
@@ -11,6 +11,8 @@ use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::guarantees::LAWS;
 use crate::patterns::version_vector::message::{Note, Shows};
 use crate::patterns::version_vector::text::{self, card};
+use crate::run::Trace;
+use crate::run::trace::Message;
 use crate::sim::NodeId;
 
 #[test]

@@ -5,8 +5,8 @@ use super::super::seen::announced;
 use crate::support::agreement::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
 use crate::support::{chance, disturbed, link, pick};
-use patternscope::lesson::Trace;
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
 use patternscope::sim::Status;
 use std::collections::BTreeMap;
 

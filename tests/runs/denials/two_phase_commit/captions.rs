@@ -6,9 +6,9 @@ use super::{C, has_one_ballot, log, majority_has_commit, subject, transaction};
 use crate::support::agreement::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
 use crate::support::{chance, disturbed, link, pick};
-use patternscope::lesson::Trace;
-use patternscope::lesson::trace::{Ending, Message, Standing};
 use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, Message, Standing};
 use patternscope::sim::{NodeId, Status};
 use std::collections::BTreeMap;
 

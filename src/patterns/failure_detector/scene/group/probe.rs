@@ -2,9 +2,9 @@
 
 use super::{Group, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
-use crate::lesson::trace::Ending;
 use crate::patterns::failure_detector::message;
 use crate::patterns::failure_detector::swim::{Message, Note};
+use crate::run::trace::Ending;
 use crate::sim::NodeId;
 
 /// Places along a hop at which its label is tried.

@@ -1,8 +1,8 @@
 //! What the story says of a second suspicion: whose it is.
 
-use crate::lesson::Trace;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::testing::run;
+use crate::run::Trace;
 
 /// What it says, if there is a second one.
 fn second(trace: &Trace) -> Option<&str> {

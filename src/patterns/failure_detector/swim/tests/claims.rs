@@ -1,7 +1,6 @@
 //! Claims 9 to 12 and the broken rules, by their experiments; statistics over seeds.
 
 use crate::lesson::Lesson;
-use crate::lesson::trace::{Standing, Trace};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note as Said;
 use crate::patterns::failure_detector::swim::Note;
@@ -15,6 +14,7 @@ use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{
     badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised, run, standing,
 };
+use crate::run::trace::{Standing, Trace};
 
 type L = FailureDetector;
 
@@ -96,7 +96,7 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
 #[test]
 fn theory_is_told_where_it_holds() {
     let theory = |query: &str| {
-        let link = crate::lesson::Link::parse(&format!("failure-detector?{query}"));
+        let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
         L::new(&L::params().resolve(&link.params).0).theory()
     };
     for (query, expected) in [

@@ -1,12 +1,12 @@
 //! A member takes a late timer for a pause only if it was paused.
 
-use crate::lesson::digest::{Reproduced, compare};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;
 use crate::patterns::failure_detector::swim::Note;
 use crate::patterns::failure_detector::swim::standing::State;
 use crate::patterns::failure_detector::tests::{count, run};
 use crate::patterns::testing::{keeps_its_promises, notes};
+use crate::run::digest::{Reproduced, compare};
 use crate::sim::Span;
 
 const CRASH: &str = "detector=swim&skip=all&members=6&do=2s.crash.M3";

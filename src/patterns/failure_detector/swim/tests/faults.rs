@@ -1,11 +1,12 @@
 //! Whatever breaks and whenever: the guarantees stand, and afterwards the group is whole again.
 
-use crate::lesson::trace::{Standing, Stretch, StretchKind};
-use crate::lesson::{Lesson, Link};
+use crate::lesson::Lesson;
+use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::swim::guarantees::{LEARN, bound};
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{badges, keeps_its_promises, run, standing};
+use crate::run::trace::{Standing, Stretch, StretchKind};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 

@@ -1,6 +1,7 @@
 //! Single handlers: one member, one input, what it wants done.
 
-use crate::lesson::{Lesson, Link};
+use crate::lesson::Lesson;
+use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message;
 use crate::patterns::failure_detector::swim::gossip::News;

@@ -1,0 +1,11 @@
+//! Released paths under `patternscope::lesson`.
+
+pub use crate::export::{document, mermaid, shiviz};
+#[allow(deprecated, reason = "the old name of `Durability`")]
+pub use crate::lesson::inspect::Keep;
+pub use crate::link::{Complaint, Link, complaint, intervention as act, params};
+pub use crate::run::{
+    Cut, Deriving, Judged, Summary, Trace, Wait, clocks as dials, cut, digest,
+    imported as recorded, in_slices, intervals as lasted, statistics as sample, trace,
+};
+pub use crate::{check, encoding as file, exercise, link};

@@ -1,0 +1,284 @@
+//! What may be done to solve an exercise, and what somebody has used of it.
+//!
+//! ```text
+//! crash.2          2 crashes
+//! crash.1.A,B      1 crash, of Node A or B; of a message its sender, of a split who is cut off
+//! delay            as many as one likes, which are not counted
+//! set.r,w          changing R and W, which counts 1 for each; set.r:5 says what it was
+//! ```
+//!
+//! Repairing one's own faults is free: a budget that allows a crash also allows the restart.
+
+use super::Exercise;
+use crate::link::Link;
+use crate::link::intervention::{self, CommandSpec};
+use crate::link::params::Params;
+use crate::run::trace::{Actor, Source, StretchKind, Trace};
+
+/// Something that may be done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Allowed {
+    /// The word of the intervention: `crash`, `write`; `set` for settings.
+    pub verb: String,
+    /// How often; `None` when nobody counts.
+    pub most: Option<u32>,
+    /// To whom, by codes, or which settings; everybody when nobody is named.
+    pub only: Vec<String>,
+}
+
+/// The words in which interventions of a run are written.
+#[derive(Copy, Clone)]
+pub struct Words<'p> {
+    /// The settings of the pattern.
+    pub params: &'p Params,
+    /// Its commands.
+    pub commands: &'p [CommandSpec],
+    /// Who is on stage.
+    pub cast: &'p [Actor],
+}
+
+/// What was used.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Spent {
+    /// Interventions and changed settings in all, also those that are not allowed.
+    pub count: u32,
+    /// How often each thing was done that is allowed, in the order of the exercise.
+    pub each: Vec<u32>,
+    /// What is not allowed, as sentences.
+    pub refused: Vec<String>,
+}
+
+/// Each repairing verb, with the fault verbs that it undoes.
+const REPAIRS: &[(&str, &[&str])] = &[
+    ("restart", &["crash"]),
+    ("resume", &["pause"]),
+    ("heal", &["split", "cut"]),
+    ("deliver", &["hold"]),
+];
+
+/// What the words that every pattern knows are called when they are counted.
+const NOUNS: &[(&str, &str, &str)] = &[
+    ("crash", "crash", "crashes"),
+    ("restart", "restart", "restarts"),
+    ("pause", "pause", "pauses"),
+    ("resume", "resume", "resumes"),
+    ("split", "split of the network", "splits of the network"),
+    ("cut", "cut connection", "cut connections"),
+    ("heal", "mended network", "mended networks"),
+    ("clock", "changed clock", "changed clocks"),
+    ("disk", "changed disk", "changed disks"),
+    ("drop", "lost message", "lost messages"),
+    ("dup", "doubled message", "doubled messages"),
+    ("hold", "held message", "held messages"),
+    ("deliver", "delivered message", "delivered messages"),
+    ("delay", "delayed message", "delayed messages"),
+    ("set", "changed setting", "changed settings"),
+];
+
+fn verb_and_args(text: &str) -> Option<(&str, &str)> {
+    let (_, rest) = intervention::split_time(text)?;
+    Some(rest.split_once('.').unwrap_or((rest, "")))
+}
+
+/// Whether an intervention only repairs what another has broken.
+pub(super) fn repairs(text: &str) -> bool {
+    verb_and_args(text).is_some_and(|(verb, _)| REPAIRS.iter().any(|(repair, _)| *repair == verb))
+}
+
+/// "2 crashes", "1 lost message", "2 × Write".
+pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
+    if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {
+        return format!("{count} {}", if count == 1 { one } else { many });
+    }
+    let label = commands.iter().find(|spec| spec.verb == verb).map_or(verb, |spec| spec.label);
+    format!("{count} × {label}")
+}
+
+impl Allowed {
+    /// Reads one; the error is a sentence.
+    pub fn read(text: &str) -> Result<Allowed, String> {
+        let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
+        let names = |list: &str| -> Vec<String> {
+            let names = list.split(',').map(str::trim).filter(|name| !name.is_empty());
+            names.map(str::to_string).collect()
+        };
+        if verb == "set" {
+            return Ok(Allowed { verb: verb.to_string(), most: None, only: names(rest) });
+        }
+        let (count, who) = rest.split_once('.').unwrap_or((rest, ""));
+        let most = match count {
+            "" => None,
+            count => Some(count.parse().map_err(|_| {
+                format!("“{text}” does not say how often; one writes crash.2 or crash.1.A,B")
+            })?),
+        };
+        Ok(Allowed { verb: verb.to_string(), most, only: names(who) })
+    }
+
+    /// The settings that may be changed, each with what it was if that is said.
+    pub fn settings(&self) -> impl Iterator<Item = (&str, Option<&str>)> {
+        let settings = self.only.iter().filter(|_| self.verb == "set");
+        settings.map(|one| match one.split_once(':') {
+            Some((name, was)) => (name, Some(was)),
+            None => (one.as_str(), None),
+        })
+    }
+
+    /// Whether an intervention with these arguments falls under it.
+    fn fits(&self, verb: &str, args: &str, cast: &[Actor]) -> bool {
+        if self.verb != verb {
+            return false;
+        }
+        let named = |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
+        let list = |codes: &str| codes.split(',').all(&named);
+        match verb {
+            // All sides but one are cut off; of others than those who are named it does not matter.
+            "split" => {
+                let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
+                let counts = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
+                let is_side = |side: &str| side.split(',').any(|code| counts(code) && !named(code));
+                let is_said = |code: &str| args.split(['.', ',']).any(|one| one == code);
+                let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_said(it));
+                let sides = args.split('.').filter(|side| is_side(side)).count();
+                self.only.is_empty() || sides + usize::from(rest.any(is_side)) <= 1
+            }
+            // Of a connection or a message it is the sender.
+            _ => {
+                let whom = args.split('.').next().unwrap_or_default();
+                list(whom.split('-').next().unwrap_or_default())
+            }
+        }
+    }
+}
+
+impl Exercise {
+    /// Whether anything with this word can be allowed: it is in the budget, or repairs what is.
+    pub fn allows(&self, verb: &str) -> bool {
+        let repaired =
+            REPAIRS.iter().find(|(repair, _)| *repair == verb).map_or(&[][..], |(_, it)| *it);
+        self.may.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
+    }
+
+    /// What `link` has used, as far as it says so itself.
+    pub fn spent(&self, link: &Link, words: &Words<'_>) -> Spent {
+        let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
+        let exact = |text: &String| intervention::exactly(words.commands, words.cast, text);
+        let texts: Vec<String> = link.acts.iter().map(exact).collect();
+        let acts: Vec<(&str, &str)> = texts.iter().filter_map(|it| verb_and_args(it)).collect();
+        for act in &acts {
+            spent.act(self, *act, &acts, words);
+        }
+        for name in self.changed(link, words.params) {
+            let allowed = self.may.iter().position(|one| one.settings().any(|(it, _)| it == name));
+            spent.count += 1;
+            match allowed {
+                Some(at) => spent.each[at] += 1,
+                None if name == "off" => spent.refused.push("the algorithm is locked".to_string()),
+                None => spent.refused.push(format!("{name} is locked")),
+            }
+        }
+        if link.skips != self.start.skips {
+            spent.refused.push("the script is locked".to_string());
+        }
+        spent
+    }
+
+    /// The settings that are not as the exercise has them.
+    fn changed(&self, link: &Link, params: &Params) -> Vec<&'static str> {
+        let (now, _) = params.resolve(&link.params);
+        let (was, _) = params.resolve(&self.start.params);
+        // What only follows from another setting was not changed.
+        let typed = |link: &Link| params.exactly(&link.params);
+        let (typed, before) = (typed(link), typed(&self.start));
+        let says = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
+        let all = params.iter().filter(|param| says(param.name));
+        all.filter(|it| now.get(it.name) != was.get(it.name)).map(|param| param.name).collect()
+    }
+}
+
+impl Spent {
+    fn act(
+        &mut self,
+        exercise: &Exercise,
+        (verb, args): (&str, &str),
+        acts: &[(&str, &str)],
+        words: &Words<'_>,
+    ) {
+        let fits = |one: &Allowed| one.fits(verb, args, words.cast);
+        let mut fitting = (0..).zip(&exercise.may).filter(|(_, one)| fits(one));
+        let has_room =
+            |(at, one): &(usize, &Allowed)| one.most.is_none_or(|most| self.each[*at] < most);
+        let all: Vec<(usize, &Allowed)> = fitting.by_ref().collect();
+        if let Some((at, one)) = all.iter().find(|one| has_room(one)).or(all.first()) {
+            self.each[*at] += 1;
+            let Some(most) = one.most else { return };
+            self.count += 1;
+            if self.each[*at] > most {
+                let [used, most] =
+                    [self.each[*at], most].map(|count| noun(verb, count, words.commands));
+                self.refused.push(format!("{used}, where {most} may be used"));
+            }
+            return;
+        }
+        let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
+        // A link need not list its interventions in order of time.
+        let own = |&(done, to): &(&str, &str)| {
+            let whom = |text: &str| text.split('.').next().map(str::to_string);
+            repairs.is_some_and(|breaks| breaks.contains(&done))
+                && (verb == "heal" || verb == "deliver" && to == args || whom(to) == whom(args))
+        };
+        if acts.iter().any(own) {
+            return;
+        }
+        self.count += 1;
+        let name = |code: &String| {
+            let actor = words.cast.iter().find(|actor| actor.code == *code);
+            actor.map_or_else(|| code.clone(), |actor| actor.name.clone())
+        };
+        let allowed = exercise.may.iter().filter(|one| one.verb == verb);
+        let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();
+        self.refused.push(match repairs {
+            Some(_) => format!("{verb}: nothing of one's own is to be mended there"),
+            None if only.is_empty() => format!("{verb} is not allowed here"),
+            None => format!("{verb} is not allowed here, only for {}", only.join(", ")),
+        });
+    }
+
+    /// The same, and what only the run can tell.
+    pub(super) fn with(mut self, refused: Option<String>) -> Spent {
+        self.refused.extend(refused);
+        self
+    }
+}
+
+/// Returns a refusal if the student repaired a fault that is part of the exercise.
+pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
+    let source = |event: u32| {
+        let act = trace.record(event).act?;
+        trace.acts.get(act as usize).map(|planned| planned.source)
+    };
+    let crashes = |event: u32| {
+        trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))
+    };
+    let ended = trace.stretches.iter().find_map(|stretch| {
+        let to = stretch.to?;
+        let broken = match stretch.kind {
+            // A crash in the middle of a step starts at that step, whoever ordered the step.
+            StretchKind::Down(node) if trace.record(stretch.from).kind.is_a_step() => {
+                let prefix = format!("{}.", trace.cast[node.index()].code);
+                let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));
+                given.any(|(verb, args)| verb == "crash" && args.starts_with(&prefix))
+            }
+            _ => matches!(source(stretch.from), Some(Source::Script(_) | Source::Given(_))),
+        };
+        let repaired = match stretch.kind {
+            StretchKind::Down(_) | StretchKind::Cut(_) => true,
+            // Crashing a paused node does not repair it.
+            StretchKind::Paused(_) => !crashes(to),
+            StretchKind::Skewed(_) | StretchKind::Slow(_) => false,
+        };
+        let by_hand = matches!(source(to), Some(Source::Link(_)));
+        (broken && repaired && by_hand).then_some(to)
+    })?;
+    Some(format!("what the exercise has broken stays so: {}", trace.record(ended).text))
+}

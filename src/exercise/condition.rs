@@ -1,0 +1,93 @@
+//! Conditions on how a goal is reached, declared by `need` lines in `exercises.txt`.
+//!
+//! A [`Goal`](super::Goal) sees only metrics and verdicts. A condition sees the trace, and carries
+//! the sentence that the learner reads when it is not met.
+//!
+//! ```text
+//! need nodes.leads.2 | …                     2 different nodes announce the fact `leads`
+//! need nodes.waits-for-lock.2.aborts | …     the same, before any node announces `aborts`
+//! need spread.finds-newer | …                a message sent before the first crash causes the fact
+//! need one-way | …                           no connection is cut in both directions
+//! need fewest | …                            no more interventions than the best known solution
+//! ```
+
+use crate::lesson::SortedSet;
+use crate::run::trace::{Record, StretchKind, Trace};
+use crate::sim::NodeId;
+
+/// A condition, and the reason that is shown when a run fails it.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Condition {
+    kind: Kind,
+    pub(super) reason: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Kind {
+    Nodes { fact: String, count: usize, before: Option<String> },
+    Spread(String),
+    OneWay,
+    Fewest(u32),
+}
+
+impl Condition {
+    /// Parses a `need` line. `par` is the size of the best known solution.
+    pub(super) fn parse(line: &str, par: Option<u32>) -> Option<Condition> {
+        let (text, reason) = line.split_once(" | ")?;
+        let kind = match text.split('.').collect::<Vec<_>>()[..] {
+            ["nodes", fact, count, ref before @ ..] if before.len() <= 1 => Kind::Nodes {
+                fact: fact.to_string(),
+                count: count.parse().ok()?,
+                before: before.first().map(ToString::to_string),
+            },
+            ["spread", fact] => Kind::Spread(fact.to_string()),
+            ["one-way"] => Kind::OneWay,
+            ["fewest"] => Kind::Fewest(par?),
+            _ => return None,
+        };
+        Some(Condition { kind, reason: reason.to_string() })
+    }
+
+    pub(super) fn is_fewest(&self) -> bool {
+        matches!(self.kind, Kind::Fewest(_))
+    }
+
+    /// Whether a run with `used` counted interventions meets the condition.
+    pub(super) fn holds(&self, trace: &Trace, used: u32) -> bool {
+        match &self.kind {
+            Kind::Nodes { fact, count, before } => {
+                let is_early = |record: &&Record| before.iter().all(|it| !announces(record, it));
+                let notes = trace.records.iter().take_while(is_early).flat_map(|it| &it.notes);
+                let nodes = notes.filter(|note| note.fact == fact).map(|note| note.node);
+                nodes.collect::<SortedSet<NodeId>>().len() >= *count
+            }
+            Kind::Spread(fact) => {
+                let crash =
+                    trace.stretches.iter().find(|it| matches!(it.kind, StretchKind::Down(_)));
+                let crash = crash.map_or(u32::MAX, |stretch| stretch.from);
+                let causes = trace.records.iter().filter(|record| announces(record, fact));
+                causes
+                    .filter_map(|it| it.message)
+                    .any(|at| trace.letters[at as usize].sent_by <= crash)
+            }
+            Kind::OneWay => {
+                let cuts = cuts(trace);
+                cuts.iter().all(|(from, to)| !cuts.contains(&(*to, *from)))
+            }
+            Kind::Fewest(par) => used <= *par,
+        }
+    }
+}
+
+fn announces(record: &Record, fact: &str) -> bool {
+    record.notes.iter().any(|note| note.fact == fact)
+}
+
+/// Returns every directed connection between two nodes that is cut at some time.
+fn cuts(trace: &Trace) -> SortedSet<(NodeId, NodeId)> {
+    let all = trace.stretches.iter().flat_map(|stretch| match &stretch.kind {
+        StretchKind::Cut(pairs) => pairs.as_slice(),
+        _ => &[],
+    });
+    all.copied().filter(|(from, to)| from != to).collect()
+}

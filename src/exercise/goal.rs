@@ -1,0 +1,162 @@
+//! What solves an exercise.
+//!
+//! ```text
+//! break.fresh              the guarantee is broken at some moment of the run
+//! keep.fresh               the settings guarantee it, and the run keeps it
+//! least.committed.1        a figure of the run is at least this
+//! most.false_alarms.0      a figure of the run is at most this
+//! ```
+
+use super::attempt::Outcome;
+use crate::lesson::metric::figure;
+use crate::lesson::statement::Statements;
+use crate::run::trace::{Standing, Verdict};
+use std::fmt;
+
+/// A condition; all of an exercise must be true.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Goal {
+    /// The guarantee of this name breaks.
+    Break(String),
+    /// It is promised, and kept or reached.
+    Keep(String),
+    /// The figure of this name is at least so much.
+    Least(String, f64),
+    /// It is at most so much.
+    Most(String, f64),
+}
+
+impl Goal {
+    /// Reads one; the error is a sentence.
+    pub fn read(text: &str) -> Result<Goal, String> {
+        let form = || format!("“{text}” is no goal; one is written break.NAME or least.FIGURE.1");
+        let (kind, rest) = text.split_once('.').ok_or_else(form)?;
+        let amount = || {
+            let (name, amount) = rest.split_once('.')?;
+            Some((name.to_string(), decimal(amount)?))
+        };
+        let goal = match kind {
+            "break" => Some(Goal::Break(rest.to_string())),
+            "keep" => Some(Goal::Keep(rest.to_string())),
+            "least" => amount().map(|(name, amount)| Goal::Least(name, amount)),
+            "most" => amount().map(|(name, amount)| Goal::Most(name, amount)),
+            _ => None,
+        };
+        goal.filter(|_| !rest.is_empty()).ok_or_else(form)
+    }
+
+    /// Returns why the goal is not reached, without the pattern's own statements.
+    pub fn missing(&self, outcome: &Outcome<'_>) -> Option<String> {
+        self.unmet(outcome, Statements::default(), &[])
+    }
+
+    /// Returns a plain statement of why the goal is not reached. `all` are the exercise's goals.
+    pub(super) fn unmet(
+        &self,
+        outcome: &Outcome<'_>,
+        statements: Statements,
+        all: &[Goal],
+    ) -> Option<String> {
+        let (name, bound) = match self {
+            Goal::Break(name) => return guarantee(name, outcome, |it| unbroken(it, statements)),
+            Goal::Keep(name) => return guarantee(name, outcome, |it| unkept(it, statements)),
+            Goal::Least(name, bound) | Goal::Most(name, bound) => (name, *bound),
+        };
+        let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
+            return Some(format!("no figure is called “{name}”"));
+        };
+        let quantity = statements.quantity(name);
+        let Some(value) = metric.value else {
+            let quoted = || format!("this run has no value for “{}”", metric.label);
+            return Some(quantity.and_then(|it| it.unmeasured()).map_or_else(quoted, String::from));
+        };
+        let (demand, opposite) = match self {
+            Goal::Least(..) if value < bound => ("needs at least", Goal::Most(name.clone(), bound)),
+            Goal::Most(..) if value > bound => ("allows at most", Goal::Least(name.clone(), bound)),
+            _ => return None,
+        };
+        let demand = if all.contains(&opposite) { "needs exactly" } else { demand };
+        let Some(quantity) = quantity else {
+            let [value, bound] = [value, bound].map(|it| figure(Some(it)));
+            let label = metric.label;
+            return Some(format!(
+                "this run has {value} for “{label}”, but the task {demand} {bound}"
+            ));
+        };
+        let fact = quantity.describe(value);
+        Some(match quantity.zero() {
+            Some(zero) if value == 0.0 && bound > 0.0 => zero.to_string(),
+            _ if bound == 0.0 && value > 0.0 => format!("{fact}, but the task allows none"),
+            _ => format!("{fact}, but the task {demand} {}", quantity.amount(bound)),
+        })
+    }
+}
+
+/// `12`, `-3` or `0.25`, with at most 15 digits: then numerator and denominator are exact as
+/// floats, and their quotient is the float that is nearest to what was written.
+fn decimal(text: &str) -> Option<f64> {
+    let (sign, number) = text.strip_prefix('-').map_or((1.0, text), |number| (-1.0, number));
+    let (whole, places) = number.split_once('.').unwrap_or((number, ""));
+    let digits = format!("{whole}{places}");
+    let is_exact = digits.len() <= 15 && digits.bytes().all(|digit| digit.is_ascii_digit());
+    let numerator: u64 = digits.parse().ok().filter(|_| is_exact)?;
+    Some(sign * numerator as f64 / 10_u64.pow(places.len() as u32) as f64)
+}
+
+fn guarantee(
+    name: &str,
+    outcome: &Outcome<'_>,
+    missing: impl Fn(&Verdict) -> Option<String>,
+) -> Option<String> {
+    let own = |verdict: &&Verdict| verdict.id == Some(name) || verdict.name == name;
+    let Some(verdict) = outcome.verdicts.iter().find(own) else {
+        return Some(format!("no guarantee is called “{name}”"));
+    };
+    missing(verdict)
+}
+
+/// Returns why a `break` goal is not reached.
+fn unbroken(verdict: &Verdict, statements: Statements) -> Option<String> {
+    let title = verdict.title;
+    Some(match (&verdict.standing, statements.absent(verdict.name)) {
+        (Standing::Broken(..), _) => return None,
+        (Standing::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
+        (Standing::Reached(_) | Standing::NeverReached, _) => {
+            format!("the goal names something that no run can break (“{title}”)")
+        }
+        (Standing::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
+        (Standing::Held, Some(absent)) => format!("{absent} yet"),
+        (Standing::Held, None) => format!("the guarantee has not been broken yet (“{title}”)"),
+    })
+}
+
+/// Returns why a `keep` goal is not reached.
+fn unkept(verdict: &Verdict, statements: Statements) -> Option<String> {
+    let (name, title) = (verdict.name, verdict.title);
+    let by_chance = |fact: Option<&str>| {
+        let fact =
+            fact.map_or_else(|| format!("this run meets the goal (“{title}”)"), String::from);
+        verdict.promised.is_err().then(|| format!("{fact}, but that is not guaranteed here"))
+    };
+    match &verdict.standing {
+        Standing::Broken(_, why) => Some(format!("{}: {why}", statements.violation(name, title))),
+        Standing::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
+        Standing::NeverReached => Some(match statements.absent(name) {
+            Some(absent) => format!("{absent} yet"),
+            None => format!("the goal has not been reached yet (“{title}”)"),
+        }),
+        Standing::Reached(_) => by_chance(statements.happened(name)),
+        Standing::Held => by_chance(statements.absent(name)),
+    }
+}
+
+impl fmt::Display for Goal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Goal::Break(name) => write!(f, "break.{name}"),
+            Goal::Keep(name) => write!(f, "keep.{name}"),
+            Goal::Least(name, amount) => write!(f, "least.{name}.{amount}"),
+            Goal::Most(name, amount) => write!(f, "most.{name}.{amount}"),
+        }
+    }
+}

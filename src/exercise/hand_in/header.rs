@@ -1,0 +1,100 @@
+//! Recognizes the header row of a list of hand-ins: its delimiter, and the columns with names.
+//!
+//! A student without a link must not be taken for a header, because that row would vanish. So a
+//! row counts as a header only on evidence: known headings, or a label above a column of IDs.
+
+use super::links;
+use crate::export::csv::{Field, Reader};
+
+/// Delimiters that spreadsheets and learning platforms export.
+pub(super) const DELIMITERS: [char; 3] = [',', ';', '\t'];
+
+/// Number of records below a candidate header that are compared with it.
+const SAMPLE: usize = 20;
+
+/// Words that mark a column of names.
+const NAME_WORDS: &str = "name surname firstname lastname fullname vorname nachname nom prénom \
+    nombre apellido apellidos nome cognome sobrenome naam voornaam achternaam namn navn imię \
+    nazwisko имя фамилия фио 姓名 氏名 名前 이름";
+
+/// Other words of which headings are made.
+const HEADING_WORDS: &str = "first last full given family student user username who id \
+    identifier number no email e mail address login sis group section link url hand in handin \
+    answer response submission solution online text your timestamp time date submitted score \
+    grade comment comments line antwort abgabe lösung matrikelnummer vollständiger lien réponse \
+    complet enlace respuesta completo resposta risposta antwoord ссылка ответ 链接 学号 リンク 링크";
+
+/// The header row of a table.
+pub(super) struct Header {
+    pub(super) delimiter: char,
+    pub(super) fields: Vec<Field>,
+}
+
+impl Header {
+    /// Returns the header that `reader` is about to read, if its next record is one.
+    pub(super) fn peek(reader: &Reader<'_>) -> Option<Header> {
+        let candidate = |delimiter: char| {
+            let mut below = reader.clone();
+            let header = Header { delimiter, fields: below.record(&[delimiter])? };
+            header.is_plausible(below).then_some(header)
+        };
+        let all = DELIMITERS.into_iter().filter_map(candidate);
+        all.max_by_key(|header| (header.known_headings(), header.fields.len()))
+    }
+
+    /// Returns the indexes of the columns that hold a student's name.
+    pub(super) fn name_columns(&self) -> Vec<usize> {
+        (0..self.fields.len()).filter(|at| is_name_heading(&self.fields[*at].text)).collect()
+    }
+
+    fn known_headings(&self) -> usize {
+        self.fields.iter().filter(|field| is_heading(&field.text)).count()
+    }
+
+    fn is_plausible(&self, below: Reader<'_>) -> bool {
+        // Quiz exports repeat the question, with its link, as a heading.
+        if let Some(at) = link_column(&self.fields) {
+            return self.known_headings() >= 2 && !self.fields[at].text.contains("do=");
+        }
+        self.known_headings() >= self.fields.len().min(2)
+            || !self.name_columns().is_empty()
+            || self.labels_ids(below)
+    }
+
+    /// Whether a column before the links holds numbers, dates or addresses in all rows but this.
+    fn labels_ids(&self, mut below: Reader<'_>) -> bool {
+        let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
+        let rows: Vec<(usize, Vec<Field>)> =
+            records.filter_map(|fields| Some((link_column(&fields)?, fields))).collect();
+        let is_id = |text: &str| text.contains('@') || text.starts_with(char::is_numeric);
+        let is_label = |text: &str| !text.trim().is_empty() && !text.contains(char::is_numeric);
+        let labels = |(at, field): (usize, &Field)| {
+            let has_id = |(link, row): &(usize, Vec<Field>)| at < *link && is_id(&row[at].text);
+            is_label(&field.text) && !is_id(&field.text) && rows.iter().all(has_id)
+        };
+        rows.iter().any(|(link, row)| (link + 1..=row.len()).contains(&self.fields.len()))
+            && self.fields.iter().enumerate().any(labels)
+    }
+}
+
+fn link_column(fields: &[Field]) -> Option<usize> {
+    fields.iter().position(|field| !links::find_all(&field.text).is_empty())
+}
+
+fn words(text: &str) -> impl Iterator<Item = String> {
+    text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase)
+}
+
+fn is_among(word: &str, list: &str) -> bool {
+    list.split(' ').any(|known| known == word)
+}
+
+fn is_heading(text: &str) -> bool {
+    let is_known = |word: String| is_among(&word, NAME_WORDS) || is_among(&word, HEADING_WORDS);
+    words(text).next().is_some() && words(text).all(is_known)
+}
+
+fn is_name_heading(text: &str) -> bool {
+    text.trim().eq_ignore_ascii_case("student")
+        || is_heading(text) && words(text).any(|word| is_among(&word, NAME_WORDS))
+}

@@ -1,0 +1,312 @@
+//! Interventions as people type them: `12 ms.crash.Clinic E`, `0,5s.crash.e`, `12ms.kill.E`.
+//!
+//! A text that is exact is never brought here. What is made of the others is exact text again, so
+//! that one reader decides what can be done. Words that somebody typed as an argument stay as they
+//! are.
+
+use super::{ArgKind, CommandSpec, Specs};
+use crate::link::spelling::amounts::{numbers, split, times, unit};
+use crate::link::spelling::{fold, narrow, plain, same};
+use crate::run::trace::Actor;
+use crate::sim::time::{Exact, parse_us};
+
+/// The words that mean the same in every pattern.
+pub(crate) const VERBS: &[&str] = &[
+    "crash", "restart", "pause", "resume", "heal", "split", "cut", "clock", "disk", "drop", "dup",
+    "hold", "deliver", "delay",
+];
+
+/// What people call them.
+const ALIKE: &[(&str, &[&str])] = &[
+    ("crash", &["kill", "stop", "fail", "die", "halt", "shutdown", "down"]),
+    ("restart", &["start", "recover", "reboot", "revive", "boot", "up"]),
+    ("pause", &["freeze", "sleep", "suspend"]),
+    ("resume", &["wake", "unpause", "continue", "unfreeze"]),
+    ("heal", &["mend", "repair", "join", "reconnect", "unsplit"]),
+    ("split", &["partition", "isolate"]),
+    ("cut", &["block", "disconnect"]),
+    ("drop", &["lose", "discard"]),
+    ("dup", &["duplicate", "copy"]),
+    ("hold", &["keep", "retain"]),
+    ("deliver", &["release", "arrive"]),
+    ("delay", &["slow", "postpone"]),
+];
+
+/// No time is longer than this, in bytes.
+const TIME_MAX: usize = 40;
+
+/// An intervention in exact text.
+pub(crate) struct Meant {
+    pub(crate) text: String,
+    /// What could be meant otherwise, as a sentence.
+    pub(crate) doubt: Option<String>,
+}
+
+/// The time at which an intervention begins, in exact text, and the rest of it.
+pub fn loose_time(text: &str) -> Option<(String, &str)> {
+    let (guesses, rest) = time(text)?;
+    Some((guesses.into_iter().next()?, rest))
+}
+
+/// Every time that may be meant, and the rest. Only the beginning of `text` is looked at: it may be
+/// all of a long link.
+fn time(text: &str) -> Option<(Vec<String>, &str)> {
+    let before = |c: char| !c.is_alphanumeric() && c != '-' && c != '−';
+    let head: String = beginning(text).chars().map(narrow).collect();
+    let start = head.trim_start_matches(before);
+    let (number, after) = split(start);
+    if !number.starts_with(|c: char| c.is_ascii_digit()) {
+        return None;
+    }
+    let after = after.trim_start();
+    let letters = after.find(|c: char| !c.is_alphabetic()).unwrap_or(after.len());
+    let (guesses, after) = match unit(&after[..letters]) {
+        Some(unit) => {
+            let times = times(&format!("{number}{unit}")).into_iter();
+            let exact = |text: String| parse_us(&text).map_or(text, |us| Exact(us).to_string());
+            (times.map(|it| exact(it.text)).collect(), &after[letters..])
+        }
+        None if number == "0" && after.starts_with('.') => (vec!["0".to_string()], after),
+        None => return None,
+    };
+    let verb = after.trim_start_matches(['.', ' ', ':', '+']);
+    // Every character has been read as one, though perhaps as a shorter one.
+    let read = head.chars().count() - verb.chars().count();
+    let (at, _) = text.char_indices().nth(read)?;
+    (verb.len() < after.len()).then_some((guesses, &text[at..]))
+}
+
+/// As much of `text` as a time and a verb may take.
+fn beginning(text: &str) -> &str {
+    let end = (0..=text.len().min(TIME_MAX)).rev().find(|end| text.is_char_boundary(*end));
+    &text[..end.unwrap_or(0)]
+}
+
+/// Whether a word that somebody typed may end the intervention at the start of `text`: then any
+/// sign may be a part of it.
+pub fn holds_text(text: &str) -> bool {
+    let Some((_, rest)) = loose_time(text) else { return true };
+    let verb = beginning(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
+    let verb = verb.unwrap_or_default();
+    let alike = |(verb, others): &(&str, &[&str])| others.contains(verb);
+    !VERBS.contains(&verb.as_str()) && !ALIKE.iter().any(|(_, others)| alike(&(&verb, others)))
+}
+
+/// What is meant by `text`; `None` when nothing can be made of it.
+pub(crate) fn meant(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<Meant> {
+    let (times, rest) = time(text)?;
+    let mut meaning = Meaning { cast, doubts: Vec::new() };
+    if let [time, other, ..] = times.as_slice() {
+        meaning.doubts.push(format!("its time is read as {time}, not as {other}"));
+    }
+    let dot = |c: char| narrow(c) == '.';
+    let (word, args) = match rest.split_once(dot) {
+        Some(pair) => pair,
+        None => rest.split_once(|c: char| " :(/+".contains(c)).unwrap_or((rest, "")),
+    };
+    let specs = specs();
+    let commands = specs.iter().map(|spec| spec.verb);
+    let verb = same(word, commands).or_else(|| same(word, VERBS.iter().copied()));
+    let verb = verb.or_else(|| {
+        let folded = Some(word).filter(|word| word.len() <= TIME_MAX).map(fold)?;
+        let (verb, _) = ALIKE.iter().find(|(_, others)| others.contains(&folded.as_str()))?;
+        meaning.doubts.push(format!("“{word}” is read as {verb}"));
+        Some(*verb)
+    })?;
+    let args = match specs.iter().find(|spec| spec.verb == verb) {
+        Some(spec) if !VERBS.contains(&verb) => meaning.command(spec, args),
+        _ => meaning.general(verb, &plain(args)),
+    };
+    let end = if args.is_empty() { "" } else { "." };
+    let text = format!("{}.{verb}{end}{args}", times.first()?);
+    let doubt = (!meaning.doubts.is_empty()).then(|| meaning.doubts.join("; "));
+    Some(Meant { text, doubt })
+}
+
+/// A node, an event or a message, as links select it: `B`, `event.12`, `A-B.3`.
+pub fn thing(cast: &[Actor], text: &str) -> String {
+    let text = plain(text);
+    let folded = fold(beginning(&text));
+    let number = folded.strip_prefix("event").unwrap_or_default();
+    if !number.is_empty() && !text.contains('-') && number.bytes().all(|byte| byte.is_ascii_digit())
+    {
+        return format!("event.{number}");
+    }
+    let mut meaning = Meaning { cast, doubts: Vec::new() };
+    match text.contains(['-', '→', '>']) {
+        true => meaning.general("drop", &text),
+        false => meaning.node(&text),
+    }
+}
+
+struct Meaning<'c> {
+    cast: &'c [Actor],
+    doubts: Vec<String>,
+}
+
+impl Meaning<'_> {
+    /// The code of the node that is meant, or the text itself.
+    fn node(&self, text: &str) -> String {
+        let codes = || self.cast.iter().map(|actor| actor.code.as_str());
+        let names = || self.cast.iter().map(|actor| actor.name.as_str());
+        let last = |name: &'_ str| name.rsplit(' ').next().unwrap_or_default().to_string();
+        let of = |name: &str| self.cast.iter().find(|actor| actor.name == name);
+        if let Some(code) = same(text, codes()) {
+            return code.to_string();
+        }
+        let named = same(text, names()).and_then(of).or_else(|| {
+            let folded = fold(text);
+            let mut all = self.cast.iter().filter(|actor| fold(&last(&actor.name)) == folded);
+            all.next().filter(|_| all.next().is_none())
+        });
+        // "node E" and "the clinic E" are no names, and say enough.
+        let general = |word: &str| {
+            let kinds = self.cast.iter().map(|actor| actor.kind);
+            same(word, kinds.chain(["node", "server", "replica", "member", "machine"])).is_some()
+        };
+        let (before, code) = text.trim().rsplit_once([' ', '+']).unwrap_or_default();
+        let is_general = before.rsplit(' ').next().is_some_and(general);
+        let coded = Some(code).filter(|_| is_general).and_then(|code| same(code, codes()));
+        let found = named.map(|actor| actor.code.as_str()).or(coded);
+        found.unwrap_or(text.trim()).to_string()
+    }
+
+    fn nodes(&self, text: &str) -> String {
+        let all: Vec<String> = text.split(',').map(|one| self.node(one)).collect();
+        all.join(",")
+    }
+
+    /// `A,B-C`, however the arrow was drawn.
+    fn ends(&self, text: &str) -> String {
+        let drawn = ["->", "=>", "→", "⇒", ">"].iter().find(|arrow| text.contains(**arrow));
+        match text.split_once(drawn.copied().unwrap_or("-")) {
+            Some((from, to)) => format!("{}-{}", self.nodes(from), self.nodes(to)),
+            None => text.to_string(),
+        }
+    }
+
+    fn span(&mut self, text: &str) -> String {
+        let guesses = if parse_us(text).is_some() { Vec::new() } else { times(text) };
+        match guesses.as_slice() {
+            [one, other, ..] => {
+                self.doubts.push(format!("{text} is read as {}, not as {}", one.text, other.text));
+                one.text.clone()
+            }
+            [one] => one.text.clone(),
+            [] => text.trim().to_string(),
+        }
+    }
+
+    /// The arguments of a word that every pattern knows.
+    fn general(&mut self, verb: &str, text: &str) -> String {
+        let (first, rest) = text.split_once('.').unwrap_or((text, ""));
+        let and = |rest: String| if rest.is_empty() { rest } else { format!(".{rest}") };
+        match verb {
+            "heal" => String::new(),
+            "split" => {
+                let groups: Vec<String> =
+                    text.split(['.', '|']).map(|one| self.nodes(one)).collect();
+                groups.join(".")
+            }
+            "cut" => self.ends(text),
+            "clock" => {
+                let Some((offset, rate)) = rest.rsplit_once(',') else { return text.to_string() };
+                let (sign, size) = match offset.trim().strip_prefix('-') {
+                    Some(size) => ("-", size),
+                    None => ("", offset.trim().trim_start_matches('+')),
+                };
+                format!("{}.{sign}{},{}", self.node(first), self.span(size), rate.replace(' ', ""))
+            }
+            "disk" => {
+                let setting = same(rest, ["normal"]).map(str::to_string);
+                format!("{}.{}", self.node(first), setting.unwrap_or_else(|| self.span(rest)))
+            }
+            "drop" | "dup" | "hold" | "deliver" => {
+                let (ends, ordinal) = text.split_once(['.', '#', ':']).unwrap_or((text, ""));
+                format!("{}{}", self.ends(ends), and(ordinal.trim().to_string()))
+            }
+            "delay" => {
+                let (ordinal, span) = rest.split_once('.').unwrap_or((rest, ""));
+                format!("{}.{}{}", self.ends(first), ordinal.trim(), and(self.span(span)))
+            }
+            _ => format!("{}{}", self.node(first), and(rest.trim().to_string())),
+        }
+    }
+
+    /// The node and the arguments of a pattern's own command.
+    fn command(&mut self, spec: &CommandSpec, text: &str) -> String {
+        let mut parts = text.splitn(spec.args.len() + 1, |c| narrow(c) == '.');
+        let mut all = vec![self.node(parts.next().unwrap_or_default())];
+        for (arg, part) in spec.args.iter().zip(parts) {
+            all.push(match arg.kind {
+                ArgKind::Node(_) => self.node(part),
+                ArgKind::Number(..) => match numbers(part, "").as_slice() {
+                    [one] if !one.told => one.text.clone(),
+                    _ => part.trim().to_string(),
+                },
+                ArgKind::Word(_) | ArgKind::Row(..) => part.to_string(),
+            });
+        }
+        all.join(".")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::intervention::{ArgSpec, exactly};
+
+    const WORD: &[ArgSpec] = &[ArgSpec { label: "allergy", kind: ArgKind::Word(&[]) }];
+
+    fn clinics() -> Vec<Actor> {
+        let clinic =
+            |c: char| Actor { code: c.into(), name: format!("Clinic {c}"), kind: "clinic" };
+        "ABCDE".chars().map(clinic).collect()
+    }
+
+    #[test]
+    fn interventions_as_people_type_them() {
+        let spec = |verb, args| CommandSpec { verb, label: verb, to: "clinic", args };
+        let specs = [spec("write", WORD), spec("read", &[])];
+        for (text, is) in [
+            ("12ms.crash.E", "12ms.crash.E"),
+            ("12 ms.crash.Clinic E", "12ms.crash.E"),
+            ("12ms.crash.Clinic+E", "12ms.crash.E"),
+            ("12ms.CRASH.e.", "12ms.crash.E"),
+            ("12ms crash E", "12ms.crash.E"),
+            ("12ms.crash.node e", "12ms.crash.E"),
+            ("12ms.kill.E", "12ms.crash.E"),
+            ("12ms.crash.e.2", "12ms.crash.E.2"),
+            ("0,5s.Crash.e", "500ms.crash.E"),
+            ("１２ｍｓ．ｃｒａｓｈ．Ｅ", "12ms.crash.E"),
+            ("1ms.cut.a,b→c", "1ms.cut.A,B-C"),
+            ("1ms.cut.a,b–c", "1ms.cut.A,B-C"),
+            ("1ms.drop.a->b.3", "1ms.drop.A-B.3"),
+            ("1ms.delay.a-b.3.0,5ms", "1ms.delay.A-B.3.0.5ms"),
+            ("1ms.clock.a.−1.5s, 120 %", "1ms.clock.A.-1.5s,120%"),
+            ("1ms.disk.a.Normal", "1ms.disk.A.normal"),
+            ("1ms.split.a,b|c,d,e", "1ms.split.A,B.C,D,E"),
+            ("0.Heal", "0.heal"),
+            ("6 ms.Write.a.Penicillin. V", "6ms.write.A.Penicillin. V"),
+            // What cannot be read stays for whoever typed it.
+            ("crash.A", "crash.A"),
+            ("1.crash.A", "1.crash.A"),
+            ("12ms.crash.Z", "12ms.crash.Z"),
+        ] {
+            assert_eq!(exactly(&specs, &clinics(), text), is, "{text}");
+        }
+    }
+
+    #[test]
+    fn things_as_people_name_them() {
+        for (text, is) in [
+            ("b", "B"),
+            ("Clinic B.", "B"),
+            ("event 12", "event.12"),
+            ("a→b.3", "A-B.3"),
+            ("x", "x"),
+        ] {
+            assert_eq!(thing(&clinics(), text), is, "{text}");
+        }
+    }
+}

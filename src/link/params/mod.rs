@@ -1,0 +1,385 @@
+//! Parameters: one declaration, many readers (form, link, defaults, bounds, complaints, tests).
+
+mod common;
+mod reading;
+mod resolving;
+mod values;
+
+use super::choice::{Choice, Switch};
+use super::complaint::shortened;
+use crate::lesson::phrase::said_of;
+use crate::lesson::text;
+use crate::sim::random::below;
+use crate::sim::time::{Span, parse_us};
+use rand_pcg::Pcg32;
+
+pub use common::Latency;
+pub use values::Values;
+
+/// The value of a parameter.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Value {
+    /// A whole number; with `decimals` d it counts units of 10^−d.
+    Number(i64),
+    /// A length of time.
+    Span(Span),
+    /// One of the declared words.
+    Choice(&'static str),
+    /// Switched off, for parameters that can be.
+    Off,
+    /// Any of the declared words, a bit for each.
+    Several(u64),
+}
+
+/// What values a parameter takes.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub enum Kind {
+    /// A number with so many decimals and a unit ("" for none).
+    Number { decimals: u8, unit: &'static str },
+    /// A length of time.
+    Span,
+    /// One of these words, each with what it means.
+    Choice(&'static [(&'static str, &'static str)]),
+    /// Any of these words.
+    Several(&'static [(&'static str, &'static str)]),
+}
+
+/// Where a form shows a parameter.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Group {
+    /// What the pattern is about.
+    Pattern,
+    /// Further settings of the pattern.
+    More,
+    /// The network and the luck.
+    Network,
+    /// Deliberately wrong variants.
+    Mistake,
+}
+
+/// One parameter, declared.
+#[derive(Clone, Debug)]
+pub struct Param {
+    /// Its name in links.
+    pub name: &'static str,
+    /// How the form calls it: "N replicas".
+    pub label: &'static str,
+    /// A sentence for a newcomer.
+    pub about: &'static str,
+    /// What values it takes.
+    pub kind: Kind,
+    /// Where the form shows it.
+    pub group: Group,
+    /// Whether `off` is a value.
+    pub can_be_off: bool,
+    range: fn(&Values) -> (i64, i64),
+    default: fn(&Values) -> Value,
+    applies: fn(&Values) -> bool,
+    offers: fn(&Values, &str) -> bool,
+}
+
+/// A complaint lists so many words that would have been understood.
+const WORDS_LISTED: usize = 16;
+
+impl Param {
+    fn new(name: &'static str, label: &'static str, kind: Kind) -> Param {
+        let (group, range) = (Group::Pattern, |_: &Values| (0, i64::MAX));
+        let default = |_: &Values| Value::Off;
+        Param {
+            name,
+            label,
+            about: "",
+            kind,
+            group,
+            can_be_off: false,
+            range,
+            default,
+            applies: |_| true,
+            offers: |_, _| true,
+        }
+    }
+
+    /// A number with `decimals` and a unit; say its range and default next.
+    pub fn number(
+        name: &'static str,
+        label: &'static str,
+        decimals: u8,
+        unit: &'static str,
+    ) -> Param {
+        Param::new(name, label, Kind::Number { decimals, unit })
+    }
+
+    /// A length of time; its range is in microseconds.
+    pub fn span(name: &'static str, label: &'static str) -> Param {
+        Param::new(name, label, Kind::Span)
+    }
+
+    /// One of the words of `C`; the first is the default.
+    pub fn choice<C: Choice>(name: &'static str, label: &'static str) -> Param {
+        let default = |_: &Values| Value::Choice(C::WORDS[0].0);
+        Param { default, ..Param::new(name, label, Kind::Choice(C::WORDS)) }
+    }
+
+    /// On or off; off by default.
+    pub fn switch(name: &'static str, label: &'static str) -> Param {
+        Param::choice::<Switch>(name, label).default(|_| Value::Choice(Switch::Off.word()))
+    }
+
+    /// What a newcomer should know.
+    pub fn about(self, about: &'static str) -> Param {
+        Param { about, ..self }
+    }
+
+    /// Where the form shows it.
+    pub fn group(self, group: Group) -> Param {
+        Param { group, ..self }
+    }
+
+    /// Least and most, both allowed, as a function of the parameters declared before.
+    pub fn range(self, range: fn(&Values) -> (i64, i64)) -> Param {
+        Param { range, ..self }
+    }
+
+    /// The default, as a function of the parameters declared before.
+    pub fn default(self, default: fn(&Values) -> Value) -> Param {
+        Param { default, ..self }
+    }
+
+    /// When it does something, as a function of the parameters declared before. Where it does
+    /// not, no form asks for it, and no value of it changes a run.
+    pub fn when(self, applies: fn(&Values) -> bool) -> Param {
+        Param { applies, ..self }
+    }
+
+    /// Which of its words do something, as a function of the parameters declared before. The
+    /// default always must.
+    pub fn offering(self, offers: fn(&Values, &str) -> bool) -> Param {
+        Param { offers, ..self }
+    }
+
+    /// `off` becomes a value.
+    pub fn or_off(self) -> Param {
+        Param { can_be_off: true, ..self }
+    }
+
+    /// The default beside `values` (those declared before).
+    pub fn default_for(&self, values: &Values) -> Value {
+        (self.default)(values)
+    }
+
+    /// Least and most beside `values`; microseconds for a span.
+    pub fn range_for(&self, values: &Values) -> (i64, i64) {
+        (self.range)(values)
+    }
+
+    /// Whether it does something beside `values`.
+    pub fn applies(&self, values: &Values) -> bool {
+        (self.applies)(values)
+    }
+
+    /// Whether `value` does something beside `values`.
+    pub fn offers(&self, values: &Values, value: Value) -> bool {
+        match value {
+            Value::Choice(word) => (self.offers)(values, word),
+            _ => true,
+        }
+    }
+
+    /// Reads `text` as we write it; the complaint is a sentence without name and default.
+    fn exact(&self, text: &str, values: &Values) -> Result<Value, String> {
+        let text = text.trim();
+        if self.can_be_off && text == "off" {
+            return Ok(Value::Off);
+        }
+        let (least, most) = self.range_for(values);
+        let within = |amount: i64, value: Value| {
+            if (least..=most).contains(&amount) {
+                return Ok(value);
+            }
+            let (least, most) = (self.text(self.of(least)), self.text(self.of(most)));
+            Err(if least == most {
+                format!("here only {least} is possible")
+            } else {
+                format!("it must be between {least} and {most}")
+            })
+        };
+        match self.kind {
+            Kind::Number { decimals, unit } => {
+                let number = text.strip_suffix(unit).unwrap_or(text).trim();
+                let amount = fixed(number, decimals).ok_or("that is not a number")?;
+                within(amount, Value::Number(amount))
+            }
+            Kind::Span => {
+                let us = parse_us(text).and_then(|us| i64::try_from(us).ok());
+                let us = us.ok_or("that is not a length of time, such as 50ms or 1.5s")?;
+                within(us, Value::Span(Span(us.unsigned_abs())))
+            }
+            Kind::Choice(words) => match words.iter().find(|(word, _)| *word == text) {
+                Some((word, _)) => Ok(Value::Choice(word)),
+                None => {
+                    let words: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
+                    Err(format!("it must be one of {}", words.join(", ")))
+                }
+            },
+            Kind::Several(_) if text == NO_WORD => Ok(Value::Several(0)),
+            Kind::Several(words) => {
+                let bit = |one: &str| {
+                    let at = words.iter().position(|(word, _)| *word == one.trim());
+                    at.map(|at| 1_u64 << at).ok_or_else(|| {
+                        let known: Vec<&str> =
+                            words.iter().map(|(word, _)| *word).take(WORDS_LISTED).collect();
+                        let more = match words.len() - known.len() {
+                            0 => String::new(),
+                            more => format!(" and {more} others"),
+                        };
+                        format!("{} is none of {}{more}", shortened(one), known.join(", "))
+                    })
+                };
+                let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();
+                Ok(Value::Several(all?.into_iter().fold(0, |all, bit| all | bit)))
+            }
+        }
+    }
+
+    /// The textual form of `value`: what link, form and golden text show.
+    pub fn text(&self, value: Value) -> String {
+        match (value, self.kind) {
+            (Value::Number(amount), Kind::Number { decimals, unit }) => {
+                let tens = 10_u64.pow(u32::from(decimals));
+                // Between −1 and 0 the whole part has no sign of its own.
+                let sign = if amount < 0 { "-" } else { "" };
+                let (whole, rest) = (amount.unsigned_abs() / tens, amount.unsigned_abs() % tens);
+                if rest == 0 {
+                    return format!("{sign}{whole}{unit}");
+                }
+                let rest = format!("{rest:0width$}", width = usize::from(decimals));
+                format!("{sign}{whole}.{}{unit}", rest.trim_end_matches('0'))
+            }
+            (Value::Number(amount), _) => amount.to_string(),
+            (Value::Span(span), _) => span.exact().to_string(),
+            (Value::Choice(word), _) => word.to_string(),
+            (Value::Off, _) => "off".to_string(),
+            (Value::Several(bits), Kind::Several(words)) if bits != 0 => {
+                let chosen = words.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
+                chosen.map(|(_, (word, _))| *word).collect::<Vec<&str>>().join("~")
+            }
+            (Value::Several(_), _) => NO_WORD.to_string(),
+        }
+    }
+
+    /// `amount` as a value of this parameter's kind.
+    pub fn of(&self, amount: i64) -> Value {
+        match self.kind {
+            Kind::Span => Value::Span(Span(amount.unsigned_abs())),
+            _ => Value::Number(amount),
+        }
+    }
+
+    /// A random value for tests: within bounds, small more often than large.
+    pub fn draw(&self, rng: &mut Pcg32, values: &Values) -> Value {
+        if let Kind::Choice(words) = self.kind {
+            return Value::Choice(words[below(rng, words.len() as u64) as usize].0);
+        }
+        if let Kind::Several(words) = self.kind {
+            let one = 1 << below(rng, words.len() as u64);
+            return Value::Several(if below(rng, 3) == 0 { one } else { 0 });
+        }
+        if self.can_be_off && below(rng, 3) == 0 {
+            return Value::Off;
+        }
+        let (least, most) = self.range_for(values);
+        let room = (most - least) as u64;
+        let reach = below(rng, room.saturating_add(1));
+        self.of(least + below(rng, reach.saturating_add(1)) as i64)
+    }
+}
+
+/// What stands for no word where there may be several.
+const NO_WORD: &str = "none";
+
+/// `12.5` with one decimal is 125; `None` when it is not a number or has too many decimals.
+fn fixed(text: &str, decimals: u8) -> Option<i64> {
+    let (sign, digits) = match text.strip_prefix('-') {
+        Some(rest) => (-1, rest),
+        None => (1, text),
+    };
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let plain = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
+    if whole.is_empty() || !plain(whole) || !plain(fraction) {
+        return None;
+    }
+    let fraction = fraction.trim_end_matches('0');
+    if fraction.len() > usize::from(decimals) {
+        return None;
+    }
+    let tens = 10_i64.checked_pow(u32::from(decimals))?;
+    let rest = format!("{fraction:0<width$}", width = usize::from(decimals));
+    let rest: i64 = if rest.is_empty() { 0 } else { rest.parse().ok()? };
+    whole.parse::<i64>().ok()?.checked_mul(tens)?.checked_add(rest)?.checked_mul(sign)
+}
+
+/// The parameters of a pattern, in the order in which they depend on each other.
+#[derive(Clone, Debug)]
+pub struct Params(Vec<Param>);
+
+impl Params {
+    /// `own`, followed by what every pattern has: loss, duplication and seed.
+    ///
+    /// # Panics
+    /// When two share a name.
+    pub fn new(own: Vec<Param>) -> Params {
+        let mut all = own;
+        let number = |id: &str, decimals, unit, most: fn(&Values) -> (i64, i64)| {
+            let phrase = said_of(id, text::SETTINGS);
+            Param::number(phrase.id, phrase.title, decimals, unit)
+                .about(phrase.text)
+                .group(Group::Network)
+                .range(most)
+        };
+        for id in ["loss", "dup"] {
+            all.push(number(id, 1, "%", |_| (0, 500)).default(|_| Value::Number(0)));
+        }
+        let seed = number("seed", 0, "", |_| (0, 9_007_199_254_740_991));
+        all.push(seed.default(|_| Value::Number(1)));
+        for (at, param) in all.iter().enumerate() {
+            let again = all[..at].iter().any(|earlier| earlier.name == param.name);
+            assert!(!again, "two parameters called {}", param.name);
+        }
+        Params(all)
+    }
+
+    /// All of them, in order.
+    pub fn iter(&self) -> impl Iterator<Item = &Param> {
+        self.0.iter()
+    }
+
+    /// Those that do something beside `values`.
+    pub fn applying(&self, values: &Values) -> impl Iterator<Item = &Param> {
+        self.0.iter().filter(|param| param.applies(values))
+    }
+
+    /// The one called `name`.
+    pub fn get(&self, name: &str) -> Option<&Param> {
+        self.0.iter().find(|param| param.name == name)
+    }
+
+    /// Random values for tests; of what does nothing the default.
+    pub fn draw(&self, rng: &mut Pcg32) -> Values {
+        let mut values = Values::default();
+        for param in &self.0 {
+            let drawn = param.draw(rng, &values);
+            let meant = param.applies(&values) && param.offers(&values, drawn);
+            values.set(param.name, if meant { drawn } else { param.default_for(&values) });
+        }
+        values
+    }
+
+    /// What of `values` a link must say: everything that is not its default.
+    pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
+        self.0
+            .iter()
+            .filter(|param| values.get(param.name) != param.default_for(values))
+            .map(|param| (param.name.to_string(), param.text(values.get(param.name))))
+            .collect()
+    }
+}

@@ -1,0 +1,107 @@
+//! A value as people type it: exact words first, then what else the text may stand for.
+
+use super::{Kind, Param, Value, Values};
+use crate::link::spelling::amounts::{Guess, numbers, times};
+use crate::link::spelling::{NO, YES, did_you_mean, fold, same, short_for};
+
+/// A value, and what is to be told when the text could mean another one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reading {
+    /// The value.
+    pub value: Value,
+    /// "read as 100ms, not as 100s"; `None` when nothing else can be meant.
+    pub doubt: Option<String>,
+}
+
+impl Param {
+    /// Reads `text`; the complaint is a sentence without the name and without the default.
+    pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
+        self.read(text, values).map(|reading| reading.value)
+    }
+
+    /// The same, with what is to be told. A text that is exact means what it says.
+    pub fn read(&self, text: &str, values: &Values) -> Result<Reading, String> {
+        let mut why = match self.exact(text, values) {
+            Ok(value) => return Ok(Reading { value, doubt: None }),
+            Err(why) => why,
+        };
+        let guesses = self.guesses(text);
+        let mut fits: Vec<(Value, bool)> = Vec::new();
+        for (at, guess) in guesses.iter().enumerate() {
+            match self.exact(&guess.text, values) {
+                Ok(value) if fits.iter().all(|(other, _)| *other != value) => {
+                    fits.push((value, guess.told));
+                }
+                Err(other) if at == 0 => why = other,
+                _ => {}
+            }
+        }
+        let said = |value: Value| self.text(value);
+        match fits.as_slice() {
+            [] => Err(why + &self.suggestion(text)),
+            [(value, false)] => Ok(Reading { value: *value, doubt: None }),
+            [(value, true)] => {
+                Ok(Reading { value: *value, doubt: Some(format!("read as {}", said(*value))) })
+            }
+            [(value, _), (other, _), ..] => {
+                let doubt = format!("read as {}, not as {}", said(*value), said(*other));
+                Ok(Reading { value: *value, doubt: Some(doubt) })
+            }
+        }
+    }
+
+    /// The exact texts that `text` may stand for.
+    fn guesses(&self, text: &str) -> Vec<Guess> {
+        let folded = fold(text);
+        let says = |all: &[&str]| all.contains(&folded.as_str());
+        if self.can_be_off && says(NO) {
+            return vec![Guess::sure("off")];
+        }
+        let words = match self.kind {
+            Kind::Number { unit, .. } => return numbers(text, unit),
+            Kind::Span => return times(text),
+            Kind::Choice(words) => words.iter().map(|(word, _)| *word),
+            Kind::Several(words) => return several(text, words),
+        };
+        if let Some(word) = same(text, words.clone()) {
+            return vec![Guess::sure(word)];
+        }
+        for all in [NO, YES] {
+            let mut declared = words.clone().filter(|word| all.contains(word));
+            if let (true, Some(word), None) = (says(all), declared.next(), declared.next()) {
+                return vec![Guess::sure(word)];
+            }
+        }
+        short_for(text, words).map(Guess::unsure).into_iter().collect()
+    }
+
+    fn suggestion(&self, text: &str) -> String {
+        match self.kind {
+            Kind::Choice(words) => did_you_mean(text, words.iter().map(|(word, _)| *word)),
+            Kind::Several(words) => {
+                let names = || words.iter().map(|(word, _)| *word);
+                let unknown = apart(text).find(|one| !names().any(|word| word == *one));
+                unknown.map_or_else(String::new, |one| did_you_mean(one, names()))
+            }
+            _ => String::new(),
+        }
+    }
+}
+
+/// The words of a text that may hold several.
+fn apart(text: &str) -> impl Iterator<Item = &str> {
+    let all = text.split(['~', ',', ';', '|', '+']).map(str::trim);
+    all.filter(|one| !one.is_empty())
+}
+
+/// Each of several words, as far as it is understood.
+fn several(text: &str, words: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
+    let names = || words.iter().map(|(word, _)| *word);
+    if NO.contains(&fold(text).as_str()) {
+        return vec![Guess::sure("none")];
+    }
+    let read = |one| same(one, names()).or_else(|| short_for(one, names()));
+    let all: Option<Vec<&str>> = apart(text).take(words.len() + 1).map(read).collect();
+    let told = apart(text).any(|one| same(one, names()).is_none());
+    all.map(|all| Guess { text: all.join("~"), told }).into_iter().collect()
+}

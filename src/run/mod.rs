@@ -1,0 +1,25 @@
+//! Runs: the recorder that simulates a link, the [`Trace`] that it produces, and queries on traces.
+
+mod cache;
+mod causality;
+pub mod clocks;
+pub mod cut;
+pub mod digest;
+pub mod imported;
+mod incremental;
+pub mod intervals;
+mod legend;
+pub(crate) mod recorder;
+#[cfg(test)]
+pub(crate) mod replay_tests;
+pub mod statistics;
+mod timers;
+pub mod trace;
+
+pub use cut::{Cut, Judged};
+pub use incremental::{Deriving, in_slices};
+#[cfg(test)]
+pub use recorder::watch;
+pub use statistics::Summary;
+pub use timers::Wait;
+pub use trace::Trace;

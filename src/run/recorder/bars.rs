@@ -1,0 +1,54 @@
+//! What lasts at a node, from the event that begins it to the event that ends it.
+
+use crate::lesson::inspect::Lasting;
+use crate::run::trace::Bar;
+use crate::sim::sorted::SortedMap;
+use crate::sim::time::{NodeId, Time};
+
+/// The bars so far; those without an end are open.
+#[derive(Default)]
+pub(super) struct Bars {
+    pub(super) all: Vec<Bar>,
+    /// Where the open ones of each node are, so that those that are over and those of others are
+    /// not gone through.
+    open: SortedMap<NodeId, Vec<u32>>,
+}
+
+impl Bars {
+    /// What lasts `now` at `node`, after event `at` at `time`: what is new begins, what is gone
+    /// ends.
+    pub(super) fn look(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
+        if now.is_empty() && !self.open.contains_key(&node) {
+            return;
+        }
+        let all = &mut self.all;
+        let open = self.open.entry(node).or_default();
+        // Mostly nothing has changed.
+        let lasts = |(place, what): (&u32, &Lasting)| all[*place as usize].what == *what;
+        if open.len() == now.len() && open.iter().zip(&now).all(lasts) {
+            return;
+        }
+        open.retain(|place| {
+            let bar = &mut all[*place as usize];
+            // What was over by the clock of its node does not go on when that is set later.
+            let over = bar.what.until.is_some_and(|until| until < time);
+            let goes_on = now.iter().find(|what| !over && bar.what.goes_on_as(what));
+            match goes_on {
+                Some(what) => bar.what.until = what.until,
+                None => bar.to = Some(at),
+            }
+            goes_on.is_some()
+        });
+        let went_on = std::mem::take(open);
+        for what in now {
+            let place = went_on.iter().find(|place| all[**place as usize].what == what);
+            if place.is_none() && what.until.is_some_and(|until| until <= time) {
+                continue;
+            }
+            open.push(place.copied().unwrap_or_else(|| {
+                all.push(Bar { node, from: at, to: None, what });
+                all.len() as u32 - 1
+            }));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! How a run's properties stand, event by event.
+
+use crate::lesson::lesson::Lesson;
+use crate::lesson::phrase::find;
+use crate::lesson::story::Moment;
+use crate::run::trace::{Standing, Verdict};
+use crate::sim::protocol::{Property, Scope, When};
+use crate::sim::simulation::End;
+use crate::sim::world::World;
+use std::cell::Cell;
+
+/// The properties of a pattern, each with its verdict so far.
+pub(super) struct Judge<'l, L: Lesson> {
+    lesson: &'l L,
+    properties: Vec<Property<L>>,
+    pub(super) verdicts: Vec<Verdict>,
+    /// Whether a violation has been deferred because of a message in flight. From then on a lost
+    /// message can break a property, although it changes no node.
+    has_deferred: Cell<bool>,
+}
+
+impl<'l, L: Lesson> Judge<'l, L> {
+    /// Every property before the first event.
+    pub(super) fn new(lesson: &'l L) -> Self {
+        let properties = lesson.properties();
+        let verdicts = properties.iter().map(|property| unjudged(lesson, property)).collect();
+        Judge { lesson, properties, verdicts, has_deferred: Cell::new(false) }
+    }
+
+    /// The properties that stand otherwise after this event.
+    pub(super) fn look(&self, moment: &Moment<'_, L>) -> Vec<(usize, Standing)> {
+        let index = moment.step.index;
+        if !moment.step.touched() && !self.has_deferred.get() {
+            return Vec::new();
+        }
+        let grew = index == 0 || moment.notes().next().is_some();
+        let mut all = Vec::new();
+        for (at, (property, verdict)) in self.properties.iter().zip(&self.verdicts).enumerate() {
+            let look = property.scope == Scope::World || grew;
+            let open = match property.when {
+                When::Always => verdict.standing == Standing::Held,
+                When::Sometimes => verdict.standing == Standing::NeverReached,
+                When::Finally => false,
+            };
+            if !look || !open {
+                continue;
+            }
+            match ((property.holds)(self.lesson, moment.world), property.when) {
+                (Err(_), When::Always) if may_be_restored(moment, property.name) => {
+                    self.has_deferred.set(true);
+                }
+                (Err(why), When::Always) => all.push((at, Standing::Broken(index, why))),
+                (Ok(()), When::Sometimes) => all.push((at, Standing::Reached(index))),
+                _ => {}
+            }
+        }
+        all
+    }
+
+    /// Writes down how a property stands after an event that left the cluster as `world`.
+    pub(super) fn set(&mut self, property: usize, standing: Standing, world: &World<L>) {
+        let is_broken = matches!(standing, Standing::Broken(..));
+        self.verdicts[property].standing = standing;
+        if is_broken {
+            excuse(self.lesson, world, &mut self.verdicts[property]);
+        }
+    }
+
+    /// Judges what only the end can tell; `last` is the last event.
+    pub(super) fn close(&mut self, world: &World<L>, end: End, last: u32) {
+        for (property, verdict) in self.properties.iter().zip(&mut self.verdicts) {
+            if property.when == When::Finally && matches!(end, End::Quiet | End::Settled) {
+                verdict.standing = match (property.holds)(self.lesson, world) {
+                    Ok(()) => Standing::Held,
+                    Err(why) => Standing::Broken(last, why),
+                };
+            }
+            if !matches!(verdict.standing, Standing::Broken(..)) || property.when == When::Finally {
+                excuse(self.lesson, world, verdict);
+            }
+            if let (Standing::Held, Err(why)) =
+                (&verdict.standing, (property.judged)(self.lesson, world))
+            {
+                verdict.standing = Standing::Unjudged(why);
+            }
+        }
+    }
+}
+
+/// Whether a message in flight may still restore `property`.
+fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
+    let mut in_flight = moment.flights.iter().filter(|flight| flight.journey.is_in_flight());
+    in_flight.any(|flight| {
+        moment.protocol.may_restore(moment.world, property, flight.name.to, &flight.message)
+    })
+}
+
+/// Takes a promise back that does not bind in this run.
+fn excuse<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdict) {
+    if verdict.promised.is_ok()
+        && let Some(why) = lesson.excuse(world, verdict.name)
+    {
+        verdict.promised = Err(why);
+    }
+}
+
+/// A property before the first event.
+fn unjudged<L: Lesson>(lesson: &L, property: &Property<L>) -> Verdict {
+    let (when, standing) = match property.when {
+        When::Always => ("always", Standing::Held),
+        When::Sometimes => ("sometimes", Standing::NeverReached),
+        When::Finally => ("finally", Standing::Unjudged("the run did not fall quiet".to_string())),
+    };
+    let (name, phrases) = (property.name, L::phrases());
+    let (id, exported) = phrases.export(name);
+    let (title, about) = match find(name, phrases.guarantees) {
+        Some(phrase) => (phrase.title, phrase.text),
+        None => (name, property.about),
+    };
+    let promised = (property.promised)(lesson);
+    Verdict { name, id, exported, title, about, when, promised, standing }
+}

@@ -1,0 +1,85 @@
+//! What only the pattern can say of a step and of a message.
+
+use super::Recorder;
+use super::book::Said;
+use super::step_summary::StepSummary;
+use crate::lesson::lesson::Lesson;
+use crate::lesson::story::Moment;
+use crate::lesson::text;
+use crate::run::trace::{Announcement, Ending, Message};
+use crate::sim::fault::MessageName;
+use crate::sim::search::hash;
+use crate::sim::simulation::{Envelope, Journey};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::world::{Event, Outcome, World};
+
+impl<L: Lesson> Recorder<'_, L> {
+    pub(super) fn describe(&mut self, moment: &Moment<'_, L>, step: &StepSummary<'_>) -> Said {
+        let (kind, node) = step.place();
+        let (lesson, world) = (self.lesson, moment.world);
+        if step.index == 0 {
+            let badges = world.nodes().map(|(id, _)| lesson.badge(world, id).0);
+            self.book.badges = badges.collect();
+        }
+        let up = node.filter(|id| world.is_up(*id));
+        let chip = up.and_then(|id| self.book.chip(id, lesson.badge(world, id)));
+        let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
+        let clock = stepped.and_then(|node| lesson.clock(world, node));
+        let title = || match &moment.step.event {
+            Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
+            _ => None,
+        };
+        let text = lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.book.cast, title()));
+        let text = match step.crashed {
+            Some(id) => {
+                let name = &self.book.cast[id.index()].name;
+                format!("{text} {}", text::crashes_in_it(name))
+            }
+            None => text,
+        };
+        let notes = moment.notes().map(|(node, note)| Announcement {
+            node,
+            fact: lesson.fact(note),
+            text: lesson.tell_note(world, note),
+            flag: lesson.flag(note),
+            tone: lesson.flag_tone(note),
+        });
+        let changed = world
+            .nodes()
+            .filter(|(id, _)| step.index == 0 || node == Some(*id) || step.crashed == Some(*id));
+        let states = changed.map(|(_, state)| L::fingerprint(state));
+        let states = states.fold(0, |all, state| hash(&(all, state)));
+        Said { text, notes: notes.collect(), chip, clock, states }
+    }
+}
+
+/// Returns the titles that the pattern gives to messages, sorted by name.
+pub(super) fn titles<L: Lesson>(
+    lesson: &L,
+    world: &World<L>,
+    flights: &[Envelope<L>],
+) -> Vec<(MessageName, String)> {
+    let title = |it: &Envelope<L>| Some((it.name, lesson.message_title(world, &it.message)?));
+    let mut titles: Vec<(MessageName, String)> = flights.iter().filter_map(title).collect();
+    sort_by_key(&mut titles, |(name, _)| *name);
+    titles
+}
+
+pub(super) fn letter<L: Lesson>(flight: Envelope<L>) -> Message {
+    Message {
+        name: flight.name,
+        label: flight.message.to_string(),
+        look: L::look(&flight.message),
+        is_routine: L::is_routine(&flight.message),
+        sent_by: flight.sent_by,
+        sent: flight.sent,
+        held: flight.held,
+        copy_of: flight.copy_of,
+        ending: match flight.journey {
+            Journey::Arrived(event) => Ending::Arrived(event),
+            Journey::Lost(event, loss) => Ending::Lost(event, loss),
+            Journey::Due(due) => Ending::Open(Some(due)),
+            Journey::Held | Journey::Waiting => Ending::Open(None),
+        },
+    }
+}

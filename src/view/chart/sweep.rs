@@ -1,0 +1,300 @@
+//! What was measured over the values of a parameter: lines with 95 % bands, and theory beside them.
+//!
+//! ```text
+//! title, unit                      roof ── top
+//! 40 ┤            ░░○──○           a line, a mark at each mean, its band
+//! 20 ┤     ░○──·░·─                ─·─ theory, which has no marks
+//!  0 ┼──┬────┬─────┬────┬──       floor ── 0, or the least where the vertical is logarithmic
+//!     500ms  1s    2s   4s        values, as far as there is room
+//!               parameter
+//! ```
+
+use super::line_class;
+use super::y_axis::step;
+use crate::lesson::{Spacing, figure, reading};
+use crate::run::Summary;
+use crate::view::labels::{Face, SMALL, fit, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
+use crate::view::svg::path::Stroke;
+
+const ROOF: f64 = 22.0;
+/// Room below: the values, and the name of the parameter.
+const FOOT: f64 = 34.0;
+/// Room between the ends of the horizontal and the outermost values.
+const PAD: f64 = 12.0;
+/// Values on the vertical are at least so far apart.
+const VALUE_GAP: f64 = 24.0;
+const SIZE: f64 = SMALL;
+/// Half the size of a mark.
+const MARK: f64 = 3.4;
+
+/// What is to be drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Graph {
+    /// What was measured, with its unit.
+    pub title: String,
+    /// The name of what was varied.
+    pub over: String,
+    /// The values from left to right: as text, and as an amount where they are one.
+    pub values: Vec<(String, Option<f64>)>,
+    /// How they are spaced, if all are amounts.
+    pub across: Spacing,
+    /// How the vertical is spaced.
+    pub upward: Spacing,
+    /// The lines, each with a place for every value.
+    pub lines: Vec<GraphLine>,
+}
+
+/// A line of a graph.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct GraphLine {
+    /// What it is called.
+    pub name: String,
+    /// What was measured and what theory expects, for every value.
+    pub dots: Vec<(Option<Summary>, Option<f64>)>,
+}
+
+/// A graph, drawn, and where its marks are.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plotted {
+    /// The drawing.
+    pub scene: Scene,
+    /// The line and the value of every mark, by number, and where it is.
+    pub marks: Vec<(usize, usize, Point)>,
+}
+
+/// The two axes of a graph.
+struct Frame<'g> {
+    graph: &'g Graph,
+    xs: Vec<f64>,
+    left: f64,
+    right: f64,
+    floor: f64,
+    least: f64,
+    most: f64,
+}
+
+/// The drawing of `graph`, so wide and so high.
+pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
+    let (width, height) = (width.max(120.0), height.max(90.0));
+    let (least, most) = reach(graph);
+    let floor = height - FOOT;
+    let mut frame =
+        Frame { graph, xs: Vec::new(), left: 0.0, right: width - 2.0, floor, least, most };
+    let ticks = frame.ticks();
+    let wide = ticks.iter().map(|(_, text)| text_width(text, SIZE, Face::Sans));
+    frame.left = wide.fold(0.0, f64::max) + 8.0;
+    frame.xs = places(graph, frame.left + PAD, frame.right - PAD);
+    let mut shapes = frame.axes(&ticks, height);
+    for (at, line) in graph.lines.iter().enumerate() {
+        shapes.push(frame.line(at, line));
+    }
+    let mut marks = Vec::new();
+    for (number, line) in graph.lines.iter().enumerate() {
+        for (value, (seen, _)) in line.dots.iter().enumerate() {
+            marks.extend(seen.map(|seen| (number, value, frame.place(value, seen.mean))));
+        }
+    }
+    Plotted { scene: Scene { width, height, label: label(graph), shapes }, marks }
+}
+
+/// What the lines of a graph are called, and that theory is drawn, so wide.
+pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
+    let (mut at, mut shapes) = (Point::new(0.0, 0.0), Vec::new());
+    let mut entry = |class: String, name: &str, marked: Option<usize>| {
+        let needs = 26.0 + text_width(name, SIZE, Face::Sans) + 14.0;
+        if at.x > 0.0 && at.x + needs > width {
+            at = Point::new(0.0, at.y + 16.0);
+        }
+        let (y, from) = (at.y + 8.0, at.x);
+        let line = [Point::new(from, y), Point::new(from + 22.0, y)];
+        let kind = if marked.is_some() { "curve-line" } else { "curve-theory" };
+        let mut inner = vec![Shape::path(Stroke::through(&line), kind)];
+        inner.extend(marked.map(|number| mark(number, Point::new(from + 11.0, y))));
+        inner.push(Shape::text(
+            Point::new(from + 27.0, y + 3.5),
+            Anchor::Start,
+            name,
+            "legend-text",
+        ));
+        shapes.push(Shape::Group(Group { class: class.into(), shapes: inner, ..Group::default() }));
+        at.x += needs;
+    };
+    for (number, name) in names.iter().enumerate() {
+        entry(line_class(number), name, Some(number));
+    }
+    if let Some(theory) = theory {
+        entry("curve".to_string(), theory, None);
+    }
+    let label = format!("Lines: {}", names.join(", "));
+    Scene { width, height: at.y + 18.0, label, shapes }
+}
+
+/// The least and the greatest value of the vertical.
+fn reach(graph: &Graph) -> (f64, f64) {
+    let dots = || graph.lines.iter().flat_map(|line| &line.dots);
+    let seen = || dots().filter_map(|(seen, _)| *seen);
+    let theory = || dots().filter_map(|(_, theory)| *theory);
+    let tops = seen().map(|seen| seen.band.1).chain(theory());
+    let most = tops.fold(1e-9, f64::max);
+    let lows = seen().map(|seen| seen.mean).chain(theory()).filter(|value| *value > 0.0);
+    match graph.upward {
+        Spacing::Linear => (0.0, most * 1.04),
+        Spacing::Log => {
+            let least = lows.fold(most, f64::min);
+            (power(libm::log10(least).floor()), power(libm::log10(most).ceil()).max(least * 10.0))
+        }
+    }
+}
+
+fn power(exponent: f64) -> f64 {
+    libm::pow(10.0, exponent)
+}
+
+/// Where the values are.
+fn places(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
+    let amounts: Option<Vec<f64>> = graph.values.iter().map(|(_, amount)| *amount).collect();
+    let logarithms = |all: Vec<f64>| -> Option<Vec<f64>> {
+        all.into_iter().map(|it| (it > 0.0).then(|| libm::log10(it))).collect()
+    };
+    let spaced = match graph.across {
+        Spacing::Linear => amounts,
+        Spacing::Log => amounts.and_then(logarithms),
+    };
+    let even = || (0..graph.values.len()).map(|at| at as f64).collect();
+    let spaced: Vec<f64> = spaced.unwrap_or_else(even);
+    let least = spaced.iter().copied().fold(f64::INFINITY, f64::min);
+    let most = spaced.iter().copied().fold(f64::NEG_INFINITY, f64::max);
+    if most - least < 1e-9 {
+        return spaced.iter().map(|_| (left + right) / 2.0).collect();
+    }
+    spaced.iter().map(|it| left + (right - left) * (it - least) / (most - least)).collect()
+}
+
+impl Frame<'_> {
+    fn y(&self, value: f64) -> f64 {
+        let share = match self.graph.upward {
+            Spacing::Linear => value / self.most,
+            Spacing::Log if value <= 0.0 => 0.0,
+            Spacing::Log => libm::log10(value / self.least) / libm::log10(self.most / self.least),
+        };
+        self.floor - (self.floor - ROOF) * share.clamp(0.0, 1.0)
+    }
+
+    fn place(&self, at: usize, value: f64) -> Point {
+        Point::new(self.xs[at], self.y(value))
+    }
+
+    /// Round values of the vertical.
+    fn ticks(&self) -> Vec<(f64, String)> {
+        let text = |value: f64| (value, figure(Some(value)));
+        match self.graph.upward {
+            Spacing::Linear => {
+                let step = step(self.most * VALUE_GAP / (self.floor - ROOF));
+                let values = (0..32).map(|k| f64::from(k) * step);
+                values.take_while(|value| *value <= self.most).map(text).collect()
+            }
+            Spacing::Log => {
+                let decades = libm::log10(self.most / self.least).round().max(1.0);
+                // So many decades from tick to tick that they have room.
+                let gap = (decades * VALUE_GAP / (self.floor - ROOF)).ceil().max(1.0);
+                let values = (0..32).map(|k| self.least * power(f64::from(k) * gap));
+                values.take_while(|value| *value <= self.most * 1.001).map(text).collect()
+            }
+        }
+    }
+
+    fn axes(&self, ticks: &[(f64, String)], height: f64) -> Vec<Shape> {
+        let title = fit(&self.graph.title, self.right, SIZE, Face::Sans);
+        let mut shapes =
+            vec![Shape::text(Point::new(0.0, 11.0), Anchor::Start, title, "axis-name")];
+        for (value, text) in ticks {
+            let y = self.y(*value);
+            let class = if y >= self.floor - 0.01 { "rail" } else { "grid" };
+            shapes.push(Shape::line(Point::new(self.left, y), Point::new(self.right, y), class));
+            let at = Point::new(self.left - 6.0, y + 3.5);
+            shapes.push(Shape::text(at, Anchor::End, text.clone(), "tick"));
+        }
+        let mut free = 0.0;
+        for (x, (text, _)) in self.xs.iter().zip(&self.graph.values) {
+            let (foot, low) = (Point::new(*x, self.floor), Point::new(*x, self.floor + 3.0));
+            shapes.push(Shape::line(foot, low, "rail"));
+            let half = text_width(text, SIZE, Face::Sans) / 2.0;
+            let middle = x.clamp(half, self.right - half);
+            if middle - half >= free {
+                let at = Point::new(middle, self.floor + 13.0);
+                shapes.push(Shape::text(at, Anchor::Middle, text.clone(), "tick"));
+                free = middle + half + 5.0;
+            }
+        }
+        let at = Point::new((self.left + self.right) / 2.0, height - 4.0);
+        let over = fit(&self.graph.over, self.right - self.left, SIZE, Face::Sans);
+        shapes.push(Shape::text(at, Anchor::Middle, over, "axis-name"));
+        shapes
+    }
+
+    fn line(&self, number: usize, line: &GraphLine) -> Shape {
+        let seen = || {
+            let seen = |(at, (seen, _)): (usize, &(Option<Summary>, _))| Some((at, (*seen)?));
+            line.dots.iter().enumerate().filter_map(seen)
+        };
+        let theory = line.dots.iter().enumerate();
+        let theory: Vec<Point> =
+            theory.filter_map(|(at, (_, mean))| Some(self.place(at, (*mean)?))).collect();
+        let high: Vec<Point> = seen().map(|(at, one)| self.place(at, one.band.1)).collect();
+        let low: Vec<Point> = seen().map(|(at, one)| self.place(at, one.band.0)).collect();
+        let means: Vec<Point> = seen().map(|(at, one)| self.place(at, one.mean)).collect();
+        let around: Vec<Point> = high.iter().chain(low.iter().rev()).copied().collect();
+        let band =
+            if around.is_empty() { Stroke::default() } else { Stroke::through(&around).closed() };
+        let whiskers = high.iter().zip(&low);
+        let whiskers = whiskers.fold(Stroke::default(), |stroke, (high, low)| {
+            stroke.moved(high.x, high.y).down(low.y - high.y)
+        });
+        let mut shapes = vec![
+            Shape::path(band, "band"),
+            Shape::path(Stroke::through(&theory), "curve-theory"),
+            Shape::path(Stroke::through(&means), "curve-line"),
+            Shape::path(whiskers, "whiskers"),
+        ];
+        shapes.extend(means.iter().map(|at| mark(number, *at)));
+        Shape::Group(Group {
+            class: line_class(number).into(),
+            label: Some(line.name.clone()).filter(|name| !name.is_empty()),
+            shapes,
+            ..Group::default()
+        })
+    }
+}
+
+/// The mark of a line: disc, square, triangle or diamond.
+fn mark(number: usize, at: Point) -> Shape {
+    let corners = |all: &[(f64, f64)]| {
+        let place = |(x, y): &(f64, f64)| Point::new(at.x + x * MARK, at.y + y * MARK);
+        let all: Vec<Point> = all.iter().map(place).collect();
+        Shape::path(Stroke::through(&all).closed(), "dot")
+    };
+    match number % 4 {
+        0 => Shape::Circle { at, r: MARK, class: "dot".into() },
+        1 => corners(&[(-0.9, -0.9), (0.9, -0.9), (0.9, 0.9), (-0.9, 0.9)]),
+        2 => corners(&[(0.0, -1.2), (1.15, 0.85), (-1.15, 0.85)]),
+        _ => corners(&[(0.0, -1.3), (1.3, 0.0), (0.0, 1.3), (-1.3, 0.0)]),
+    }
+}
+
+/// The whole graph in a sentence for each line.
+fn label(graph: &Graph) -> String {
+    let mut text = format!("{} over {}.", graph.title, graph.over);
+    for line in &graph.lines {
+        let told = graph.values.iter().zip(&line.dots).filter_map(|((value, _), (seen, _))| {
+            Some(format!("{value}: {}", reading((*seen)?.mean)))
+        });
+        let told: Vec<String> = told.collect();
+        let name = if line.name.is_empty() { "Measured" } else { &line.name };
+        text.push_str(&format!(" {name}: {}.", told.join("; ")));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,333 @@
+//! What lasts at a node, as bars under its lane: in doubt, holding a lock, holding a lease; and as
+//! a fork of the lane where several things stand side by side.
+//!
+//! ```text
+//! N1  ──●───────●─────────────────●────        N2  ──●─╮─────────────────╭─●────
+//!          ▐ in doubt: t1 ▌                            ├── 130: A.2 ─────┤
+//!                                                      ╰── 60: B.1 ──────╯
+//! ```
+
+use super::layout::Plot;
+use super::tags::{Placer, Space};
+use crate::run::trace::Bar;
+use crate::sim::time::Time;
+use crate::view::labels::{self, Face, SMALL, fit, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
+use crate::view::svg::path::Stroke;
+
+/// At most so many bars are drawn, the first of those within the window.
+pub const BARS_MAX: usize = 200;
+/// Bars at one time at one node, one below the other; more share the last row.
+const ROWS: usize = 2;
+/// The upper end of the first, below its lane.
+pub const BAR_TOP: f64 = 6.0;
+const TEXT_SIZE: f64 = SMALL;
+const FACE: Face = Face::Sans;
+/// Words give way to what was placed before by steps of so much, so many of them at most.
+const STEP: f64 = 12.0;
+const STEPS: u32 = 16;
+/// From this distance between lanes on, the strands of a fork have texts.
+const FORK_ROOMY: f64 = 60.0;
+/// Strands of a fork that are drawn; of more the last one says how many.
+const STRANDS: usize = 3;
+/// How far along the lane a strand takes to part from it.
+const PARTING: f64 = 7.0;
+/// From this distance between lanes on, bars have texts.
+const ROOMY: f64 = 40.0;
+/// From this distance on, two rows of them can be as high as their texts would like.
+const ROOMIER: f64 = 46.0;
+
+/// A bar of which something is within the window.
+pub struct Drawn<'t> {
+    bar: &'t Bar,
+    row: usize,
+    /// When it is over, as far as that may be told.
+    end: Option<Time>,
+    left: f64,
+    /// Where what is past of it ends.
+    now: f64,
+    right: f64,
+}
+
+/// Every bar of which something is within the window.
+pub fn drawn<'t>(plot: &Plot<'t>) -> Vec<Drawn<'t>> {
+    let rows = rows(&plot.trace.bars, plot.trace.cast.len());
+    let all = plot.trace.bars.iter().zip(rows);
+    all.filter_map(|(bar, row)| place(plot, bar, row)).take(BARS_MAX).collect()
+}
+
+fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
+    let (scale, discreet) = (&plot.scale, plot.options.discreet);
+    plot.lanes.row(bar.node)?;
+    // While a question is open nobody is told when it will end.
+    let known = if discreet { plot.cursor } else { plot.known };
+    let whole = !discreet && plot.knows_all();
+    if !whole && bar.from > known {
+        return None;
+    }
+    let now = plot.trace.record(known).time;
+    let end = bar.end(plot.trace).filter(|end| whole || *end <= now);
+    let left = scale.x_event(plot.trace, bar.from).max(scale.left);
+    let right = match end {
+        // Of several events at one time it ends at its own.
+        Some(end) => match bar.to.filter(|to| plot.trace.record(*to).time == end) {
+            Some(to) => scale.x_event(plot.trace, to),
+            None => scale.x_time(plot.trace, end),
+        },
+        None if whole => scale.right,
+        None => scale.x_event(plot.trace, known),
+    };
+    let right = right.min(scale.right);
+    let now = plot.now.clamp(left, right.max(left));
+    (right > left).then_some(Drawn { bar, row, end, left, now, right })
+}
+
+impl Drawn<'_> {
+    /// What it covers.
+    pub fn space(&self, plot: &Plot<'_>) -> Space {
+        let (left, right) = (self.left, self.right);
+        if self.bar.what.strands.is_empty() {
+            let (top, high) = row_of(plot, self.bar, self.row);
+            return Space { left, top, right, bottom: top + high };
+        }
+        let (first, step, count) = strands(plot.gap, self.bar);
+        let top = plot.lane(self.bar.node);
+        Space { left, top, right, bottom: top + first + step * (count - 1) as f64 }
+    }
+}
+
+/// The bars, their words where `placer` has room for them.
+pub fn bars(plot: &Plot<'_>, bars: &[Drawn<'_>], placer: &mut Placer) -> Vec<Shape> {
+    bars.iter().map(|bar| Shape::Group(one(plot, bar, placer))).collect()
+}
+
+/// How many shapes `bar` becomes, when it is not at the playhead.
+pub fn cost(bar: &Bar) -> usize {
+    match bar.what.strands.len().min(STRANDS) {
+        0 => 4,
+        strands => 2 + 3 * strands,
+    }
+}
+
+/// The row of each bar: the first that is free when it begins.
+fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
+    // When each row of each node is free again; open bars are never over.
+    let mut free = vec![[0_u32; ROWS]; nodes];
+    let row = |bar: &Bar| {
+        let free = &mut free[bar.node.index()];
+        let until = bar.to.unwrap_or(u32::MAX);
+        if !bar.what.strands.is_empty() {
+            // A fork takes all the room there is.
+            free.iter_mut().for_each(|free| *free = until.max(*free));
+            return 0;
+        }
+        let row = free.iter().position(|free| *free <= bar.from).unwrap_or(ROWS - 1);
+        free[row] = until.max(free[row]);
+        row
+    };
+    bars.iter().map(row).collect()
+}
+
+fn one(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
+    let Drawn { bar, end, left, now, right, .. } = drawn;
+    let mut shapes = match bar.what.strands.as_slice() {
+        [] => boxed(row_of(plot, bar, drawn.row), (*left, *now, *right)),
+        _ => fork(plot, drawn),
+    };
+    shapes.extend(words_of(plot, drawn, placer));
+    let name = plot.trace.name(bar.node);
+    let (begins, what) = (plot.trace.record(bar.from).time, &bar.what.words);
+    let beside = match bar.what.strands.as_slice() {
+        [] => String::new(),
+        strands => format!(" ({})", strands.join("; ")),
+    };
+    let until = match end {
+        Some(end) => format!("until {end}"),
+        None => "and on".to_string(),
+    };
+    let mut label = format!("{name}: {what}{beside}, from {begins} {until}");
+    if let Some(until) = believed(plot, bar) {
+        label.push_str(&format!("; now it is to last until {until}"));
+        shapes.extend(bracket(plot, drawn, until));
+    }
+    let kind = if bar.what.strands.is_empty() { "bar" } else { "bar fork" };
+    let mut class = format!("{kind} {}", labels::tone_class(bar.what.tone));
+    let target = Target::Event(bar.from);
+    plot.focus.mark(&mut class, target);
+    Group {
+        class: class.into(),
+        target: Some(target),
+        label: Some(label),
+        shapes,
+        ..Group::default()
+    }
+}
+
+/// What a bar or each strand of a fork is, where lanes are far enough apart for that.
+fn words_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shape> {
+    let Drawn { bar, row, left, right, .. } = drawn;
+    let mut shapes = Vec::new();
+    match bar.what.strands.as_slice() {
+        [] if plot.gap >= ROOMY => {
+            let (top, high) = row_of(plot, bar, *row);
+            let at = Point::new(left + 4.0, top + high - 3.0);
+            let words = Words { whole: &bar.what.words, more: "", at, end: right - 4.0 };
+            shapes.extend(words.free(placer).or(words.at(0)));
+        }
+        all if plot.gap >= FORK_ROOMY => {
+            let (first, step, count) = strands(plot.gap, bar);
+            for (k, strand) in all.iter().take(count).enumerate() {
+                let more = match all.len() - count {
+                    more if more > 0 && k + 1 == count => format!(", and {more} more"),
+                    _ => String::new(),
+                };
+                let y = plot.lane(bar.node) + first + step * k as f64 - 1.6;
+                let (at, end) = (Point::new(left + PARTING + 3.0, y), right - PARTING - 1.0);
+                shapes.extend(Words { whole: strand, more: &more, at, end }.free(placer));
+            }
+        }
+        _ => {}
+    }
+    shapes
+}
+
+/// Words of a bar or of a strand.
+struct Words<'w> {
+    whole: &'w str,
+    /// What is added to them.
+    more: &'w str,
+    /// Where they begin.
+    at: Point,
+    /// Where they must have ended.
+    end: f64,
+}
+
+impl Words<'_> {
+    /// As many of them as there is room for, so many steps to the right; `None` when that would be
+    /// no more than a letter or two, which say nothing.
+    fn at(&self, step: u32) -> Option<Shape> {
+        let at = Point::new(self.at.x + STEP * f64::from(step), self.at.y);
+        let text = fit(&format!("{}{}", self.whole, self.more), self.end - at.x, TEXT_SIZE, FACE);
+        let enough = text.chars().count() >= self.whole.chars().count().min(8);
+        enough.then(|| Shape::text(at, Anchor::Start, text, "bar-text"))
+    }
+
+    /// The first place at which nothing else is written.
+    fn free(&self, placer: &mut Placer) -> Option<Shape> {
+        let space = |shape: &Shape| match shape {
+            Shape::Text { at, text, .. } => {
+                let right = at.x + text_width(text, TEXT_SIZE, FACE);
+                Space { left: at.x, top: at.y - 9.0, right, bottom: at.y + 2.0 }
+            }
+            _ => unreachable!("words are a text"),
+        };
+        let mut places = (0..=STEPS).map_while(|step| self.at(step));
+        places.find(|shape| placer.place([space(shape)]).is_some())
+    }
+}
+
+/// Until when a bar is to last, as its node counts at the playhead.
+fn believed(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
+    let at = plot.cursor;
+    let open = bar.from <= at && bar.to.is_none_or(|to| to > at);
+    if !open || bar.what.until.is_none() {
+        return None;
+    }
+    let now = plot.trace.stage().lasting(at, bar.node);
+    let until = now.iter().find(|what| bar.what.goes_on_as(what))?.until?;
+    (until > plot.trace.record(at).time).then_some(until)
+}
+
+/// From the playhead to where a bar is to end.
+fn bracket(plot: &Plot<'_>, drawn: &Drawn<'_>, until: Time) -> Option<Shape> {
+    let (top, high) = row_of(plot, drawn.bar, drawn.row);
+    let x = plot.scale.x_time(plot.trace, until);
+    let (from, to) = (plot.now.max(plot.scale.left), x.min(plot.scale.right));
+    // Along the foot of the bar, where no words are.
+    let stroke = Stroke::default().moved(from, top + high).to(to, top + high);
+    let ends = plot.scale.shows(x);
+    let stroke = if ends { stroke.moved(to, top - 1.0).down(high + 2.0) } else { stroke };
+    (to > from).then(|| Shape::path(stroke, "bar-until"))
+}
+
+/// The upper end and the height of a bar.
+fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
+    let high = match plot.gap {
+        ROOMIER.. => 14.0,
+        ROOMY.. => 11.0,
+        gap => (gap * 0.16).clamp(2.0, 5.0),
+    };
+    (plot.lane(bar.node) + BAR_TOP + row as f64 * (high + 1.5), high)
+}
+
+/// A bar, seen from `left` to `right`; what is after `now` is faint.
+fn boxed((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> Vec<Shape> {
+    let halves = [(left, now, "bar-box"), (now, right, "bar-box future")];
+    let halves = halves.into_iter().filter(|(from, to, _)| to > from);
+    let rect = |(from, to, class): (f64, f64, &'static str)| {
+        let (at, width, class) = (Point::new(from, top), to - from, class.into());
+        Shape::Rect { at, width, height, r: 2.0, class }
+    };
+    halves.map(rect).collect()
+}
+
+/// How far below its lane the first strand of a fork is, how far apart they are, and how many are
+/// drawn.
+fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
+    let roomy = gap >= FORK_ROOMY;
+    let step = if roomy { 13.0 } else { (gap * 0.12).clamp(2.0, 5.0) };
+    let first = if roomy { 15.0 } else { 1.6 * step };
+    (first, step, bar.what.strands.len().min(STRANDS))
+}
+
+/// The lane forks into strands where they begin, and they join it again where they end: if they do
+/// so within the drawing.
+fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
+    let Drawn { bar, end, left, now, right, .. } = drawn;
+    let (left, now, right) = (*left, *now, *right);
+    let lane = plot.lane(bar.node);
+    // What begins or ends beyond the drawing does not meet the lane at its edge.
+    let begins = plot.scale.x_event(plot.trace, bar.from) >= left;
+    let ends = end.is_some() && right < plot.scale.right;
+    let (first, step, count) = strands(plot.gap, bar);
+    let parting = PARTING.min((right - left) / 2.0);
+    let height = first + step * (count - 1) as f64;
+    let (at, width) = (Point::new(left, lane), right - left);
+    let mut shapes = vec![Shape::Rect { at, width, height, r: 2.0, class: "fork-box".into() }];
+    for k in 0..count {
+        let y = lane + first + step * k as f64;
+        let whole = [
+            Point::new(left, if begins { lane } else { y }),
+            Point::new(left + parting, y),
+            Point::new(right - parting, y),
+            Point::new(right, if ends { lane } else { y }),
+        ];
+        let (past, future) = cut(&whole, now);
+        for (points, class) in [(past, "strand"), (future, "strand future")] {
+            if points.len() > 1 {
+                shapes.push(Shape::path(Stroke::through(&points), class));
+            }
+        }
+    }
+    shapes
+}
+
+/// A line that runs to the right, in two: up to `x`, and from there on.
+fn cut(points: &[Point], x: f64) -> (Vec<Point>, Vec<Point>) {
+    let (mut past, mut future) = (Vec::new(), Vec::new());
+    for (k, point) in points.iter().enumerate() {
+        if point.x <= x {
+            past.push(*point);
+            continue;
+        }
+        if let Some(last) = k.checked_sub(1).map(|k| points[k]).filter(|last| last.x <= x) {
+            let at = last.toward(*point, (x - last.x) / (point.x - last.x));
+            if last.x < x {
+                past.push(at);
+            }
+            future.push(at);
+        }
+        future.push(*point);
+    }
+    (past, future)
+}

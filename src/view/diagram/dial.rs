@@ -1,0 +1,137 @@
+//! The dial of a node's clock: what turning it means.
+//!
+//! ```text
+//!      100 %                 the ring: how fast the clock runs, 10 % to 1000 %
+//!    ╭───●───╮               the hand: what it shows, beside a thin one for true time;
+//!   ╱  ╲ │    ╲              once round is a little more than the run
+//!  │    ╲┆     │
+//! 10 %       1000 %
+//! ```
+
+use super::Axis;
+use super::x_axis::{nice, whole};
+use crate::run::trace::Trace;
+use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
+use crate::view::shapes::Point;
+use std::f64::consts::{PI, TAU};
+
+/// How far the ring goes to either side.
+const RING: f64 = 0.75 * PI;
+/// The rates that a clock may have.
+const RATES: (u32, u32) = (TRUE_RATE_PPM / 10, TRUE_RATE_PPM * 10);
+/// The true rate is caught within so much of the ring.
+const CATCH: f64 = 0.06;
+/// A rate is set in whole percent.
+const PERCENT: u32 = TRUE_RATE_PPM / 100;
+
+/// A dial for the clocks of a run.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub struct Dial {
+    turn_us: i64,
+}
+
+impl Dial {
+    /// A dial on which this run is not quite once round.
+    pub fn of(trace: &Trace) -> Dial {
+        Dial { turn_us: nice(whole(trace, Axis::Time)).max(100.0) as i64 }
+    }
+
+    /// How much time once round is.
+    pub fn turn(&self) -> Span {
+        Span(self.turn_us.unsigned_abs())
+    }
+
+    /// The least by which a hand is turned, in microseconds.
+    pub fn step_us(&self) -> i64 {
+        self.turn_us / 100
+    }
+
+    /// Where the hand is when a clock shows this: an angle from the top, clockwise.
+    pub fn angle(&self, shown: LocalTime) -> f64 {
+        TAU * shown.0.rem_euclid(self.turn_us) as f64 / self.turn_us as f64
+    }
+
+    /// An offset (µs) after the hand was turned by an angle.
+    pub fn turned(&self, offset_us: i64, by: f64) -> i64 {
+        let steps = (offset_us as f64 + by / TAU * self.turn_us as f64) / self.step_us() as f64;
+        steps.round() as i64 * self.step_us()
+    }
+}
+
+/// Where on the ring a rate (parts per million) is: an angle from the top, clockwise. Twice as fast
+/// is as far to the right as half as fast to the left.
+pub fn rate_angle(rate_ppm: u32) -> f64 {
+    let times = f64::from(rate_ppm) / f64::from(TRUE_RATE_PPM);
+    let share = if times < 1.0 { times - 1.0 } else { 1.0 - 1.0 / times };
+    (share / 0.9).clamp(-1.0, 1.0) * RING
+}
+
+/// The rate at an angle of the ring, in whole percent.
+pub fn rate_at(angle: f64) -> u32 {
+    if angle.abs() < CATCH {
+        return TRUE_RATE_PPM;
+    }
+    let share = (angle / RING).clamp(-1.0, 1.0) * 0.9;
+    let times = if share < 0.0 { 1.0 + share } else { 1.0 / (1.0 - share) };
+    rate_of((times * 100.0).round() as i64)
+}
+
+/// A rate of so many percent, as far as a clock may have it.
+pub fn rate_of(percent: i64) -> u32 {
+    let ppm = percent.clamp(0, 10_000) as u32 * PERCENT;
+    ppm.clamp(RATES.0, RATES.1)
+}
+
+/// A place seen from the middle of a dial: an angle from the top, clockwise, −π to π.
+pub fn angle_of(at: Point) -> f64 {
+    libm::atan2(at.x, -at.y)
+}
+
+/// How far it is from one angle to another, the short way, clockwise when positive.
+pub fn way(from: f64, to: f64) -> f64 {
+    let way = (to - from).rem_euclid(TAU);
+    if way > PI { way - TAU } else { way }
+}
+
+/// The place at an angle from the top, clockwise, `r` from the middle.
+pub fn place(angle: f64, r: f64) -> Point {
+    Point::new(r * libm::sin(angle), -r * libm::cos(angle))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rate_is_found_again_at_its_place() {
+        for percent in [10, 25, 50, 60, 99, 100, 104, 120, 150, 170, 200, 400, 1_000] {
+            let ppm = rate_of(percent);
+            let expected = if (98..=102).contains(&percent) { TRUE_RATE_PPM } else { ppm };
+            assert_eq!(rate_at(rate_angle(ppm)), expected, "{percent}");
+        }
+        assert!((rate_angle(2_000_000) + rate_angle(500_000)).abs() < 1e-9);
+        assert_eq!((rate_at(-9.0), rate_at(9.0)), RATES);
+        assert_eq!((rate_of(-3), rate_of(12_000)), RATES);
+    }
+
+    #[test]
+    fn a_hand_is_turned_by_steps_and_more_than_once_round() {
+        let dial = Dial { turn_us: 20_000_000 };
+        assert_eq!(dial.step_us(), 200_000);
+        assert_eq!(dial.turned(0, TAU / 4.0), 5_000_000);
+        assert_eq!(dial.turned(5_000_000, -TAU), -15_000_000);
+        assert_eq!(dial.turned(5_000, TAU / 400.0), 0, "to whole steps");
+        assert_eq!(dial.angle(LocalTime(-5_000_000)), dial.angle(LocalTime(15_000_000)));
+        assert!((dial.angle(LocalTime(5_000_000)) - PI / 2.0).abs() < 1e-9);
+    }
+
+    #[test]
+    fn angles_are_from_the_top_and_clockwise() {
+        for (at, angle) in [((0.0, -1.0), 0.0), ((1.0, 0.0), PI / 2.0), ((-1.0, 0.0), -PI / 2.0)] {
+            let at = Point::new(at.0, at.1);
+            assert!((angle_of(at) - angle).abs() < 1e-9);
+            assert!(place(angle, 1.0).distance(at) < 1e-9);
+        }
+        assert!((way(3.0, -3.0) - (TAU - 6.0)).abs() < 1e-9 && (way(0.1, 0.0) + 0.1).abs() < 1e-9);
+    }
+}

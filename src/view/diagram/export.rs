@@ -1,0 +1,37 @@
+//! What is saved of a run as a picture: the diagram, and under it every chart, on the same
+//! horizontal.
+
+use super::{SpacetimeOptions, spacetime};
+use crate::run::trace::Trace;
+use crate::view::chart::{self, ChartOptions};
+use crate::view::shapes::{Group, Point, Scene, Shape};
+
+/// The height of a chart.
+const HEIGHT: f64 = 220.0;
+/// The room above it.
+const GAP: f64 = 16.0;
+
+/// The diagram of `trace` with its charts below, the playhead at event `cursor`.
+pub fn keepsake(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
+    let mut scene = spacetime(trace, cursor, options);
+    for number in 0..trace.charts.len() {
+        let view = ChartOptions {
+            chart: number,
+            height: HEIGHT,
+            chosen: chart::chosen(&trace.charts[number], options.selected),
+            top: None,
+        };
+        let curves = trace.curves(number, &chart::grid(trace, options));
+        let below = chart::chart(trace, cursor, options, &view, &curves);
+        scene.shapes.push(Shape::Group(Group {
+            at: Point::new(0.0, scene.height + GAP),
+            class: "chart".into(),
+            label: Some(below.label.clone()),
+            shapes: below.shapes,
+            ..Group::default()
+        }));
+        scene.height += GAP + below.height;
+        scene.label = format!("{} {}", scene.label, below.label);
+    }
+    scene
+}

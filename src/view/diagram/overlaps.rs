@@ -1,0 +1,118 @@
+//! Where two of what only one may have were there at once: a hatched band from the bar of the one
+//! to the bar of the other.
+//!
+//! ```text
+//! A   ├──── holds, 33 ──╱╱╱╱┤
+//!                       ╱╱╱╱  2 holders: 420ms
+//! B                    ├╱╱╱╱─────── holds, 34 ────┤
+//! ```
+
+use super::bars::BAR_TOP;
+use super::layout::Plot;
+use super::tags::{Placer, Space};
+use crate::run::intervals::Overlap;
+use crate::run::trace::Trace;
+use crate::view::labels::{Face, SMALL, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
+use crate::view::svg::path::Stroke;
+
+/// At most so many are drawn.
+const MOST: usize = 40;
+/// How far apart the strokes of the hatching are.
+const HATCH: f64 = 5.0;
+const SIZE: f64 = SMALL;
+
+/// The most shapes that the overlaps of a run become.
+pub fn cost(trace: &Trace) -> usize {
+    5 * trace.overlaps().len().min(MOST)
+}
+
+/// An overlap, and from where to where it is drawn.
+struct Drawn {
+    overlap: Overlap,
+    left: f64,
+    right: f64,
+    top: f64,
+    low: f64,
+}
+
+/// Every overlap of which something is within the window and may be told.
+fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
+    let known = if plot.options.discreet { plot.cursor } else { plot.known };
+    let now = plot.trace.record(known).time;
+    let until = |it: Overlap| match known == plot.trace.last() {
+        true => it,
+        false => Overlap { to: it.to.min(now), ..it },
+    };
+    let place = |overlap: Overlap| {
+        let bars = [overlap.bars.0, overlap.bars.1];
+        let [a, b] = bars.map(|number| plot.trace.bars[number as usize].node);
+        plot.lanes.row(a).and(plot.lanes.row(b))?;
+        let [left, right] = [overlap.from, overlap.to].map(|it| plot.scale.x_time(plot.trace, it));
+        let (left, right) = (left.max(plot.scale.left), right.min(plot.scale.right));
+        let (a, b) = (plot.lane(a), plot.lane(b));
+        let (top, low) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.gap.min(11.0));
+        (right > left).then_some(Drawn { overlap, left, right, top, low })
+    };
+    plot.trace.overlaps().into_iter().map(until).filter_map(place).take(MOST).collect()
+}
+
+/// The bands.
+pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
+    let (trace, now) = (plot.trace, plot.trace.record(plot.cursor).time);
+    let one = |Drawn { overlap, left, right, top, low }: Drawn| {
+        let Overlap { bars, from, to } = overlap;
+        let [a, b] = [bars.0, bars.1].map(|number| &trace.bars[number as usize]);
+        let (at, width, height, r) = (Point::new(left, top), right - left, low - top, 2.0);
+        let (one, other) = (trace.name(a.node), trace.name(b.node));
+        let (what, span) = (a.what.sole.unwrap_or_default(), to.since(from));
+        let label = format!("{one} and {other} both have {what}, from {from} until {to}: {span}");
+        Shape::Group(Group {
+            class: if from > now { "overlap future" } else { "overlap" }.into(),
+            target: Some(Target::Event(b.from)),
+            label: Some(label),
+            shapes: vec![
+                Shape::Rect { at, width, height, r, class: "overlap-box".into() },
+                Shape::path(hatching(left, right, top, low), "overlap-hatch"),
+            ],
+            ..Group::default()
+        })
+    };
+    drawn(plot).into_iter().map(one).collect()
+}
+
+/// How long each lasted, beside it where there is room.
+pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
+    let now = plot.trace.record(plot.cursor).time;
+    let mut shapes = Vec::new();
+    for Drawn { overlap, left, right, top, low } in drawn(plot) {
+        let text = format!("2 holders: {}", overlap.to.since(overlap.from));
+        let wide = text_width(&text, SIZE, Face::Sans);
+        let inside = |at: &Point| plot.scale.shows(at.x) && plot.scale.shows(at.x + wide);
+        let y = (top + low) / 2.0 + 4.2;
+        let mut places = vec![Point::new(right + 4.0, y), Point::new(left - 4.0 - wide, y)];
+        places.retain(inside);
+        let middle = |at: &Point| Point::new(at.x + wide / 2.0, at.y - 4.2);
+        let spaces = places.iter().map(|at| Space::around(middle(at), wide, SIZE));
+        if let Some(place) = placer.place(spaces) {
+            let class = if overlap.from > now { "overlap-text future" } else { "overlap-text" };
+            shapes.push(Shape::text(places[place], Anchor::Start, text, class));
+        }
+    }
+    shapes
+}
+
+/// Slanting strokes that fill a rectangle.
+fn hatching(left: f64, right: f64, top: f64, low: f64) -> Stroke {
+    let high = low - top;
+    let count = (((right - left + high) / HATCH) as usize).min(400);
+    (1..=count).fold(Stroke::default(), |stroke, number| {
+        // From the left or the lower edge up to the right or the upper one.
+        let along = HATCH * number as f64;
+        let (x, y) = if along <= high { (left, top + along) } else { (left + along - high, low) };
+        let wide = right - left;
+        let (to_x, to_y) =
+            if along <= wide { (left + along, top) } else { (right, top + along - wide) };
+        stroke.moved(x, y).to(to_x, to_y)
+    })
+}

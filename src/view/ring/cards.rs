@@ -1,0 +1,400 @@
+//! What is written on a participant of the stage: name, badge, a short line, and a row of cells.
+//!
+//! ```text
+//! ╭────────────────────────╮
+//! │ Server 1            v2 │     how wide a cell is follows from the start and the end of the
+//! │ two likes              │     run, so that nothing moves while it is played
+//! │ [S1 2] [S2 0]          │
+//! ╰────────────────────────╯
+//! ```
+//!
+//! A row of grouped cells is drawn as a [`strip`], which is lower; a thing that a node keeps by
+//! [`pictures`].
+
+use super::Stage;
+use super::layout::{CARD_HIGH, CELLS_HIGH, STRIP_CARD_HIGH, STRIP_CARD_LOW};
+use super::log_strip;
+use super::pictures;
+use crate::lesson::inspect::{Beside, beside, grouped};
+use crate::lesson::{Card, Cell, Durability, Tone};
+use crate::run::trace::Trace;
+use crate::sim::time::{NodeId, Time};
+use crate::sim::world::Status;
+use crate::view::labels::{self, Face, SMALL, fit, text_width};
+use crate::view::marks;
+use crate::view::shapes::{Anchor, Group, Point, Shape};
+use crate::view::svg::path::Stroke;
+
+pub const NAME_SIZE: f64 = 13.0;
+pub const BADGE_SIZE: f64 = 12.0;
+const LINE_SIZE: f64 = SMALL;
+const LABEL_SIZE: f64 = SMALL;
+const VALUE_SIZE: f64 = SMALL;
+/// From the edge of a card to what is written on it.
+const PAD: f64 = 12.0;
+/// No tag is wider for its strip.
+const TAG_WIDE: f64 = 92.0;
+/// The radius of a dial.
+pub const DIAL: f64 = 5.5;
+/// The radius of a gauge beside a strip.
+const GAUGE: f64 = 13.0;
+const CELL_HIGH: f64 = 20.0;
+const CELL_PAD: f64 = 5.0;
+const CELL_GAP: f64 = 3.0;
+/// No cell is wider.
+const CELL_WIDE: f64 = 112.0;
+
+/// What the cards of a run show below their name: all alike.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub enum Row {
+    /// Each with a label and a value.
+    Cells(Widths),
+    /// Entries of groups, so wide each.
+    Strip(f64),
+    /// The thing that each keeps.
+    Picture,
+}
+
+/// How wide what is written on cells is.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub struct Widths {
+    label: f64,
+    value: f64,
+    /// The most cells of a card.
+    most: usize,
+}
+
+impl Row {
+    /// How large a card is to be for this row, and at most `most` wide.
+    pub fn card(&self, most: f64) -> Point {
+        match self {
+            Row::Cells(widths) => Point::new(widths.card(most), CARD_HIGH + CELLS_HIGH),
+            // What does not fit is folded.
+            Row::Strip(_) => Point::new(0.0, STRIP_CARD_HIGH),
+            Row::Picture => pictures::CARD,
+        }
+    }
+
+    /// The same where there is less room.
+    pub fn low(&self) -> Option<Point> {
+        match self {
+            Row::Cells(_) => None,
+            Row::Strip(_) => Some(Point::new(0.0, STRIP_CARD_LOW)),
+            Row::Picture => Some(pictures::LOW),
+        }
+    }
+
+    /// How large a tag had better be for this row: for a fold and three entries, or a picture.
+    pub fn tag(&self) -> Point {
+        match self {
+            Row::Cells(_) => Point::default(),
+            Row::Strip(entry) => Point::new((log_strip::few(*entry, 3) + 12.0).min(TAG_WIDE), 0.0),
+            Row::Picture => pictures::TAG,
+        }
+    }
+
+    /// Whether there is room for it on tags of this height, too.
+    pub fn fits_tags(&self, height: f64) -> bool {
+        match self {
+            Row::Cells(_) => false,
+            Row::Strip(_) => true,
+            Row::Picture => height >= pictures::TAG.y,
+        }
+    }
+}
+
+impl Widths {
+    fn width(&self) -> f64 {
+        let label = if self.label > 0.0 { self.label + 4.0 } else { 0.0 };
+        2.0 * CELL_PAD + label + self.value
+    }
+
+    /// How many cells fit into so much room.
+    fn fits(&self, room: f64) -> usize {
+        ((room + CELL_GAP) / (self.width() + CELL_GAP)) as usize
+    }
+
+    /// How wide all of the cells of a card are together.
+    fn whole(&self) -> f64 {
+        self.most as f64 * (self.width() + CELL_GAP) - CELL_GAP
+    }
+
+    /// How wide a card is to be, and at most `most`: with all labels, else without any; what even
+    /// then does not fit is cut.
+    fn card(&self, most: f64) -> f64 {
+        let widths = [self.whole(), Widths { label: 0.0, ..*self }.whole()];
+        let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
+        widths.find(|width| *width <= most).unwrap_or(most)
+    }
+
+    /// The same, without labels when only so everything is shown.
+    fn in_room(self, room: f64) -> Widths {
+        let bare = Widths { label: 0.0, ..self };
+        match self.fits(room) < self.most && bare.fits(room) >= self.most {
+            true => bare,
+            false => self,
+        }
+    }
+}
+
+/// How wide everybody's widest badge of the run is.
+pub fn badges(trace: &Trace) -> Vec<f64> {
+    let width = |badge: &String| text_width(badge, BADGE_SIZE, Face::Mono);
+    trace.longest_badges().iter().map(width).collect()
+}
+
+/// How much room everybody's dial takes: of a node that ever waits all the time, so that nothing
+/// moves.
+pub fn dials(trace: &Trace) -> Vec<f64> {
+    (0..).map(NodeId).take(trace.cast.len()).map(|id| dial_room(trace, id)).collect()
+}
+
+pub fn dial_room(trace: &Trace, id: NodeId) -> f64 {
+    if trace.waits(id) { 2.0 * DIAL + 7.0 } else { 0.0 }
+}
+
+/// How the cells of this run are drawn; `None` when no card has any.
+pub fn row(trace: &Trace) -> Option<Row> {
+    let cards = || trace.ends().iter().flatten();
+    let cells = || cards().flat_map(|card| &card.cells);
+    if cards().any(pictures::fills) {
+        return Some(Row::Picture);
+    }
+    // A log may be empty at the start, and all in a snapshot at the end.
+    if cards().any(|card| !card.marks.is_empty() || grouped(&card.cells)) {
+        let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::written);
+        let widest = written.map(|text| log_strip::cell_wide(&text)).fold(0.0, f64::max);
+        return Some(Row::Strip(widest.max(log_strip::cell_wide("9"))));
+    }
+    let widest = |of: fn(&Cell) -> f64| cells().map(of).fold(0.0, f64::max);
+    let label = widest(|cell| text_width(&cell.label, LABEL_SIZE, Face::Sans)).min(CELL_WIDE / 2.0);
+    let value = widest(|cell| text_width(&cell.value, VALUE_SIZE, Face::Mono)).min(CELL_WIDE / 2.0);
+    let most = cards().map(|card| card.cells.len()).max().unwrap_or(0);
+    (most > 0).then_some(Row::Cells(Widths { label, value, most }))
+}
+
+pub fn badge_class(card: &Card) -> String {
+    format!("node-badge {}", labels::tone_class(card.badge_tone))
+}
+
+/// Name and badge above, a short line and the cells below; what stopped says so in words.
+pub fn card(
+    stage: &Stage<'_>,
+    id: NodeId,
+    (card, old): (&Card, &Card),
+    status: Status,
+    since: Time,
+) -> Vec<Shape> {
+    if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
+        return pictures::card(stage, id, (card, picture), status, since);
+    }
+    let half = stage.ring.width / 2.0 - PAD;
+    let room = 2.0 * half;
+    let badge = fit(&card.badge, room * 0.55, BADGE_SIZE, Face::Mono);
+    let dial = dial_room(stage.trace, id);
+    let taken = dial
+        + match status {
+            Status::Down => 14.0,
+            Status::Paused => text_width(&badge, BADGE_SIZE, Face::Mono) + 16.0,
+            Status::Up => text_width(&badge, BADGE_SIZE, Face::Mono),
+        };
+    let (name, wide) = (stage.trace.name(id), text_width(&badge, BADGE_SIZE, Face::Mono));
+    let line = match status {
+        Status::Up => card.line.clone(),
+        Status::Paused => format!("paused at {}", labels::rounded(since)),
+        Status::Down => format!("crashed at {}", labels::rounded(since)),
+    };
+    // Where name, line and cells are.
+    let (top, low) = match stage.row {
+        None | Some(Row::Picture) => (-7.0, 14.0),
+        Some(Row::Cells(_)) => (-7.0 - CELLS_HIGH / 2.0, 14.0 - CELLS_HIGH / 2.0),
+        Some(Row::Strip(_)) if card.cells.is_empty() && card.marks.is_empty() => (-7.0, 14.0),
+        Some(Row::Strip(_)) if stage.ring.height < STRIP_CARD_HIGH => (-16.0, -13.5),
+        Some(Row::Strip(_)) => (-22.5, -8.0),
+    };
+    // Where name and badge do not fit side by side, the badge stands beside the short line.
+    let beside = room - taken - 8.0;
+    let is_low = status == Status::Up
+        && !badge.is_empty()
+        && low - top > SMALL
+        && text_width(name, NAME_SIZE, Face::Sans) > beside;
+    let (beside, below) = match is_low {
+        true => (room - dial - 8.0, room - wide - 8.0),
+        false => (beside, room),
+    };
+    let name = fit(name, beside, NAME_SIZE, Face::Sans);
+    let line = match is_low && text_width(&line, LINE_SIZE, Face::Sans) > below {
+        true => String::new(),
+        false => fit(&line, below, LINE_SIZE, Face::Sans),
+    };
+    let sign = Point::new(half - dial - 5.0, top - 4.5);
+    let mut shapes = vec![Shape::text(Point::new(-half, top), Anchor::Start, name, "node-name")];
+    let no_line = line.is_empty();
+    if low - top > SMALL {
+        shapes.push(Shape::text(Point::new(-half, low), Anchor::Start, line, "node-line"));
+    }
+    match stage.row {
+        None | Some(Row::Picture) => {}
+        Some(Row::Cells(widths)) => {
+            let left = Point::new(-half, low + 8.0);
+            let all = shown(card, &old.cells, status);
+            shapes.extend(cells(widths.in_room(room), room, left, &all));
+        }
+        Some(Row::Strip(entry)) => {
+            let left = Point::new(-half, low + 3.5 + log_strip::ABOVE);
+            let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
+            let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE + 6.0);
+            // On a low card the marks of others would be on the name.
+            let own = (stage.ring.height < STRIP_CARD_HIGH).then(|| with_own_marks(card));
+            let card = own.as_ref().unwrap_or(card);
+            shapes.extend(strip_of(card, old, status, (entry, room - taken), left));
+            let middle = Point::new(half - GAUGE, stage.ring.height / 2.0 - GAUGE + 1.0);
+            shapes.extend(gauge.into_iter().flat_map(|it| pictures::gauge(it, middle, GAUGE)));
+        }
+    }
+    let mut end = half - dial;
+    let turned = Point::new(half - DIAL - 1.5, top - 4.5);
+    shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
+    match status {
+        Status::Down => {
+            shapes.push(marks::cross(sign, 5.0, "cross"));
+            return shapes;
+        }
+        Status::Paused => {
+            shapes.push(marks::bars(sign, 5.0, "pause"));
+            end -= 16.0;
+        }
+        Status::Up => {}
+    }
+    let (at, anchor) = match is_low {
+        true if no_line => (Point::new(-half, low), Anchor::Start),
+        true => (Point::new(half, low), Anchor::End),
+        false => (Point::new(end, top), Anchor::End),
+    };
+    shapes.push(Shape::text(at, anchor, badge, badge_class(card)));
+    shapes
+}
+
+/// The strip of `card` with its own marks alone.
+pub fn with_own_marks(card: &Card) -> Card {
+    let marks = card.marks.iter().filter(|mark| mark.whose.is_empty()).cloned().collect();
+    Card { marks, cells: card.cells.clone(), ..Card::default() }
+}
+
+/// The strip of a node; of what is down only what survives is there.
+pub fn strip_of(
+    card: &Card,
+    old: &Card,
+    status: Status,
+    (entry, room): (f64, f64),
+    left: Point,
+) -> Vec<Shape> {
+    let mut all = log_strip::shown(card, old);
+    if status == Status::Down {
+        all.cells.retain(|one| one.is.is_some_and(|cell| cell.keep == Durability::Durable));
+        (all.marks, all.old) = (&[], &[]);
+    }
+    log_strip::strip(&all, entry, room, left)
+}
+
+/// The cells of a card beside what they were. Of what is down only what survives is there.
+pub fn shown<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<Beside<'c>> {
+    let mut all = beside(old, &card.cells);
+    all.retain(|one| {
+        one.is.is_some_and(|cell| status != Status::Down || cell.keep == Durability::Durable)
+    });
+    all
+}
+
+/// A row of cells from its upper left end; when there are too many, the last of them.
+fn cells(row: Widths, room: f64, left: Point, all: &[Beside<'_>]) -> Vec<Shape> {
+    let wide = row.width();
+    let mut x = left.x;
+    let mut shapes = Vec::new();
+    let hidden = hidden(row, room, all.len());
+    if hidden > 0 {
+        let text = more(hidden);
+        let width = more_wide(hidden);
+        let changed = all[..hidden].iter().any(Beside::changed);
+        let at = Point::new(x, left.y + 13.0);
+        let class = if changed { "cells-more changed" } else { "cells-more" };
+        shapes.push(Shape::text(at, Anchor::Start, text, class));
+        x += width;
+    }
+    for one in &all[hidden..] {
+        let Some(is) = one.is else { continue };
+        shapes.push(Shape::Group(cell(row, Point::new(x, left.y), is, one)));
+        x += wide + CELL_GAP;
+    }
+    shapes
+}
+
+/// How many cells have no room, when some have none and the row says so.
+fn hidden(row: Widths, room: f64, count: usize) -> usize {
+    let fitting = |room: f64| row.fits(room).max(1);
+    if count <= fitting(room) {
+        return 0;
+    }
+    count - fitting(room - more_wide(count)).min(count)
+}
+
+fn more(hidden: usize) -> String {
+    format!("+{hidden}")
+}
+
+fn more_wide(hidden: usize) -> f64 {
+    text_width(&more(hidden), VALUE_SIZE, Face::Mono) + 4.0
+}
+
+fn cell(row: Widths, at: Point, cell: &Cell, beside: &Beside<'_>) -> Group {
+    let wide = row.width();
+    let mut class = match cell.keep {
+        Durability::Durable => format!("cell durable {}", labels::tone_class(cell.tone)),
+        Durability::Volatile => format!("cell volatile {}", labels::tone_class(cell.tone)),
+    };
+    let mut shapes = vec![Shape::Rect {
+        at: Point::default(),
+        width: wide,
+        height: CELL_HIGH,
+        r: 4.0,
+        class: "cell-box".into(),
+    }];
+    if beside.changed() {
+        class.push_str(" changed");
+        let corner = Stroke::default().moved(wide - 7.0, 0.0).to(wide, 0.0).to(wide, 7.0);
+        shapes.push(Shape::path(corner.closed(), "cell-new"));
+    }
+    let base = CELL_HIGH / 2.0 + 4.0;
+    if row.label > 0.0 {
+        let text = fit(&cell.label, row.label + 0.01, LABEL_SIZE, Face::Sans);
+        shapes.push(Shape::text(Point::new(CELL_PAD, base), Anchor::Start, text, "cell-label"));
+    }
+    let value = fit(&cell.value, row.value + 0.01, VALUE_SIZE, Face::Mono);
+    let end = Point::new(wide - CELL_PAD, base);
+    if !value.is_empty() {
+        shapes.push(Shape::text(end, Anchor::End, value, "cell-value"));
+    }
+    if cell.tone != Tone::Plain {
+        // Not by colour alone: the foot is thick, thin, dashed or dotted.
+        let (from, to) =
+            (Point::new(3.0, CELL_HIGH - 2.5), Point::new(wide - 3.0, CELL_HIGH - 2.5));
+        shapes.push(Shape::line(from, to, "cell-foot"));
+    }
+    let label = Some(cell_words(beside));
+    Group { at, class: class.into(), label, shapes, ..Group::default() }
+}
+
+/// A cell in words, with what this step did to it.
+pub fn cell_words(beside: &Beside<'_>) -> String {
+    let Some(cell) = beside.is.or(beside.was) else { return String::new() };
+    let group = cell.group.map_or(String::new(), |group| format!(" ({group})"));
+    let step = match (beside.was, beside.is) {
+        _ if !beside.changed() => String::new(),
+        (_, None) => ", cut off in this step".to_string(),
+        (Some(was), _) if was.value != cell.value => format!(", in this step from {}", was.value),
+        (Some(_), _) => ", changed in this step".to_string(),
+        (None, _) => ", new in this step".to_string(),
+    };
+    let about = if cell.about.is_empty() { String::new() } else { format!(". {}", cell.about) };
+    format!("{}{group}: {}{step}{about}", cell.label, cell.value)
+}

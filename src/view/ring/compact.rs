@@ -1,0 +1,163 @@
+//! What is written on a participant where there is little room: on a tag and on a disc.
+//!
+//! ```text
+//! ╭──────╮   ╭──────────╮   with a strip code and badge are above it; of other cells only what is
+//! │  S1  │   │ N1    T3 │   durable is told
+//! │  v2  │   │ …9[3][3] │
+//! ╰──────╯   ╰──────────╯
+//! ```
+
+use super::Stage;
+use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, shown, strip_of, with_own_marks};
+use super::log_strip::HIGH;
+use super::pictures;
+use crate::lesson::{Card, Cell, Durability};
+use crate::sim::time::NodeId;
+use crate::sim::world::Status;
+use crate::view::labels::{self, Face, fit, text_width};
+use crate::view::marks;
+use crate::view::shapes::{Anchor, Group, Point, Shape};
+
+/// The radius of a dial.
+const DIAL: f64 = 4.0;
+
+/// The code above, the badge below; on a small stage also the cells, too small for words. With a
+/// strip code and badge are above it.
+pub fn tag(
+    stage: &Stage<'_>,
+    id: NodeId,
+    (card, old): (&Card, &Card),
+    status: Status,
+) -> Vec<Shape> {
+    if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
+        return pictures::tag(stage, id, (card, picture), status);
+    }
+    let room = stage.ring.width - 12.0;
+    let code = fit(&stage.trace.cast[id.index()].code, room, NAME_SIZE, Face::Sans);
+    if let Some(Row::Strip(entry)) = stage.row
+        && !(card.cells.is_empty() && card.marks.is_empty())
+    {
+        let left = Point::new(-room / 2.0, -2.0);
+        let taken = text_width(&code, NAME_SIZE, Face::Sans) + 3.0;
+        let dial = if stage.trace.waits(id) { 2.0 * DIAL + 4.0 } else { 0.0 };
+        // A badge that is a word needs the whole line, so the dial goes beside the strip.
+        let is_low = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
+        let (dial, below) = if is_low { (0.0, dial) } else { (dial, 0.0) };
+        let end = Point::new(room / 2.0 - dial, -7.5);
+        let mut shapes =
+            vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
+        let sign = Point::new(end.x - 4.5, end.y - 4.5);
+        shapes.push(standing(card, status, room - taken - dial, (sign, end, Anchor::End)));
+        let turned =
+            Point::new(room / 2.0 - DIAL, if is_low { left.y + HIGH / 2.0 } else { sign.y });
+        shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
+        // Marks of others would be on the badge.
+        shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
+        return shapes;
+    }
+    let strip = match stage.options.compact {
+        true => hint(card, status, room),
+        false => Vec::new(),
+    };
+    let top = Point::new(0.0, if strip.is_empty() { -4.0 } else { -6.0 });
+    let low = Point::new(0.0, if strip.is_empty() { 8.0 } else { 4.0 });
+    let mut shapes = vec![Shape::text(top, Anchor::Middle, code, "node-name")];
+    // Above the cells, if there are any.
+    let at = Point::new(0.0, if strip.is_empty() { 12.0 } else { 8.5 });
+    shapes.push(standing(card, status, room, (low, at, Anchor::Middle)));
+    shapes.extend(strip);
+    let corner = Point::new(stage.ring.width / 2.0 - 8.0, -stage.ring.height / 2.0 + 8.0);
+    shapes.extend(marks::dial(stage.trace, id, stage.cursor, corner, DIAL));
+    shapes
+}
+
+/// The badge of a tag, or the sign of what has stopped.
+fn standing(
+    card: &Card,
+    status: Status,
+    room: f64,
+    (sign, at, anchor): (Point, Point, Anchor),
+) -> Shape {
+    match status {
+        Status::Down => marks::cross(sign, 4.5, "cross"),
+        Status::Paused => marks::bars(sign, 4.5, "pause"),
+        Status::Up => {
+            let badge = fit(&card.badge, room, BADGE_SIZE, Face::Mono);
+            Shape::text(at, anchor, badge, badge_class(card))
+        }
+    }
+}
+
+/// The last cells of a card at the foot of a tag: what is durable and what is not.
+fn hint(card: &Card, status: Status, room: f64) -> Vec<Shape> {
+    const CELL: (f64, f64) = (9.0, 5.0);
+    const APART: f64 = CELL.0 + 2.0;
+    let all: Vec<&Cell> = shown(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
+    let fits = ((room + 2.0) / APART) as usize;
+    let last = &all[all.len().saturating_sub(fits)..];
+    let left = -(last.len() as f64 * APART - 2.0) / 2.0;
+    let cell = |(at, cell): (usize, &&Cell)| {
+        let keep = match cell.keep {
+            Durability::Durable => "durable",
+            Durability::Volatile => "volatile",
+        };
+        Shape::Group(Group {
+            at: Point::new(left + at as f64 * APART, 12.0),
+            class: format!("cell {keep} {}", labels::tone_class(cell.tone)).into(),
+            label: Some(format!("{}: {}. {}", cell.label, cell.value, cell.about)),
+            shapes: vec![Shape::Rect {
+                at: Point::default(),
+                width: CELL.0,
+                height: CELL.1,
+                r: 1.5,
+                class: "cell-box".into(),
+            }],
+            ..Group::default()
+        })
+    };
+    last.iter().enumerate().map(cell).collect()
+}
+
+/// The code where a disc is large enough to hold it; a dial around one that waits.
+pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
+    let r = stage.ring.width / 2.0;
+    let here = Point::default();
+    let inner = match status {
+        Status::Down => Some(marks::cross(here, r * 0.6, "cross")),
+        Status::Paused => Some(marks::bars(here, r * 0.6, "pause")),
+        Status::Up => {
+            let code = &stage.trace.cast[id.index()].code;
+            let fits = r >= 8.0 && text_width(code, NAME_SIZE, Face::Sans) <= 2.0 * r - 2.0;
+            let at = Point::new(0.0, 4.0);
+            fits.then(|| Shape::text(at, Anchor::Middle, code.clone(), "node-name"))
+        }
+    };
+    // Among very many it would be as large as what it is around.
+    let dial = if r < 8.0 { None } else { marks::dial(stage.trace, id, stage.cursor, here, r) };
+    inner.into_iter().chain(dial).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A phone's stage has no room for words: it still shows what a crash would lose.
+    #[test]
+    fn a_small_stage_shows_what_is_durable() {
+        let (kept, open) = (Durability::Durable, Durability::Volatile);
+        let shown = |cells: &[Durability], status: Status, room: f64| -> Vec<String> {
+            let cell = |keep: &Durability| Cell { keep: *keep, ..Cell::new(1, "PREPARED") };
+            let card = Card { cells: cells.iter().map(cell).collect(), ..Card::default() };
+            let class = |shape: &Shape| match shape {
+                Shape::Group(group) => group.class.split(' ').nth(1).map(str::to_string),
+                _ => None,
+            };
+            hint(&card, status, room).iter().filter_map(class).collect()
+        };
+        assert_eq!(shown(&[], Status::Up, 60.0), [""; 0]);
+        assert_eq!(shown(&[open], Status::Up, 60.0), ["volatile"]);
+        assert_eq!(shown(&[kept, open], Status::Up, 60.0), ["durable", "volatile"]);
+        assert_eq!(shown(&[kept, open], Status::Down, 60.0), ["durable"], "a crash took the other");
+        assert_eq!(shown(&[kept, kept, open], Status::Up, 12.0), ["volatile"], "the last of them");
+    }
+}

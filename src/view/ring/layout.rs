@@ -1,0 +1,338 @@
+//! Where participants stand on the stage: a ring, kinds together, in the largest form that fits.
+//!
+//! Nothing here depends on the cursor, so nobody moves while a run is played.
+
+use crate::run::trace::Actor;
+use crate::view::labels::{Face, text_width};
+use crate::view::shapes::Point;
+use std::f64::consts::{PI, TAU};
+
+/// How a participant is drawn, from small to large.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Form {
+    /// A disc, with its code when there is room.
+    Disc,
+    /// Code and badge.
+    Tag,
+    /// Name, badge and a short line.
+    Card,
+}
+
+/// Everybody's place.
+#[derive(Clone, Debug)]
+pub struct Ring {
+    /// The middle of each participant, in order of ids.
+    pub places: Vec<Point>,
+    /// How all of them are drawn.
+    pub form: Form,
+    /// The width of each; a disc is as wide as it is high.
+    pub width: f64,
+    /// The height of each.
+    pub height: f64,
+    /// The middle of the stage.
+    pub middle: Point,
+    /// How far the ring reaches from there, to the side and up.
+    pub reach: Point,
+    /// Whether there is room for a row of cells on each.
+    pub cells: bool,
+}
+
+/// What there has to be room for.
+#[derive(Copy, Clone, Debug)]
+pub struct Needs<'n> {
+    /// No form is larger than this.
+    pub largest: Form,
+    /// Whether there are messages of a node to itself.
+    pub loops: bool,
+    /// How large a card has to be for its row of cells, if there are any.
+    pub cells: Option<Point>,
+    /// The same where there is less room, if it can be drawn so.
+    pub low: Option<Point>,
+    /// How wide everybody's widest badge is; nobody has one when this is empty.
+    pub badges: &'n [f64],
+    /// How wide everybody's dial is, beside the badge of a card; nobody has one when this is empty.
+    pub dials: &'n [f64],
+    /// How large a tag had better be for its strip or its picture; 0 without one.
+    pub tag: Point,
+}
+
+/// How wide a card is, at least and at most.
+pub const CARD_WIDE: (f64, f64) = (132.0, 172.0);
+pub const CARD_HIGH: f64 = 54.0;
+/// Between any two, at least; between cards that have room for air.
+const APART: f64 = 8.0;
+const CARDS_APART: f64 = 14.0;
+/// The height of a row of cells on a card.
+pub const CELLS_HIGH: f64 = 26.0;
+/// The height of a card with a strip.
+pub const STRIP_CARD_HIGH: f64 = 72.0;
+/// The same without its short line: it fits wherever a card without a strip does.
+pub const STRIP_CARD_LOW: f64 = CARD_HIGH + CARDS_APART - APART;
+const TAG_HIGH: f64 = 38.0;
+/// Room above and below the ring for messages of a node to itself.
+pub const LOOP_ROOM: f64 = 38.0;
+const MARGIN: f64 = 12.0;
+/// So many stand in two rows, one inside the other.
+const CROWD: usize = 60;
+/// More than these need not be moved closer: they fit on no stage, or as discs.
+const SPREAD_MAX: usize = 32;
+/// The gap between kinds, in places.
+const GAP: f64 = 0.5;
+
+/// The closed line on which everybody stands.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+enum Way {
+    Ellipse,
+    /// |x|⁴ + |y|⁴ = 1 (Lamé 1818): hardly less round to the eye, with longer sides.
+    Squarer,
+}
+
+impl Way {
+    /// Its point at this angle, when it reaches 1 to every side.
+    fn at(self, angle: f64) -> (f64, f64) {
+        let (x, y) = (libm::cos(angle), libm::sin(angle));
+        match self {
+            Way::Ellipse => (x, y),
+            Way::Squarer => (x.abs().sqrt().copysign(x), y.abs().sqrt().copysign(y)),
+        }
+    }
+}
+
+impl Ring {
+    /// The places of `cast` on a stage of this size, in the largest form that fits: a card rather
+    /// goes without its cells, and kinds without a gap between them, than it becomes a tag.
+    pub fn new(cast: &[Actor], stage: Point, needs: Needs<'_>) -> Ring {
+        let margin = Point::new(MARGIN, if needs.loops { LOOP_ROOM } else { MARGIN });
+        let (card, tag) = (card_width(cast, &needs), tag_width(cast, needs.badges));
+        let Point { x: wide, y: high } = needs.cells.unwrap_or(Point::new(card, CARD_HIGH));
+        let wide = card.max(wide).min(CARD_WIDE.1);
+        let low = needs.low.unwrap_or(Point::new(wide, high));
+        let low = Point::new(card.max(low.x).min(CARD_WIDE.1), low.y);
+        for (form, cells, w, h, apart) in [
+            (Form::Card, true, wide, high, APART),
+            (Form::Card, true, low.x, low.y, APART),
+            (Form::Card, false, card, CARD_HIGH, CARDS_APART),
+            (Form::Tag, false, tag.max(needs.tag.x), needs.tag.y.max(TAG_HIGH), APART),
+            (Form::Tag, false, tag, TAG_HIGH, APART),
+        ] {
+            if form > needs.largest || (cells && needs.cells.is_none()) {
+                continue;
+            }
+            let mut ring = Ring { cells, ..Ring::of(cast, stage, margin, form, (w, h)) };
+            if ring.fits(stage, apart) {
+                return ring;
+            }
+            if (3..=SPREAD_MAX).contains(&cast.len()) {
+                for way in [Way::Ellipse, Way::Squarer] {
+                    ring.spread(&angles(cast, 0.0), way, apart);
+                    if ring.fits(stage, apart) {
+                        return ring;
+                    }
+                }
+            }
+        }
+        let mut ring = Ring::of(cast, stage, margin, Form::Disc, (22.0, 22.0));
+        if cast.len() >= CROWD {
+            ring.spread(&angles(cast, GAP), Way::Ellipse, 0.0);
+            ring.stagger();
+        }
+        let nearest = ring.nearest();
+        let size = (nearest - 1.0).min(nearest * 0.9).clamp(0.5, 30.0);
+        (ring.width, ring.height) = (size, size);
+        ring
+    }
+
+    fn of(cast: &[Actor], stage: Point, margin: Point, form: Form, (w, h): (f64, f64)) -> Ring {
+        let middle = Point::new(stage.x / 2.0, stage.y / 2.0);
+        let rx = (stage.x / 2.0 - w / 2.0 - margin.x).max(0.0);
+        let ry = (stage.y / 2.0 - h / 2.0 - margin.y).max(0.0);
+        // On a very wide stage an ellipse as wide as the stage would tear the ring apart.
+        let (rx, ry) = (rx.min(ry * 2.2 + w), ry.min(rx * 2.2 + h));
+        let place = |angle: f64| match cast.len() {
+            1 => middle,
+            _ => Point::new(middle.x + rx * libm::cos(angle), middle.y + ry * libm::sin(angle)),
+        };
+        Ring {
+            places: angles(cast, GAP).into_iter().map(place).collect(),
+            form,
+            width: w,
+            height: h,
+            middle,
+            reach: Point::new(rx, ry),
+            cells: false,
+        }
+    }
+
+    /// Whether all are on stage and nobody touches anybody.
+    fn fits(&self, stage: Point, apart: f64) -> bool {
+        let (w, h) = (self.width + apart, self.height + apart);
+        let touch = |a: &Point, b: &Point| (a.x - b.x).abs() < w && (a.y - b.y).abs() < h;
+        let mut pairs = self.places.iter().enumerate();
+        let alone = pairs.all(|(at, a)| !self.places[at + 1..].iter().any(|b| touch(a, b)));
+        alone && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
+    }
+
+    /// Puts neighbours equally far apart: on a flat ellipse equal angles are crowded at its ends.
+    /// Two are as far apart as their boxes, `apart` from each other, could be moved before they
+    /// touch: above each other less will do than side by side.
+    fn spread(&mut self, angles: &[f64], way: Way, apart: f64) {
+        const STEPS: usize = 720;
+        let (wide, high) = (self.width + apart, self.height + apart);
+        let at = |step: usize| {
+            let angle = TAU * step as f64 / STEPS as f64 - PI / 2.0;
+            let (x, y) = way.at(angle);
+            Point::new(self.middle.x + self.reach.x * x, self.middle.y + self.reach.y * y)
+        };
+        let way: Vec<Point> = (0..=STEPS).map(at).collect();
+        let mut along = vec![0.0];
+        for two in way.windows(2) {
+            let (dx, dy) = (two[1].x - two[0].x, two[1].y - two[0].y);
+            along.push(along[along.len() - 1] + (dx.abs() / wide).max(dy.abs() / high));
+        }
+        let whole = along[STEPS];
+        let place = |angle: &f64| {
+            let turn = (angle + PI / 2.0) / TAU;
+            let goal = whole * (turn - turn.floor());
+            let after = along.partition_point(|length| *length <= goal).clamp(1, STEPS);
+            let (from, to) = (along[after - 1], along[after]);
+            way[after - 1].toward(way[after], (goal - from) / (to - from).max(1e-9))
+        };
+        self.places = angles.iter().map(place).collect();
+    }
+
+    /// Puts every second of many a little further in, so that discs can be larger.
+    fn stagger(&mut self) {
+        let middle = self.middle;
+        for place in self.places.iter_mut().skip(1).step_by(2) {
+            *place = place.toward(middle, 0.12);
+        }
+    }
+
+    fn nearest(&self) -> f64 {
+        let mut least = f64::INFINITY;
+        for (at, a) in self.places.iter().enumerate() {
+            for b in &self.places[at + 1..] {
+                least = least.min(a.distance(*b));
+            }
+        }
+        least.min(60.0)
+    }
+
+    /// Where a straight way from `from` to `to` leaves the first and enters the second, with
+    /// room for a mark of radius `pad`. Keeps to the right, so that two ways do not meet.
+    pub fn way(&self, from: usize, to: usize, pad: f64) -> (Point, Point) {
+        let (a, b) = (self.places[from], self.places[to]);
+        let length = a.distance(b).max(0.01);
+        let (dx, dy) = ((b.x - a.x) / length, (b.y - a.y) / length);
+        let reach = self.reach(dx, dy, pad);
+        // Neighbours may be so close that there is nearly no way between them.
+        let reach = reach.min(length * 0.45);
+        let aside = match self.form {
+            Form::Disc => (self.width * 0.15).min(2.0),
+            _ => 5.0,
+        };
+        let at = |along: f64| {
+            let x = a.x + dx * along - dy * aside;
+            Point::new(x, a.y + dy * along + dx * aside)
+        };
+        (at(reach), at(length - reach))
+    }
+
+    /// How far the border, widened by `pad`, is from the middle in this direction.
+    fn reach(&self, dx: f64, dy: f64, pad: f64) -> f64 {
+        if self.form == Form::Disc {
+            return self.width / 2.0 + pad;
+        }
+        let across = |half: f64, part: f64| match part.abs() < 1e-9 {
+            true => f64::INFINITY,
+            false => (half + pad) / part.abs(),
+        };
+        across(self.width / 2.0, dx).min(across(self.height / 2.0, dy))
+    }
+
+    /// Whether the way from `from` to `to` passes behind somebody else.
+    pub fn passes(&self, from: usize, to: usize) -> bool {
+        let (a, b) = (self.places[from], self.places[to]);
+        let others = self.places.iter().enumerate();
+        let mut others = others.filter(|(at, _)| *at != from && *at != to);
+        others.any(|(_, place)| {
+            let (half_wide, half_high) = (self.width / 2.0, self.height / 2.0);
+            // Clip the way by the four sides of the other's box (Liang & Barsky 1984).
+            let (dx, dy) = (b.x - a.x, b.y - a.y);
+            let (mut enter, mut leave) = (0.0_f64, 1.0_f64);
+            for (step, gap) in [
+                (-dx, a.x - (place.x - half_wide)),
+                (dx, place.x + half_wide - a.x),
+                (-dy, a.y - (place.y - half_high)),
+                (dy, place.y + half_high - a.y),
+            ] {
+                if step.abs() < 1e-9 {
+                    if gap < 0.0 {
+                        return false;
+                    }
+                } else if step < 0.0 {
+                    enter = enter.max(gap / step);
+                } else {
+                    leave = leave.min(gap / step);
+                }
+            }
+            enter < leave
+        })
+    }
+}
+
+/// The angle of everybody: kinds stand together with a gap between them, of so many places, the
+/// first at the top.
+fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
+    let count = cast.len();
+    let mut kinds: Vec<&'static str> = Vec::new();
+    for actor in cast {
+        if !kinds.contains(&actor.kind) {
+            kinds.push(actor.kind);
+        }
+    }
+    let gap = if kinds.len() > 1 { gap } else { 0.0 };
+    let slots = count as f64 + gap * kinds.len() as f64;
+    let mut angles = vec![0.0; count];
+    let mut slot = 0.0;
+    let of_kind = |kind: &'static str| cast.iter().filter(move |actor| actor.kind == kind).count();
+    let first = match kinds.first() {
+        Some(kind) if kinds.len() > 1 => (of_kind(kind) as f64 - 1.0) / 2.0,
+        _ => 0.0,
+    };
+    // Two look at each other across the stage, which is wider than high.
+    let start = if count == 2 { PI } else { -PI / 2.0 };
+    for kind in kinds {
+        for (at, _) in cast.iter().enumerate().filter(|(_, actor)| actor.kind == kind) {
+            angles[at] = match count {
+                2 => start + PI * at as f64,
+                // Below the first one the other two stand side by side, and are read from the left.
+                3 => start - TAU * (slot - first) / slots,
+                _ => start + TAU * (slot - first) / slots,
+            };
+            slot += 1.0;
+        }
+        slot += gap;
+    }
+    angles
+}
+
+fn card_width(cast: &[Actor], needs: &Needs<'_>) -> f64 {
+    let room = |at: usize| {
+        let of = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
+        of(needs.badges).max(32.0) + of(needs.dials)
+    };
+    let name = |actor: &Actor| text_width(&actor.name, 13.0, Face::Sans);
+    let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + room(at));
+    let widest = widths.fold(0.0, f64::max);
+    (widest + 34.0).clamp(CARD_WIDE.0, CARD_WIDE.1)
+}
+
+fn tag_width(cast: &[Actor], badges: &[f64]) -> f64 {
+    let codes = cast.iter().map(|actor| text_width(&actor.code, 13.0, Face::Sans));
+    let badges = badges.iter().map(|badge| badge - 6.0);
+    (codes.chain(badges).fold(0.0, f64::max) + 20.0).clamp(54.0, 80.0)
+}
+
+#[cfg(test)]
+mod tests;

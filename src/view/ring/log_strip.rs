@@ -1,0 +1,333 @@
+//! A log on the stage: a strip of entries with the number of the group (the term) of each, and
+//! marks of how far who has come in it.
+//!
+//! ```text
+//!              BC  ›D          above, the others: what B and C have, and what D is sent next
+//! […184][2][2][3][3][3]        older entries are folded
+//! ━━━━━━━━━━━━━━━━━             below, its own: committed up to here,
+//! ─────────────                 applied up to here
+//! ```
+
+use super::cards::cell_words;
+use crate::lesson::inspect::{Beside, beside, mark_names};
+use crate::lesson::{Card, Cell, Durability, Mark, Tone};
+use crate::sim::sorted::sort_by_key;
+use crate::view::labels::{Face, SMALL, fit, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Shape};
+use crate::view::svg::path::Stroke;
+
+/// The height of the entries.
+pub const HIGH: f64 = 15.0;
+/// The height of the marks of others, above the entries.
+pub const ABOVE: f64 = 12.0;
+const TEXT_SIZE: f64 = SMALL;
+const PAD: f64 = 3.0;
+const CORNER: f64 = 2.0;
+const GAP: f64 = 1.5;
+/// Groups are told by so many colours, over and over; their numbers are written all the same.
+const COLOURS: u64 = 6;
+/// Marks of its own are drawn below each other, up to so many.
+const RAILS: usize = 2;
+
+/// What a strip shows.
+pub struct Shown<'c> {
+    /// Its cells; after them those that this step has cut off its end.
+    pub cells: Vec<Beside<'c>>,
+    /// How far who has come.
+    pub marks: &'c [Mark],
+    /// The same before this step.
+    pub old: &'c [Mark],
+}
+
+/// The strip of what runs; what this step cut off is shown once more.
+pub fn shown<'c>(card: &'c Card, old: &'c Card) -> Shown<'c> {
+    let mut cells = beside(&old.cells, &card.cells);
+    // What went into a snapshot is gone from the front, and told by the cell that stands for it.
+    let left = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
+    let cut = old.cells.iter().rev().take_while(|cell| !left(cell)).count();
+    let is = card.cells.len();
+    let gone = cells.len() - is;
+    cells.drain(is..is + gone - cut.min(gone));
+    Shown { cells, marks: &card.marks, old: &old.marks }
+}
+
+/// Where something is: its left and its right end.
+type Ends = (f64, f64);
+
+/// How wide an entry is on which `text` is written.
+pub fn cell_wide(text: &str) -> f64 {
+    text_width(text, TEXT_SIZE, Face::Mono) + 2.0 * PAD
+}
+
+/// How wide a fold and so many entries are.
+pub fn few(entry: f64, entries: u32) -> f64 {
+    cell_wide(&fold_text(99)) + f64::from(entries) * (entry + GAP)
+}
+
+/// What is written on a cell: its group, or what it is called when it has none.
+pub fn written(cell: &Cell) -> String {
+    cell.group.map_or_else(|| cell.label.clone(), |group| group.to_string())
+}
+
+/// The classes of the colour of a group.
+pub fn group_class(group: Option<u64>) -> &'static str {
+    const CLASSES: [&str; COLOURS as usize] =
+        ["group-0", "group-1", "group-2", "group-3", "group-4", "group-5"];
+    group.map_or("group-none", |group| CLASSES[(group % COLOURS) as usize])
+}
+
+/// Which cells have room, and where.
+struct Layout {
+    /// The left and right end of every cell; of what is folded those of the fold.
+    places: Vec<Ends>,
+    /// The cells that are folded into one.
+    folded: std::ops::Range<usize>,
+}
+
+/// Cells in order from the left: first what has no group (a snapshot), then a fold when not all
+/// entries fit, then the last of them.
+fn layout(cells: &[Beside<'_>], entry: f64, room: f64) -> Layout {
+    let text = |one: &Beside<'_>| one.is.or(one.was).map(written).unwrap_or_default();
+    let group = |one: &Beside<'_>| one.is.or(one.was).and_then(|cell| cell.group);
+    let head = cells.iter().take_while(|one| group(one).is_none()).count();
+    let mut places = Vec::with_capacity(cells.len());
+    let mut x = 0.0;
+    let mut put = |wide: f64, x: &mut f64| {
+        places.push((*x, *x + wide));
+        *x += wide + GAP;
+    };
+    for one in &cells[..head] {
+        put(cell_wide(&text(one)), &mut x);
+    }
+    let entries = cells.len() - head;
+    let fitting = |room: f64| ((room + GAP) / (entry + GAP)).max(0.0) as usize;
+    let mut folded = head..head;
+    if entries > fitting(room - x) {
+        let fold = cell_wide(&fold_text(entries));
+        let last = fitting(room - x - fold - GAP).max(1).min(entries);
+        folded = head..cells.len() - last;
+        let place = (x, x + fold);
+        x += fold + GAP;
+        places.extend(folded.clone().map(|_| place));
+    }
+    for k in 0..cells.len() - folded.end {
+        let left = x + k as f64 * (entry + GAP);
+        places.push((left, left + entry));
+    }
+    Layout { places, folded }
+}
+
+fn fold_text(count: usize) -> String {
+    format!("…{count}")
+}
+
+/// The strip from its upper left end; `entry` is how wide an entry is.
+pub fn strip(strip: &Shown<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape> {
+    let layout = layout(&strip.cells, entry, room);
+    let mut shapes = Vec::new();
+    let folded = layout.folded.clone();
+    let at = |k: usize| Point::new(left.x + layout.places[k].0, left.y);
+    for (k, one) in strip.cells.iter().enumerate() {
+        if k == folded.start && !folded.is_empty() {
+            let (from, to) = layout.places[k];
+            let all = &strip.cells[folded.clone()];
+            shapes.push(Shape::Group(fold(at(k), to - from, all)));
+        }
+        if !folded.contains(&k) {
+            let (from, to) = layout.places[k];
+            shapes.push(Shape::Group(cell(at(k), to - from, one)));
+        }
+    }
+    // A cell that was cut off is no place any more.
+    let is = strip.cells.iter().filter(|one| one.is.is_some()).count();
+    let places = Places { all: &layout.places[..is], left, room };
+    shapes.extend(places.rails(strip));
+    shapes.extend(places.others(strip));
+    shapes
+}
+
+fn fold(at: Point, wide: f64, cells: &[Beside<'_>]) -> Group {
+    let text = fold_text(cells.len());
+    let changed = cells.iter().any(Beside::changed);
+    let class = if changed { "cell fold durable changed" } else { "cell fold durable" };
+    let label = |one: &Beside<'_>| one.label().to_string();
+    let ends = (cells.first().map(label), cells.last().map(label));
+    let words = match ends {
+        (Some(first), Some(last)) => format!("{} older: {first} to {last}", cells.len()),
+        _ => String::new(),
+    };
+    Group {
+        at,
+        class: class.into(),
+        label: Some(words),
+        shapes: vec![cell_box(wide, CORNER), written_at(wide, text)],
+        ..Group::default()
+    }
+}
+
+fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
+    let shown = one.is.or(one.was).expect("one of the two");
+    let keep = match shown.keep {
+        Durability::Durable => "durable",
+        Durability::Volatile => "volatile",
+    };
+    let mut class = format!("cell {keep} {}", group_class(shown.group));
+    // Colours tell the groups, so what stands out is round.
+    let mut shapes =
+        vec![cell_box(wide, if shown.tone == Tone::Plain { CORNER } else { HIGH / 2.0 })];
+    if one.is.is_none() {
+        class.push_str(" gone");
+    } else if one.changed() {
+        class.push_str(" changed");
+        let corner = Stroke::default().moved(wide - 4.5, 0.0).to(wide, 0.0).to(wide, 4.5);
+        shapes.push(Shape::path(corner.closed(), "cell-new"));
+    }
+    shapes.push(written_at(wide, written(shown)));
+    if one.is.is_none() {
+        let (from, to) = (Point::new(0.0, HIGH / 2.0), Point::new(wide, HIGH / 2.0));
+        shapes.push(Shape::line(from, to, "cell-cut"));
+    }
+    Group { at, class: class.into(), label: Some(cell_words(one)), shapes, ..Group::default() }
+}
+
+fn cell_box(width: f64, r: f64) -> Shape {
+    let (at, class) = (Point::default(), "cell-box".into());
+    Shape::Rect { at, width, height: HIGH, r, class }
+}
+
+fn written_at(wide: f64, text: String) -> Shape {
+    let text = fit(&text, wide, TEXT_SIZE, Face::Mono);
+    Shape::text(Point::new(wide / 2.0, HIGH - 3.4), Anchor::Middle, text, "cell-group")
+}
+
+/// Where marks stand.
+struct Places<'l> {
+    all: &'l [Ends],
+    left: Point,
+    room: f64,
+}
+
+impl Places<'_> {
+    /// The ends of the place of a mark; before the first and after the last there is none.
+    fn of(&self, mark: &Mark) -> Ends {
+        let end = self.all.last().map_or(0.0, |place| place.1);
+        match (mark.at as usize).checked_sub(1) {
+            None => (0.0, 0.0),
+            Some(k) => self.all.get(k).copied().unwrap_or((end, end)),
+        }
+    }
+
+    /// Its own marks: a line below everything up to there, the first thick, the next thin.
+    fn rails(&self, strip: &Shown<'_>) -> Vec<Shape> {
+        const CLASSES: [&str; RAILS] = ["rail-0", "rail-1"];
+        let own = || strip.marks.iter().filter(|mark| mark.whose.is_empty());
+        let names = mark_names(own());
+        let mut shapes = Vec::new();
+        for mark in own() {
+            let line = names.iter().position(|name| *name == mark.name).unwrap_or(0);
+            let Some(class) = CLASSES.get(line) else { continue };
+            let to = self.of(mark).1;
+            if to == 0.0 {
+                continue;
+            }
+            let y = self.left.y + HIGH + 2.5 + 3.0 * line as f64;
+            let (from, to) = (Point::new(self.left.x, y), Point::new(self.left.x + to, y));
+            let changed = if mark.moved(strip.old) { " changed" } else { "" };
+            shapes.push(Shape::Group(Group {
+                class: format!("strip-mark {class}{changed}").into(),
+                label: Some(format!("{} {}", mark.title(), mark.value)),
+                shapes: vec![Shape::line(from, to, "rail-line")],
+                ..Group::default()
+            }));
+        }
+        shapes
+    }
+
+    /// Marks of others: whose they are, above the place. One that comes right after another of the
+    /// same owner is what is expected, and not written.
+    fn others(&self, strip: &Shown<'_>) -> Vec<Shape> {
+        let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
+        let names = mark_names(others());
+        let usual = |mark: &Mark| {
+            let before = others().take_while(|it| *it != mark);
+            { before }.any(|it| it.whose == mark.whose && it.at + 1 == mark.at)
+        };
+        let mut tags: Vec<Tag<'_>> = Vec::new();
+        for mark in others().filter(|mark| !usual(mark)) {
+            let (place, line) = (self.of(mark), names.iter().position(|it| *it == mark.name));
+            let line = line.unwrap_or(0).min(1);
+            match tags.iter_mut().find(|tag| tag.place == place && tag.line == line) {
+                Some(tag) => tag.marks.push(mark),
+                None => tags.push(Tag { place, line, marks: vec![mark] }),
+            }
+        }
+        sort_by_key(&mut tags, |tag| ((tag.place.1 * 8.0) as i64, tag.line));
+        let mut shapes = Vec::new();
+        let mut end = self.room;
+        for tag in tags.iter().rev() {
+            let middle = (tag.place.0 + tag.place.1) / 2.0;
+            let whole = tag.text();
+            let short = tag.short();
+            let wide = |text: &str| text_width(text, TEXT_SIZE, Face::Sans);
+            let room = |text: &str| {
+                let half = wide(text) / 2.0;
+                let x = middle.min(end - half);
+                (x - half >= -2.0 && (middle - x) <= half + 4.0).then_some(x)
+            };
+            let fits = room(&whole).map(|x| (x, whole)).or(room(&short).map(|x| (x, short)));
+            let Some((x, text)) = fits else { continue };
+            end = x - wide(&text) / 2.0 - 2.0;
+            shapes.push(tag.shape(Point::new(self.left.x + x, self.left.y - 2.2), text, strip));
+        }
+        shapes
+    }
+}
+
+/// Marks of one name at one place.
+struct Tag<'m> {
+    place: Ends,
+    line: usize,
+    marks: Vec<&'m Mark>,
+}
+
+impl Tag<'_> {
+    /// Codes of a letter are written in one word.
+    fn text(&self) -> String {
+        let apart = if self.marks.iter().all(|mark| mark.whose.len() == 1) { "" } else { " " };
+        let codes: Vec<&str> = self.marks.iter().map(|mark| mark.whose.as_str()).collect();
+        format!("{}{}", self.sign(), codes.join(apart))
+    }
+
+    /// Only how many they are.
+    fn short(&self) -> String {
+        format!("{}×{}", self.sign(), self.marks.len())
+    }
+
+    fn sign(&self) -> &'static str {
+        if self.line == 0 { "" } else { "›" }
+    }
+
+    fn shape(&self, at: Point, text: String, strip: &Shown<'_>) -> Shape {
+        let changed = self.marks.iter().any(|mark| mark.moved(strip.old));
+        let words: Vec<String> =
+            self.marks.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
+        let class = if self.line == 0 { "strip-mark other-0" } else { "strip-mark other-1" };
+        let class = format!("{class}{}", if changed { " changed" } else { "" });
+        Shape::Group(Group {
+            class: class.into(),
+            label: Some(words.join(", ")),
+            shapes: vec![Shape::text(at, Anchor::Middle, text, "mark-text")],
+            ..Group::default()
+        })
+    }
+}
+
+/// A strip in words: how much there is, the last of it, and how far who is.
+pub fn told(cells: &[Cell], marks: &[Mark]) -> String {
+    let last = cells
+        .last()
+        .map_or(String::new(), |cell| format!(", the last {} {}", cell.label, cell.value));
+    let one = |mark: &Mark| format!("; {} {}", mark.title(), mark.value);
+    let marks: String = marks.iter().map(one).collect();
+    format!("; {} in the log{last}{marks}", cells.len())
+}

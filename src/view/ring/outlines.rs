@@ -1,0 +1,231 @@
+//! Groups of nodes on the stage: a round line around those that belong together, in words what they
+//! have in common, and who is in two groups at once.
+//!
+//! ```text
+//!   ╭───────────────╮
+//!   │ A ╭───────────┼──╮ 3 answered
+//!   │   │ B    C    │  │
+//!   ╰───┼───────────╯D │      B and C are in both groups
+//! 3 have│the write     │
+//!       ╰──────────────╯
+//! ```
+
+use super::Stage;
+use super::layout::Form;
+use crate::lesson::Outline;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::NodeId;
+use crate::view::diagram::tags::{Placer, Space};
+use crate::view::labels::{Face, look_class, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Shape};
+use crate::view::svg::path::Stroke;
+
+/// How far the first line is from its cards, and the second: what both have in common is seen.
+const PADS: [f64; 2] = [10.5, 6.0];
+const CORNER: f64 = 15.0;
+const SIZE: f64 = 13.0;
+/// Of so many discs nobody could tell groups apart.
+const MANY: usize = 24;
+/// Words stand at no shorter side.
+const SHORT: f64 = 60.0;
+/// At most so many names are told one by one.
+const NAMED: usize = 3;
+
+/// What is drawn of groups.
+#[derive(Default)]
+pub struct Outlines {
+    /// The lines, to be drawn below everything else.
+    pub areas: Vec<Shape>,
+    /// What is said of them, above everything.
+    pub words: Vec<Shape>,
+    /// The same as sentences.
+    pub told: String,
+}
+
+/// Every group of the moment.
+pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
+    let all = stage.trace.outlines(stage.cursor);
+    let mut drawn = Outlines::default();
+    if all.is_empty() || stage.ring.form == Form::Disc && stage.trace.cast.len() > MANY {
+        return drawn;
+    }
+    let hulls: Vec<Vec<Point>> =
+        all.iter().zip(PADS).map(|(group, pad)| around(stage, &group.nodes, pad)).collect();
+    // Who is in both groups is the point of drawing them, and has its place first.
+    if let [one, other] = all.as_slice() {
+        let (text, both) = in_both(stage, one, other);
+        drawn.told.push_str(&format!(" {text}."));
+        let class = if both.is_empty() { "outline-words apart" } else { "outline-words both" };
+        drawn.words.extend(between(stage, &both, placer, &text, class));
+    }
+    for (group, hull) in all.iter().zip(&hulls) {
+        let look = look_class(group.look);
+        drawn.told.push_str(&format!(" {}.", group.words));
+        drawn.areas.push(Shape::Group(Group {
+            class: format!("outline {look}").into(),
+            label: Some(group.words.clone()),
+            shapes: vec![Shape::path(Stroke::through(hull).closed(), "outline-area")],
+            ..Group::default()
+        }));
+        let class = format!("outline-words {look}");
+        drawn.words.extend(beside(stage, hull, placer, &group.words, class));
+    }
+    drawn
+}
+
+/// "A and C are in both groups", and who they are.
+fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
+    let both: Vec<NodeId> =
+        one.nodes.iter().filter(|node| other.nodes.contains(node)).copied().collect();
+    let codes: Vec<&str> =
+        both.iter().map(|node| stage.trace.cast[node.index()].code.as_str()).collect();
+    let text = match codes.as_slice() {
+        [] => "nobody is in both groups".to_string(),
+        [one] => format!("{one} is in both groups"),
+        [all @ .., last] if codes.len() <= NAMED => {
+            format!("{} and {last} are in both groups", all.join(", "))
+        }
+        many => format!("{} are in both groups", many.len()),
+    };
+    (text, both)
+}
+
+/// The line around some participants: the convex hull of their boxes, which have round corners.
+fn around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
+    const STEPS: u32 = 4;
+    let (half_wide, half_high) =
+        (stage.ring.width / 2.0 + pad - CORNER, stage.ring.height / 2.0 + pad - CORNER);
+    let mut points = Vec::with_capacity(nodes.len() * 4 * (STEPS as usize + 1));
+    for node in nodes {
+        let place = stage.ring.places[node.index()];
+        for (right, down) in [(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)] {
+            for step in 0..=STEPS {
+                let angle = std::f64::consts::FRAC_PI_2 * f64::from(step) / f64::from(STEPS);
+                let (x, y) = (libm::cos(angle) * CORNER, libm::sin(angle) * CORNER);
+                points.push(Point::new(
+                    (place.x + right * (half_wide + x)).clamp(1.5, stage.options.width - 1.5),
+                    (place.y + down * (half_high + y)).clamp(1.5, stage.options.height - 1.5),
+                ));
+            }
+        }
+    }
+    hull(points)
+}
+
+/// The convex hull of some points, in order (Andrew 1979).
+fn hull(mut points: Vec<Point>) -> Vec<Point> {
+    // To a hundredth is exact enough for what is drawn to a tenth.
+    sort_by_key(&mut points, |at| ((at.x * 100.0) as i64, (at.y * 100.0) as i64));
+    points.dedup();
+    let turns_left =
+        |a: Point, b: Point, c: Point| (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 1e-9;
+    let half = |points: &mut dyn Iterator<Item = Point>| {
+        let mut line: Vec<Point> = Vec::new();
+        for point in points {
+            while let [.., a, b] = line.as_slice()
+                && !turns_left(*a, *b, point)
+            {
+                line.pop();
+            }
+            line.push(point);
+        }
+        line.pop();
+        line
+    };
+    let mut all = half(&mut points.iter().copied());
+    all.extend(half(&mut points.iter().rev().copied()));
+    all
+}
+
+/// Words at one of the long sides of a line, outside if there is room, else inside.
+fn beside(
+    stage: &Stage<'_>,
+    hull: &[Point],
+    placer: &mut Placer,
+    text: &str,
+    class: String,
+) -> Option<Shape> {
+    let count = hull.len();
+    let mut sides: Vec<(Point, Point)> =
+        (0..count).map(|at| (hull[at], hull[(at + 1) % count])).collect();
+    sides.retain(|(from, to)| from.distance(*to) >= SHORT);
+    // Those at the rim of the stage first: between the cards there are messages.
+    let middle = stage.ring.middle;
+    sort_by_key(&mut sides, |(from, to)| {
+        let at = from.toward(*to, 0.5);
+        let out = (to.y - from.y) * (at.x - middle.x) + (from.x - to.x) * (at.y - middle.y);
+        -(out / from.distance(*to)) as i64
+    });
+    let half = text_width(text, SIZE, Face::Sans) / 2.0;
+    let mut places = Vec::new();
+    for out in [1.0, -1.0] {
+        for (from, to) in sides.iter().take(5) {
+            let length = from.distance(*to).max(0.01);
+            // The outside is to the left of who walks along the hull.
+            let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
+            let far = out * (half * x.abs() + 9.0 * y.abs() + 5.0);
+            for share in [0.5, 0.3, 0.7] {
+                let on = from.toward(*to, share);
+                places.push(Point::new(on.x + x * far, on.y + y * far));
+            }
+        }
+    }
+    written(stage, &places, placer, text, class)
+}
+
+/// Words in the middle of those that they are about, or of the stage.
+fn between(
+    stage: &Stage<'_>,
+    nodes: &[NodeId],
+    placer: &mut Placer,
+    text: &str,
+    class: &'static str,
+) -> Option<Shape> {
+    let middle = stage.ring.middle;
+    let count = nodes.len().max(1) as f64;
+    let sum = nodes.iter().map(|node| stage.ring.places[node.index()]);
+    let sum = sum.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
+    let centre = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
+    let near = [centre, centre.toward(middle, 0.5), middle];
+    let moved = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];
+    let places: Vec<Point> =
+        near.into_iter().flat_map(|at| moved.map(|by| Point::new(at.x, at.y + by))).collect();
+    written(stage, &places, placer, text, class.to_string())
+}
+
+/// The words at the first of these places that is free and on the stage.
+fn written(
+    stage: &Stage<'_>,
+    places: &[Point],
+    placer: &mut Placer,
+    text: &str,
+    class: String,
+) -> Option<Shape> {
+    let width = text_width(text, SIZE, Face::Sans);
+    let space = |at: &Point| Space::around(*at, width + 6.0, SIZE + 5.0);
+    let inside = |at: &&Point| {
+        let space = space(at);
+        space.left >= 0.0
+            && space.right <= stage.options.width
+            && space.top >= 0.0
+            && space.bottom <= stage.options.height
+    };
+    let places: Vec<&Point> = places.iter().filter(inside).collect();
+    let at = places[placer.place(places.iter().map(|at| space(at)))?];
+    Some(Shape::text(Point::new(at.x, at.y + 4.5), Anchor::Middle, text, class))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_hull_is_the_outermost_points() {
+        let point = |(x, y): (f64, f64)| Point::new(x, y);
+        let inner = [(2.0, 2.0), (1.0, 1.0), (2.0, 0.0)];
+        let corners = [(0.0, 0.0), (4.0, 0.0), (4.0, 3.0), (0.0, 3.0)];
+        let all = inner.into_iter().chain(corners).map(point).collect();
+        assert_eq!(hull(all), corners.map(point));
+        assert_eq!(hull(vec![]), []);
+    }
+}

@@ -1,0 +1,399 @@
+//! Each thing that a node may keep, drawn into the room that its card has for it.
+
+use crate::lesson::Picture;
+use crate::sim::time::NodeId;
+use crate::view::labels::{Face, SMALL, fit, text_width};
+use crate::view::ring::Stage;
+use crate::view::shapes::{Anchor, Dial, Group, Point, Shape, Track};
+use crate::view::svg::path::Stroke;
+use std::f64::consts::{PI, TAU};
+
+const NOTE_SIZE: f64 = 13.0;
+/// How large a number is: where there is room, on a low card, and on a tag.
+const SIZES: [(f64, &str); 3] =
+    [(28.0, "node-number"), (20.0, "node-number low"), (15.0, "node-number small")];
+
+/// The room for a thing, from its upper left end.
+#[derive(Copy, Clone, Debug)]
+pub struct Room {
+    pub at: Point,
+    pub wide: f64,
+    pub high: f64,
+}
+
+impl Room {
+    pub fn middle(&self) -> Point {
+        Point::new(self.at.x + self.wide / 2.0, self.at.y + self.high / 2.0)
+    }
+
+    fn right(&self) -> f64 {
+        self.at.x + self.wide
+    }
+
+    fn low(&self) -> f64 {
+        self.at.y + self.high
+    }
+
+    /// Whether there is a second line below a thing.
+    fn has_two_lines(&self) -> bool {
+        self.high >= 42.0
+    }
+
+    fn is_tag(&self) -> bool {
+        self.wide < 100.0
+    }
+}
+
+/// What `node` keeps.
+pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> Vec<Shape> {
+    match picture {
+        Picture::Chart { note: text, is_blank } => {
+            let high = if room.has_two_lines() { 30.0 } else { room.high.min(26.0) };
+            vec![note((text, *is_blank), Point::new(room.at.x, room.low() - high), room.wide, high)]
+        }
+        Picture::Likes { count } => likes(*count, room),
+        Picture::Money { amount, change, is_locked } => {
+            money((amount, change.as_deref()), *is_locked, room)
+        }
+        Picture::Pulse { missed, level, alert } => pulse(*missed, *level, *alert, room),
+        Picture::Crates { piles } => crates(piles, room),
+        Picture::Price { price, time } => cost(stage, node, (price, time.as_deref()), room),
+        Picture::Gauge { .. } => gauge(picture, room.middle(), room.high.min(30.0) / 2.0),
+        Picture::Data { value, about } => data((value, about), room),
+    }
+}
+
+/// The largest of these that fits into so much room, from the left; `large` where there may be.
+fn numeral(text: &str, at: Point, room: f64, large: bool, anchor: Anchor) -> Shape {
+    let sizes = if large { &SIZES[..] } else { &SIZES[1..] };
+    let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= room;
+    let (size, class) = sizes.iter().find(fits).unwrap_or(&SIZES[2]);
+    let text = fit(text, room, *size, Face::Sans);
+    Shape::text(Point::new(at.x, at.y + size * 0.36), anchor, text, *class)
+}
+
+/// The clip that holds a chart, half as wide as twice `half`.
+pub fn clip(top: f64, half: f64) -> Vec<Shape> {
+    vec![Shape::Rect {
+        at: Point::new(-half, top - 5.0),
+        width: 2.0 * half,
+        height: 10.0,
+        r: 3.0,
+        class: "chart-clip".into(),
+    }]
+}
+
+pub fn person(at: Point) -> Vec<Shape> {
+    vec![
+        Shape::Circle { at: Point::new(at.x, at.y - 3.0), r: 4.5, class: "chart-person".into() },
+        Shape::Rect {
+            at: Point::new(at.x - 8.5, at.y + 3.0),
+            width: 17.0,
+            height: 8.0,
+            r: 4.0,
+            class: "chart-person".into(),
+        },
+    ]
+}
+
+/// What is noted, so wide and so high; with a sign where that leaves the words whole.
+fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> Shape {
+    const SIGN: f64 = 24.0;
+    let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
+    let room = width - 12.0;
+    let long = text_width(note, size, Face::Sans);
+    let text = match is_blank && long > room {
+        // "allergies: none" is "none" where there is no room.
+        true => note.rsplit(": ").next().unwrap_or(note).to_string(),
+        false => fit(note, room, size, Face::Sans),
+    };
+    // Where there is no room for the words, the sign stands for them.
+    let alone = !is_blank && long > room;
+    let signed = alone || !is_blank && long + SIGN <= room;
+    let text = if alone { String::new() } else { text };
+    let (middle, baseline) = (width / 2.0, height / 2.0 + size * 0.36);
+    let frame =
+        Shape::Rect { at: Point::default(), width, height, r: 5.0, class: "note-box".into() };
+    let mut shapes = vec![frame];
+    if signed {
+        let x = if alone { middle } else { 16.0 };
+        shapes.extend(warning(Point::new(x, height / 2.0)));
+    }
+    let shift = if signed { SIGN / 2.0 - 2.0 } else { 0.0 };
+    let words_at = Point::new(middle + shift, baseline);
+    shapes.push(Shape::text(words_at, Anchor::Middle, text, "node-line"));
+    Shape::Group(Group {
+        at,
+        class: if is_blank { "note blank" } else { "note" }.into(),
+        label: Some(note.to_string()),
+        shapes,
+        ..Group::default()
+    })
+}
+
+/// A heart, and how many there are beside it.
+fn likes(count: i64, room: Room) -> Vec<Shape> {
+    let (middle, high) = (room.middle(), (room.high * 0.78).clamp(22.0, 30.0));
+    let number = count.to_string().replace('-', "−");
+    let (size, large) = match high > 24.0 {
+        true => (28.0, "node-number"),
+        false => (20.0, "node-number low"),
+    };
+    let wide = high + 8.0 + text_width(&number, size, Face::Sans);
+    let (heart, scale) = (middle.x - wide / 2.0 + high / 2.0, high / 13.0);
+    let at = |x: f64, y: f64| Point::new(heart + x * scale, middle.y + (y + 1.0) * scale);
+    let (tip, dent) = (at(0.0, 5.0), at(0.0, -4.5));
+    let path = Stroke::default()
+        .moved(tip.x, tip.y)
+        .curve(at(-9.0, -2.0), at(-5.0, -9.0), dent)
+        .curve(at(5.0, -9.0), at(9.0, -2.0), tip)
+        .closed();
+    let class = if count > 0 { "heart liked" } else { "heart" };
+    let beside = Point::new(middle.x + wide / 2.0, middle.y + size * 0.36);
+    vec![Shape::path(path, class), Shape::text(beside, Anchor::End, number, large)]
+}
+
+/// Money, what is to become of it, and a lock while nobody else may touch it.
+fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Room) -> Vec<Shape> {
+    const LOCK: f64 = 20.0;
+    let change = change.filter(|_| room.has_two_lines());
+    let middle = room.middle().y - if change.is_some() { 8.0 } else { 0.0 };
+    // On a tag the lock is above the amount, at the end of the line with the code.
+    let is_above = room.is_tag();
+    let wide = room.wide - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
+    let mut shapes =
+        vec![numeral(amount, Point::new(room.at.x, middle), wide, false, Anchor::Start)];
+    if let Some(change) = change {
+        let text = fit(change, wide, SMALL, Face::Mono);
+        let at = Point::new(room.at.x, room.low() - 4.0);
+        shapes.push(Shape::text(at, Anchor::Start, text, "thing-note"));
+    }
+    if is_locked {
+        let y = if is_above { room.at.y - 9.0 } else { room.middle().y + 3.0 };
+        shapes.extend(lock(Point::new(room.right() - LOCK / 2.0, y)));
+    }
+    shapes
+}
+
+fn lock(at: Point) -> Vec<Shape> {
+    let (left, right, top) = (at.x - 5.5, at.x + 5.5, at.y - 2.0);
+    let up = top - 12.0;
+    let bow = Stroke::default()
+        .moved(left, top)
+        .to(left, top - 4.0)
+        .curve(Point::new(left, up), Point::new(right, up), Point::new(right, top - 4.0))
+        .to(right, top);
+    let body = Point::new(at.x - 9.0, top);
+    vec![
+        Shape::path(bow, "lock-bow"),
+        Shape::Rect { at: body, width: 18.0, height: 13.0, r: 2.5, class: "lock-body".into() },
+    ]
+}
+
+/// The last four heartbeats that were due, of which some did not come, and above two thresholds
+/// how far suspicion has grown: it alerts at `alert` and acts at 100.
+fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
+    const BEATS: u8 = 4;
+    const BAR: f64 = 6.0;
+    let line = room.at.y + (room.high - BAR - 4.0) * 0.62;
+    let (step, up) = (room.wide / f64::from(BEATS), (line - room.at.y).min(16.0));
+    let mut stroke = Stroke::default().moved(room.at.x, line);
+    for beat in 0..BEATS - missed.min(BEATS) {
+        let x = room.at.x + step * (f64::from(beat) + 0.35);
+        stroke = stroke.to(x, line).to(x + 3.5, line - up).to(x + 7.0, line + up * 0.5);
+        stroke = stroke.to(x + 10.0, line);
+    }
+    let low = room.low() - BAR;
+    let tone = match (level, alert) {
+        (100.., _) => "level-fill tone-bad",
+        (level, Some(alert)) if level >= u16::from(alert) => "level-fill tone-warn",
+        _ => "level-fill",
+    };
+    let bar = |width: f64, class: &'static str| Shape::Rect {
+        at: Point::new(room.at.x, low),
+        width,
+        height: BAR,
+        r: 1.0,
+        class: class.into(),
+    };
+    let mut shapes = vec![
+        Shape::path(stroke.to(room.right(), line), "pulse"),
+        bar(room.wide, "level-track"),
+        bar(room.wide * f64::from(level.min(100)) / 100.0, tone),
+    ];
+    let mark = |at: f64| {
+        let x = room.at.x + room.wide * at / 100.0;
+        Shape::line(Point::new(x, low - 3.0), Point::new(x, low + BAR + 1.0), "level-mark")
+    };
+    shapes.extend(alert.map(|alert| mark(f64::from(alert))));
+    shapes.push(mark(100.0));
+    shapes
+}
+
+/// One crate for ten pieces, or for a hundred where there are many; side by side what is in
+/// conflict.
+fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
+    const SIDE: f64 = 9.0;
+    const STEP: f64 = SIDE + 1.5;
+    let alone = piles.len() < 2;
+    let number = match piles {
+        [stock] => stock.to_string().replace('-', "−"),
+        _ => String::new(),
+    };
+    let size = if room.is_tag() { 15.0 } else { 20.0 };
+    let taken = if alone { text_width(&number, size, Face::Sans) * 1.06 + 8.0 } else { 0.0 };
+    let apart = if alone { 0.0 } else { 12.0 };
+    let count = piles.len().max(1) as f64;
+    let wide = (room.wide - taken - apart * (count - 1.0)) / count;
+    let (across, up) = ((wide / STEP).floor().max(1.0), (room.high / STEP).floor().max(1.0));
+    let most = piles.iter().copied().max().unwrap_or(0).max(0);
+    let mut each = 10;
+    while (most + each - 1) / each > (across * up) as i64 {
+        each *= 10;
+    }
+    let mut shapes = Vec::new();
+    for (pile, stock) in piles.iter().enumerate() {
+        let left = room.at.x + pile as f64 * (wide + apart);
+        if pile > 0 {
+            let x = left - apart / 2.0;
+            let (from, to) = (Point::new(x, room.at.y), Point::new(x, room.low()));
+            shapes.push(Shape::line(from, to, "thing-line"));
+        }
+        // Those of a row stand beside each other, and the rows are full from below.
+        let crates = (stock.max(&0) + each - 1) / each;
+        let row = across.min(7.0) as i64;
+        let row = if crates > row * up as i64 { across as i64 } else { row };
+        for place in 0..crates {
+            let (x, y) = ((place % row) as f64 * STEP, (place / row + 1) as f64 * STEP);
+            let at = Point::new(left + x, room.low() - y);
+            let class = "crate".into();
+            shapes.push(Shape::Rect { at, width: SIDE, height: SIDE, r: 1.5, class });
+        }
+    }
+    if alone {
+        let at = Point::new(room.right(), room.low() - size * 0.36 - 1.0);
+        shapes.push(numeral(&number, at, taken, false, Anchor::End));
+    }
+    shapes
+}
+
+/// A price, and a bar of the time for which its node may change it.
+fn cost(
+    stage: &Stage<'_>,
+    node: NodeId,
+    (price, time): (&str, Option<&str>),
+    room: Room,
+) -> Vec<Shape> {
+    // Where there is one line only, the price has it, and the bar goes without words.
+    let is_thin = room.is_tag() || !room.has_two_lines();
+    let bar = if is_thin { 6.0 } else { 13.0 };
+    let with_bar = time.is_some();
+    let high = if with_bar { room.high - bar - 1.0 } else { room.high };
+    let at = Point::new(room.at.x, room.at.y + high / 2.0);
+    let mut shapes = vec![numeral(price, at, room.wide, high > 36.0, Anchor::Start)];
+    let Some(time) = time else { return shapes };
+    let at = Point::new(room.at.x, room.low() - bar);
+    let track = "level-track".into();
+    shapes.push(Shape::Rect { at, width: room.wide, height: bar, r: 2.0, class: track });
+    if let Some(wait) = stage.trace.wait(node, stage.cursor) {
+        let now = stage.now();
+        let left = Dial {
+            track: Track::Line,
+            at: Point::new(at.x, at.y + bar / 2.0),
+            r: room.wide / TAU,
+            start: wait.start,
+            due: wait.due,
+            now,
+            class: if is_thin { "fuse low" } else { "fuse" }.into(),
+        };
+        shapes.push(Shape::Group(Group {
+            label: Some(wait.words(now)),
+            shapes: vec![Shape::Dial(left)],
+            ..Group::default()
+        }));
+    }
+    if !is_thin {
+        let text = fit(time, room.wide - 8.0, SMALL, Face::Sans);
+        let at = Point::new(at.x + 5.0, at.y + bar - 2.5);
+        shapes.push(Shape::text(at, Anchor::Start, text, "fuse-text"));
+    }
+    shapes
+}
+
+/// A half circle with a needle, and red from a limit on.
+pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
+    let Picture::Gauge { value, limit, words } = picture else { return Vec::new() };
+    /// From the lower left over the top to the lower right.
+    const FROM: f64 = 0.85 * PI;
+    const TO: f64 = 2.15 * PI;
+    let angle = |share: u8| FROM + (TO - FROM) * f64::from(share.min(100)) / 100.0;
+    let place = |angle: f64, r: f64| {
+        Point::new(middle.x + r * libm::cos(angle), middle.y + r * libm::sin(angle))
+    };
+    let arc = |from: f64, to: f64| {
+        const STEPS: i32 = 12;
+        let at = |step: i32| place(from + (to - from) * f64::from(step) / f64::from(STEPS), r);
+        Stroke::through(&(0..=STEPS).map(at).collect::<Vec<Point>>())
+    };
+    let (limit, needle) = (angle(*limit), place(angle(*value), r * 0.72));
+    vec![Shape::Group(Group {
+        label: Some(words.clone()),
+        shapes: vec![
+            Shape::path(arc(FROM, limit), "gauge"),
+            Shape::path(arc(limit, TO), "gauge hot"),
+            Shape::line(middle, needle, "needle"),
+            Shape::Circle { at: middle, r: 2.2, class: "hub".into() },
+        ],
+        ..Group::default()
+    })]
+}
+
+/// A drum of data, what it says, and how old that is.
+fn data((value, about): (&str, &str), room: Room) -> Vec<Shape> {
+    let r = (room.high * 0.42).clamp(10.0, 17.0);
+    let at = Point::new(room.at.x + r, room.middle().y);
+    let left = room.at.x + 2.0 * r + 8.0;
+    let wide = room.right() - left;
+    let mut shapes = drum(at, r);
+    let both = !value.is_empty() && !about.is_empty() && room.high >= 30.0;
+    let lines = match (both, value.is_empty()) {
+        (true, _) => vec![(value, "thing-value", -3.0), (about, "thing-note", 13.0)],
+        (false, true) => vec![(about, "thing-note", 4.0)],
+        (false, false) => vec![(value, "thing-value", 4.0)],
+    };
+    for (text, class, down) in lines {
+        let text = fit(text, wide, SMALL, Face::Mono);
+        shapes.push(Shape::text(Point::new(left, at.y + down), Anchor::Start, text, class));
+    }
+    shapes
+}
+
+/// A drum that is as high as twice `r`.
+fn drum(at: Point, r: f64) -> Vec<Shape> {
+    let (wide, rim) = (r * 0.92, r * 0.36);
+    let (top, low) = (at.y - r + rim, at.y + r - rim);
+    let place = |x: f64, y: f64| Point::new(at.x + x * wide, y);
+    // Half an ellipse, over or under the line between its ends.
+    let over = |from: f64, y: f64, by: f64| (place(from, y + by), place(-from, y + by));
+    let by = rim * 4.0 / 3.0;
+    let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));
+    let lid = Stroke::default().moved(at.x - wide, top).curve(up.0, up.1, place(1.0, top)).curve(
+        down.0,
+        down.1,
+        place(-1.0, top),
+    );
+    let side = Stroke::default()
+        .moved(at.x + wide, top)
+        .to(at.x + wide, low)
+        .curve(foot.0, foot.1, place(-1.0, low))
+        .to(at.x - wide, top);
+    vec![Shape::path(lid.and(side), "drum")]
+}
+
+/// A triangle with an exclamation mark.
+fn warning(at: Point) -> Vec<Shape> {
+    let frame = Stroke::default().moved(at.x, at.y - 7.5).to(at.x + 8.0, at.y + 6.0);
+    let frame = frame.to(at.x - 8.0, at.y + 6.0).closed();
+    let mark = Stroke::default().moved(at.x, at.y - 2.5).down(4.5).moved(at.x, at.y + 3.6);
+    vec![Shape::path(frame, "note-sign"), Shape::path(mark.down(0.6), "note-sign")]
+}

@@ -1,0 +1,185 @@
+//! Some nodes of a run side by side, with what they keep: a picture for a table of contents, or for
+//! the end of a story.
+//!
+//! ```text
+//!      3 have the write
+//!   ╭───────────────────╮
+//!   │  A     B     C    │  D     E       a line goes around neighbours of a group
+//!   ╰───────────────────╯
+//! ```
+
+use super::cards;
+use super::layout::{CARD_WIDE, Form, Ring};
+use super::messages;
+use super::pictures;
+use super::{Stage, TopologyOptions};
+use crate::lesson::Outline;
+use crate::run::trace::Trace;
+use crate::sim::time::NodeId;
+use crate::view::diagram::routes::usual;
+use crate::view::diagram::tags::{Placer, Space};
+use crate::view::labels::{Face, fit, look_class, text_width};
+use crate::view::ring;
+use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
+use crate::view::svg::path::Stroke;
+
+/// No more nodes are drawn.
+pub const MOST: usize = 5;
+const GAP: f64 = 10.0;
+const MARGIN: f64 = 12.0;
+/// A message is drawn where there is so much room between two nodes.
+const WAY: f64 = 40.0;
+/// How far the line around a group is from its nodes: the first, and the second.
+const PADS: [f64; 2] = [8.0, 4.0];
+const WORDS: f64 = 12.0;
+
+/// The nodes of these codes at event `cursor`, drawn so wide and so high. Without codes it is those
+/// that keep something, as far as there is room.
+pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
+    let cursor = cursor.min(trace.last());
+    let line: Vec<NodeId> = match codes {
+        [] => keepers(trace, cursor),
+        _ => codes.iter().filter_map(|code| trace.node(code)).take(MOST).collect(),
+    };
+    let options = &TopologyOptions { width, height, ..TopologyOptions::default() };
+    let ring = side_by_side(trace, &line, Point::new(width, height));
+    let row = cards::row(trace).filter(|row| ring.cells || row.fits_tags(ring.height));
+    let apart = match line.as_slice() {
+        [one, other, ..] => ring.places[other.index()].x - ring.places[one.index()].x - ring.width,
+        _ => 0.0,
+    };
+    let stage = Stage { trace, cursor, options, ring, row, line: line.clone() };
+    let mut placer = Placer::default();
+    for node in &line {
+        let place = stage.ring.places[node.index()];
+        placer.take(Space::around(place, stage.ring.width, stage.ring.height));
+    }
+    let mut shapes = Vec::new();
+    if apart >= WAY {
+        shapes.push(links(&stage));
+        shapes.extend(messages::letters(&stage, usual(trace), &mut placer).below);
+    }
+    let groups = trace.outlines(cursor);
+    for ((group, pad), is_above) in groups.iter().zip(PADS).zip([true, false]) {
+        shapes.extend(outline(&stage, group, pad, is_above));
+    }
+    let now = trace.stage().glances(cursor);
+    let old = trace.stage().glances(cursor.saturating_sub(1));
+    let statuses = trace.stage().statuses(cursor);
+    for node in &line {
+        let at = node.index();
+        let group = ring::node(&stage, *node, (&now[at], &old[at]), statuses[at]);
+        shapes.push(Shape::Group(group));
+    }
+    Scene { width, height, label: trace.record(cursor).text.clone(), shapes }
+}
+
+/// Those that keep a thing or a row of cells, in the order of the cast.
+fn keepers(trace: &Trace, cursor: u32) -> Vec<NodeId> {
+    let cards = trace.stage().glances(cursor);
+    let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
+    let keeps = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
+    let keepers: Vec<NodeId> = keeps.map(|(node, _)| node).take(MOST).collect();
+    match keepers.len() {
+        0 | 1 => all().map(|(node, _)| node).take(MOST).collect(),
+        _ => keepers,
+    }
+}
+
+/// Nodes in a row, as large as there is room; all others are far outside.
+fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
+    let count = line.len().max(1) as f64;
+    let room = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
+    let is_card = room >= CARD_WIDE.0 && size.y >= pictures::LOW.y + 2.0 * GAP;
+    let (form, largest) = match is_card {
+        true => (Form::Card, pictures::LOW),
+        false => (Form::Tag, pictures::TAG),
+    };
+    let width = room.min(largest.x);
+    // What is not needed for the nodes is between them, so that messages can be seen there.
+    let free = size.x - 2.0 * MARGIN - width * count;
+    let step = width + (free / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
+    let left = size.x / 2.0 - step * (count - 1.0) / 2.0;
+    let outside = Point::new(-1_000.0, -1_000.0);
+    let mut places = vec![outside; trace.cast.len()];
+    for (at, node) in line.iter().enumerate() {
+        places[node.index()] = Point::new(left + step * at as f64, size.y / 2.0);
+    }
+    let middle = Point::new(size.x / 2.0, size.y / 2.0);
+    Ring { places, form, width, height: largest.y, middle, reach: middle, cells: is_card }
+}
+
+/// A thin line between neighbours.
+fn links(stage: &Stage<'_>) -> Shape {
+    let mut stroke = Stroke::default();
+    for two in stage.line.windows(2) {
+        let [from, to] = [two[0], two[1]].map(|node| stage.ring.places[node.index()]);
+        stroke = stroke.moved(from.x, from.y).to(to.x, to.y);
+    }
+    Shape::path(stroke, "links")
+}
+
+/// A box around each run of neighbours that are in the group, and its words at the first of them.
+fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
+    let (half_wide, half_high) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
+    let look = look_class(group.look);
+    let is_in = |node: &NodeId| group.nodes.contains(node);
+    let runs = stage.line.chunk_by(|one, other| is_in(one) == is_in(other));
+    let ends = runs.filter(|run| is_in(&run[0])).map(|run| {
+        let [first, last] = [run[0], run[run.len() - 1]].map(|it| stage.ring.places[it.index()]);
+        (first, last)
+    });
+    let ends: Vec<(Point, Point)> = ends.collect();
+    let boxed = |(first, last): &(Point, Point)| Shape::Rect {
+        at: Point::new(first.x - half_wide, first.y - half_high),
+        width: last.x - first.x + 2.0 * half_wide,
+        height: 2.0 * half_high,
+        r: 12.0,
+        class: "outline-area".into(),
+    };
+    let mut shapes = vec![Shape::Group(Group {
+        class: format!("outline {look}").into(),
+        label: Some(group.words.clone()),
+        shapes: ends.iter().map(boxed).collect(),
+        ..Group::default()
+    })];
+    let Some((first, _)) = ends.first() else { return shapes };
+    let room = stage.options.width - 8.0;
+    let text = fit(&group.words, room, WORDS, Face::Sans);
+    let wide = text_width(&text, WORDS, Face::Sans);
+    let x = (first.x - half_wide).clamp(4.0, (room - wide).max(4.0));
+    let y = if is_above { first.y - half_high - 5.0 } else { first.y + half_high + 13.0 };
+    let class = format!("outline-words small {look}");
+    shapes.push(Shape::text(Point::new(x, y), Anchor::Start, text, class));
+    shapes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+
+    /// Every pattern has a picture of a few of its nodes at every moment of its story, and all that
+    /// is drawn is inside.
+    #[test]
+    fn every_moment_of_every_story_fits_into_a_small_picture() {
+        let catalog = catalog();
+        for listed in catalog.listed() {
+            let trace = catalog.run(&Link::of(listed.about.name)).expect("a pattern");
+            for at in 0..=trace.last().min(300) {
+                for size in [(288.0, 112.0), (400.0, 130.0)] {
+                    let scene = tableau(&trace, at, &[], size);
+                    let nodes = scene.shapes.iter().filter_map(|shape| match shape {
+                        Shape::Group(group) if group.class.starts_with("node ") => Some(group.at),
+                        _ => None,
+                    });
+                    let places: Vec<Point> = nodes.collect();
+                    assert!((2..=MOST).contains(&places.len()), "{} at {at}", trace.pattern);
+                    let is_inside = |place: &Point| place.x > 20.0 && place.x < size.0 - 20.0;
+                    assert!(places.iter().all(is_inside), "{} at {at}: {places:?}", trace.pattern);
+                }
+            }
+        }
+    }
+}

@@ -1,4 +1,4 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! The pseudocode listing: its named lines, and the rules among them that can be switched off.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::text;
@@ -33,7 +33,7 @@ lines! {
     }
 }
 
-/// The listing after the variables that depend on the merge rule.
+/// The rest of the listing, which follows the state variables. Those depend on the merge rule.
 const HANDLERS: &str = "
   revision = 0
   upToDate[each neighbor] = true
@@ -115,7 +115,7 @@ const ON_RESTART: &str = "
 on Restart:  // the disk is lost            # +new-entry
   my own entry = a new entry                # new-entry";
 
-/// The lines that differ where the likes are not a PN-Counter.
+/// Replacement lines for the merge rules that do not use a PN-Counter.
 struct Likes {
     state: &'static str,
     like: &'static str,
@@ -172,7 +172,7 @@ impl Likes {
     }
 }
 
-/// The listing under these settings.
+/// Builds the listing for the given settings.
 pub(super) fn algorithm(lesson: &VectorClocks) -> Algorithm {
     let state = "## Server: likes\nstate:\n  // one entry for each server";
     let mut code = Pseudocode::read(state, &RULES, switched_off(lesson));
@@ -198,7 +198,7 @@ pub(super) fn algorithm(lesson: &VectorClocks) -> Algorithm {
     code.finish(asides)
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are disabled, whether by `off` or by another setting.
 pub(super) fn switched_off(lesson: &VectorClocks) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
@@ -215,7 +215,7 @@ pub(super) fn switched_off(lesson: &VectorClocks) -> Lines {
         .with(unless(lesson.delivery == Delivery::Causal, Line::ShowInOrder))
 }
 
-/// The words of `off` in links.
+/// The values that the `off` parameter accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
 const TWO_LIKES: &str = "skip=all&do=10ms.like.S1.B~12ms.like.S2.C";

@@ -1,7 +1,7 @@
-//! What the stage and the inspector show of a server.
+//! A server's state, prepared for the stage and the inspector.
 
 use super::crdt::GCounter;
-use super::guarantees::due;
+use super::guarantees::expected_likes;
 use super::likes::Likes;
 use super::server::Server;
 use super::slot::{PostClock, Slot, code, likes};
@@ -12,11 +12,12 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::vector::row;
 use crate::sim::{NodeId, Status, VectorClock, World};
 
-/// Whether a server has not heard of everything yet, or shows something wrong.
+/// Returns `Warn` if the server has not seen every like yet, and otherwise whether its count is
+/// right.
 fn tone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Tone {
     let post = &world.node(node).feed.post;
     let heard = post.clock.counts().covers(world.history().given());
-    let right = post.likes.count() == due(lesson, world);
+    let right = post.likes.count() == expected_likes(lesson, world);
     match (heard, right) {
         (true, true) => Tone::Good,
         (true, false) => Tone::Bad,
@@ -24,30 +25,34 @@ fn tone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Ton
     }
 }
 
-/// Whether a server is down whose disk does not survive that.
-pub(super) fn gone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> bool {
+/// Whether the server is down and has lost its disk in the crash.
+pub(super) fn has_lost_disk(
+    lesson: &VectorClocks,
+    world: &World<VectorClocks>,
+    node: NodeId,
+) -> bool {
     lesson.disk == Disk::Lost && world.slot(node).status == Status::Down
 }
 
-/// The version vector of the post.
+/// Returns the server's badge: its version vector of the post.
 pub(super) fn badge(
     lesson: &VectorClocks,
     world: &World<VectorClocks>,
     node: NodeId,
 ) -> (String, Tone) {
-    if gone(lesson, world, node) {
+    if has_lost_disk(lesson, world, node) {
         return (words::LOST.to_string(), Tone::Bad);
     }
     (world.node(node).feed.post.clock.short(), tone(lesson, world, node))
 }
 
-/// The entries of the version vector, the server's own marked.
+/// Returns the entries of the version vector as cells, with the server's own entry marked.
 fn entries(version: &PostClock, own: Slot, keep: Durability) -> Vec<Cell> {
     let about =
         |slot: Slot, count: u64| words::entry(slot, count, slot == own, slot.server == own.server);
     let mut slots = version.slots();
     if slots.iter().all(|(slot, _)| *slot != own) {
-        // A new entry is there to be seen before anything is counted in it.
+        // Show a new entry even while its count is still 0.
         slots.push((own, 0));
         sort_by_key(&mut slots, |slot| *slot);
     }
@@ -59,11 +64,11 @@ fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     if all.is_empty() { words::NOBODY.to_string() } else { all.join(", ") }
 }
 
-/// A row of what is on the disk.
-type Stored = fn(&str, String) -> Row;
+/// Constructor for a row of on-disk state.
+type DiskRow = fn(&str, String) -> Row;
 
-/// What stands behind the number, in the terms of the way in which likes are merged.
-fn kept(likes: &Likes, version: &PostClock, disk: Stored) -> Option<Row> {
+/// Returns the row that shows the data behind the like count, which depends on the merge rule.
+fn likes_detail(likes: &Likes, version: &PostClock, disk: DiskRow) -> Option<Row> {
     match likes {
         Likes::PerSlot(counter) => {
             let slots = |slots: &GCounter<Slot>| {
@@ -71,7 +76,7 @@ fn kept(likes: &Likes, version: &PostClock, disk: Stored) -> Option<Row> {
                 if all.is_empty() { words::NONE.to_string() } else { all.join(", ") }
             };
             let text = match counter.down().value() {
-                // Nothing but the version once more.
+                // The row would only repeat the version vector.
                 0 if counter.up().slots().eq(version.counts().entries()) => return None,
                 0 => slots(counter.up()),
                 _ => words::taken_back(&slots(counter.up()), &slots(counter.down())),
@@ -86,24 +91,24 @@ fn kept(likes: &Likes, version: &PostClock, disk: Stored) -> Option<Row> {
     }
 }
 
-/// A server for the inspector.
+/// Returns the server's card for the inspector.
 pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Card {
     let seat = world.slot(node);
     let Server { feed, liked_here, events, held, known, slot, .. } = &seat.node;
     let count = feed.post.likes.count();
-    let means = tone(lesson, world, node);
-    let (keep, disk): (Durability, Stored) = match lesson.disk {
+    let count_tone = tone(lesson, world, node);
+    let (keep, disk): (Durability, DiskRow) = match lesson.disk {
         Disk::Kept => (Durability::Durable, |name, text| Row::durable(name, text)),
         Disk::Lost => (Durability::Volatile, |name, text| Row::volatile(name, text)),
     };
-    let lost = gone(lesson, world, node);
+    let lost = has_lost_disk(lesson, world, node);
     let entries = if lost { Vec::new() } else { entries(&feed.post.clock, *slot, keep) };
     let mut rows = vec![
         Row::durable(words::POST, words::THE_POST),
-        disk(words::LIKES, count.to_string()).tone(means),
+        disk(words::LIKES, count.to_string()).tone(count_tone),
         disk(words::VERSION, feed.post.clock.to_string()).cells(entries),
     ];
-    rows.extend(kept(&feed.post.likes, &feed.post.clock, disk));
+    rows.extend(likes_detail(&feed.post.likes, &feed.post.clock, disk));
     if !matches!(feed.post.likes, Likes::Users(_)) {
         rows.push(disk(words::LIKED_HERE, list(liked_here)));
     }
@@ -120,21 +125,21 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     let clock = clock(lesson, events, node);
     let counted = row(lesson.ids().map(|id| events.get(id)));
     rows.push(Row::durable(words::CLOCK, counted).cells(clock.clone()));
-    if lesson.sends_again().is_some() {
+    if lesson.gossip_period().is_some() {
         let now = seat.node.revision();
         let has = lesson.neighbours(node).into_iter().filter(|id| known.get(id) == Some(&now));
         rows.push(Row::volatile(words::KNOWN, list(has.map(code))));
     }
     if seat.status == Status::Down {
-        // What a crash lost is gone; only the disk is left.
+        // Only durable state survives a crash.
         rows.retain(|row| row.keep == Durability::Durable);
     }
     let tone = match seat.status {
         Status::Down => Tone::Bad,
-        _ if means == Tone::Good => Tone::Plain,
-        _ => means,
+        _ if count_tone == Tone::Good => Tone::Plain,
+        _ => count_tone,
     };
-    // The stage shows one vector, the version; the diagram shows the other one on request.
+    // The stage shows only the version vector. The diagram shows the event clock on request.
     let (line, cells, picture) = match lost {
         true => (words::DISK_LOST.to_string(), Vec::new(), None),
         false => (likes(count), clock, Some(Picture::Likes { count: count as i64 })),
@@ -142,7 +147,7 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     Card { line, tone, rows, cells, picture, ..Card::default() }
 }
 
-/// The comments that wait.
+/// Returns a bar for each comment that is held back.
 pub(super) fn lasting(world: &World<VectorClocks>, node: NodeId) -> Vec<Lasting> {
     match world.slot(node).status {
         Status::Down => Vec::new(),
@@ -153,7 +158,7 @@ pub(super) fn lasting(world: &World<VectorClocks>, node: NodeId) -> Vec<Lasting>
     }
 }
 
-/// The entries of the vector clock.
+/// Returns the entries of the event clock as cells.
 fn clock(lesson: &VectorClocks, events: &VectorClock, me: NodeId) -> Vec<Cell> {
     let about = |id: NodeId, count: u64| words::events(id, count, id == me);
     let entries = lesson.ids().map(|id| (id, events.get(id)));

@@ -1,4 +1,4 @@
-//! A server's copy of the post: its version, its likes, and the thread of comments under it.
+//! A server's copy of the post: its version vector, its likes and its comment thread.
 
 use super::Merge;
 use super::algorithm::Line;
@@ -9,30 +9,30 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Lines, Listed, VectorClock};
 use std::cmp::Ordering;
 
-/// The likes of the post, and the version vector that says how new they are.
+/// The likes of the post, with their version vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Post {
-    /// Its version vector.
+    /// The version vector.
     pub clock: PostClock,
-    /// Its likes.
+    /// The likes.
     pub likes: Likes,
 }
 
-/// What comparing the version that arrives with the own one shows.
+/// The result of comparing a received version with the local one.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Found {
-    /// It is the same.
+    /// The versions are equal.
     Same,
-    /// The arriving state is older.
+    /// The received version is older.
     Older,
-    /// The arriving state is newer.
+    /// The received version is newer.
     Newer,
-    /// Neither is ahead of the other.
+    /// Neither version dominates the other.
     Concurrent,
 }
 
 impl Found {
-    /// Its name in exports and tests.
+    /// Returns the name of this result in exports and tests.
     pub(super) fn fact(self) -> &'static str {
         match self {
             Found::Same => "finds-same",
@@ -44,12 +44,12 @@ impl Found {
 }
 
 impl Post {
-    /// A post that nobody likes yet.
+    /// Creates a post with no likes.
     pub fn new(servers: u16, merge: Merge) -> Post {
         Post { clock: PostClock::new(servers), likes: Likes::none(merge) }
     }
 
-    /// How the version of `other` is related to this one, without the rules in `off`.
+    /// Compares the version of `other` with this post's version, with the rules in `off` disabled.
     pub fn compare(&self, other: &Post, off: Lines) -> Found {
         let relation = match off.meets(Line::ByEntry.into()) {
             true => Some(other.clock.sum().cmp(&self.clock.sum())),
@@ -63,7 +63,8 @@ impl Post {
         }
     }
 
-    /// Merges `other` when its version says that there is something new in it.
+    /// Merges `other` if its version is newer or concurrent, and returns the result of the
+    /// comparison.
     pub fn absorb(&mut self, other: &Post, off: Lines) -> Found {
         let found = self.compare(other, off);
         match found {
@@ -83,20 +84,22 @@ impl Post {
 /// A comment under the post.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Comment {
-    /// Its name.
+    /// The comment's unique id.
     pub dot: Dot<Slot>,
-    /// Who wrote it.
+    /// The user who wrote the comment.
     pub author: String,
-    /// What it says.
+    /// The text of the comment.
     pub text: String,
-    /// The comment it answers; `None` when it answers the post.
+    /// The parent comment, or `None` for a top-level comment.
     pub answers: Option<Dot<Slot>>,
-    /// Every comment that was shown where it was written.
+    /// The causal dependencies: all comments that the origin server showed when this one was
+    /// written.
     pub after: Listed<Slot>,
 }
 
 impl Comment {
-    /// Bytes on the way: a dot is 12, an author 16, an entry of the clock 12.
+    /// Returns the wire size in bytes: 12 per dot, 16 for the author, 12 per clock entry, and the
+    /// text.
     pub fn bytes(&self) -> u64 {
         let answers = if self.answers.is_some() { 12 } else { 0 };
         12 + 16 + self.text.len() as u64 + answers + 12 * self.after.0.len() as u64
@@ -110,39 +113,39 @@ pub struct Thread {
 }
 
 impl Thread {
-    /// The comments, in order of their names.
+    /// Returns the comments in order of their dots.
     pub fn comments(&self) -> impl Iterator<Item = &Comment> {
         self.shown.values()
     }
 
-    /// The comment of this name.
+    /// Returns the comment with the given dot.
     pub fn get(&self, dot: &Dot<Slot>) -> Option<&Comment> {
         self.shown.get(dot)
     }
 
-    /// Whether the comment of this name is shown.
+    /// Whether the comment with the given dot is shown.
     pub fn shows(&self, dot: &Dot<Slot>) -> bool {
         self.shown.contains_key(dot)
     }
 
-    /// How many are shown.
+    /// Returns the number of comments shown.
     pub fn len(&self) -> usize {
         self.shown.len()
     }
 
-    /// Whether none is shown.
+    /// Whether no comment is shown.
     pub fn is_empty(&self) -> bool {
         self.shown.is_empty()
     }
 
-    /// How far the comments of every slot are shown.
+    /// Returns the highest comment number shown for each slot.
     pub fn clock(&self) -> VectorClock<Slot> {
-        // In order of names the last of a slot is its highest.
+        // The keys are sorted, so the last dot of each slot is its highest.
         self.shown.keys().map(|dot| (dot.who, dot.count)).collect()
     }
 
-    /// The comment that a new one answers: nothing shown was written after it. Of several such,
-    /// the one with the largest past, then the one whose name is highest.
+    /// Returns the comment that a new one replies to: one that no shown comment depends on. Ties go
+    /// to the comment with the most dependencies, then to the highest dot.
     pub fn newest(&self) -> Option<&Comment> {
         let follows = |dot: &Dot<Slot>, other: &Comment| other.after.0.get(dot.who) >= dot.count;
         let last = |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
@@ -151,12 +154,12 @@ impl Thread {
         self.comments().filter(last).max_by_key(|comment| (past(comment), comment.dot))
     }
 
-    /// Whether everything that was shown where `comment` was written is shown here.
+    /// Whether all causal dependencies of `comment` are shown here.
     pub fn is_ready_for(&self, comment: &Comment) -> bool {
         self.clock().covers(&comment.after.0)
     }
 
-    /// Of every slot the next comment that is missing here before `comment` may be shown.
+    /// Returns the next missing dependency of `comment` for each slot that has one.
     pub fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
         let shown = self.clock();
         comment.after.0.entries().filter_map(move |(who, count)| {
@@ -165,38 +168,38 @@ impl Thread {
         })
     }
 
-    /// Shows `comment`.
+    /// Adds `comment` to the thread.
     pub fn show(&mut self, comment: Comment) {
         self.shown.insert(comment.dot, comment);
     }
 
-    /// Whether everything `other` shows is shown here.
+    /// Whether this thread contains every comment of `other`.
     pub fn covers(&self, other: &Thread) -> bool {
         other.shown.keys().all(|dot| self.shows(dot))
     }
 
-    /// Bytes on the way.
+    /// Returns the wire size in bytes.
     pub fn bytes(&self) -> u64 {
         self.comments().map(Comment::bytes).sum()
     }
 }
 
-/// Everything a server has of the post.
+/// A server's complete copy of the post.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Feed {
     /// The post's version and likes.
     pub post: Post,
-    /// The comments shown under it.
+    /// The comments shown under the post.
     pub thread: Thread,
 }
 
 impl Feed {
-    /// A post with neither likes nor comments.
+    /// Creates a post with no likes and no comments.
     pub fn new(servers: u16, merge: Merge) -> Feed {
         Feed { post: Post::new(servers, merge), thread: Thread::default() }
     }
 
-    /// Whether there is nothing in `other` that this server has not got, as far as versions tell.
+    /// Whether this copy already includes everything in `other`, judging by the versions.
     pub fn covers(&self, other: &Feed, off: Lines) -> bool {
         let found = self.post.compare(&other.post, off);
         matches!(found, Found::Same | Found::Older) && self.thread.covers(&other.thread)

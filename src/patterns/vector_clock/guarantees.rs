@@ -1,5 +1,4 @@
-//! What servers that count likes together guarantee and under which settings, and what the checker
-//! proves of it.
+//! The pattern's guarantees, the settings under which they apply, and their model checks.
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};
@@ -12,27 +11,27 @@ use crate::patterns::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, World};
 
-/// A version only grows.
+/// No entry of a version vector ever decreases.
 pub const GROWS: &str = "grows";
-/// What makes an entry's larger count the newer one.
+/// No server is ahead of an entry's owner, so a larger count is always a newer one.
 pub const OWNER: &str = "owner";
-/// Nothing is counted twice.
+/// No like is counted twice.
 pub const NO_MORE: &str = "no_more";
-/// Strong eventual consistency.
+/// Strong eventual consistency: servers with equal versions have equal likes.
 pub const SAME: &str = "same";
-/// Nothing is lost.
+/// No like is lost: a server that has seen every update shows the right count.
 pub const COMPLETE: &str = "complete";
-/// What makes order and repetition harmless.
+/// Merging is commutative, associative and idempotent.
 pub const LAWS: &str = "laws";
-/// What causal delivery is for.
+/// Causal delivery: no reply is shown before its parent comment.
 pub const CAUSAL: &str = "causal";
-/// What vector clocks are for.
+/// An event's vector clock is greater than the clocks of its causes.
 pub const ORDERED: &str = "ordered";
-/// Something good happens.
+/// Reachability: at some point after the first like, all servers have equal likes.
 pub const MET: &str = "met";
-/// What gossip gives.
+/// With gossip, connected servers converge.
 pub const CONVERGED: &str = "converged";
-/// What gossip and a correct merge give together.
+/// With gossip and a correct merge, every server ends with the right count.
 pub const EXACT: &str = "exact";
 
 pub(super) fn all() -> Vec<Property<VectorClocks>> {
@@ -42,13 +41,13 @@ pub(super) fn all() -> Vec<Property<VectorClocks>> {
         guarantee(NO_MORE, Always, no_more).given(no_sums),
         guarantee(SAME, Always, same).given(no_sums),
         guarantee(COMPLETE, Always, complete).given(nothing_lost),
-        // The posts change only when something is announced.
-        guarantee(LAWS, Always, laws::lawful).of_history().given(no_sums),
-        guarantee(CAUSAL, Always, answered).given(causal),
+        // Posts only change in steps that emit a note.
+        guarantee(LAWS, Always, laws::check_merge_laws).of_history().given(no_sums),
+        guarantee(CAUSAL, Always, causal_order).given(causal),
         guarantee(ORDERED, Always, ordered).of_history(),
-        guarantee(MET, Sometimes, met).given(mended),
-        guarantee(CONVERGED, Finally, converged).given(mended),
-        guarantee(EXACT, Finally, exact).given(exactly).within(whole),
+        guarantee(MET, Sometimes, agreement_reached).given(can_converge),
+        guarantee(CONVERGED, Finally, converged).given(can_converge),
+        guarantee(EXACT, Finally, exact).given(can_be_exact).within(all_connected),
     ]
 }
 
@@ -73,15 +72,15 @@ fn causal(lesson: &VectorClocks) -> Result<(), String> {
     }
 }
 
-fn mended(lesson: &VectorClocks) -> Result<(), String> {
+fn can_converge(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.gossip {
         None => Err(unless::NO_GOSSIP.to_string()),
         Some(_) => no_sums(lesson),
     }
 }
 
-fn exactly(lesson: &VectorClocks) -> Result<(), String> {
-    mended(lesson)?;
+fn can_be_exact(lesson: &VectorClocks) -> Result<(), String> {
+    can_converge(lesson)?;
     nothing_lost(lesson)?;
     match lesson.disk {
         Disk::Kept => Ok(()),
@@ -89,8 +88,8 @@ fn exactly(lesson: &VectorClocks) -> Result<(), String> {
     }
 }
 
-/// The likes that shall be shown: of a set those of users, of a counter every click.
-pub(super) fn due(lesson: &VectorClocks, world: &World<VectorClocks>) -> i128 {
+/// Returns the correct like count: distinct users for a set, and net clicks for a counter.
+pub(super) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>) -> i128 {
     match lesson.merge {
         Merge::SetOfUsers => world.history().users(),
         _ => world.history().clicks(),
@@ -149,7 +148,7 @@ fn same(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
 }
 
 fn complete(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    let due = due(lesson, world);
+    let due = expected_likes(lesson, world);
     let knows_all = |post: &Post| post.clock.counts().covers(world.history().given());
     for (id, node) in world.nodes() {
         let post = &node.feed.post;
@@ -160,7 +159,7 @@ fn complete(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), St
     Ok(())
 }
 
-fn answered(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn causal_order(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     for (id, node) in world.nodes() {
         let thread = &node.feed.thread;
         let is_missing = |dot: &Dot<Slot>| !thread.shows(dot);
@@ -180,7 +179,7 @@ fn ordered(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> 
     }
 }
 
-fn met(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn agreement_reached(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let posts: Vec<&Post> = world.nodes().map(|(_, node)| &node.feed.post).collect();
     let equal = posts.windows(2).all(|pair| pair[0] == pair[1]);
     match equal && world.history().likes() > 0 {
@@ -189,7 +188,7 @@ fn met(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     }
 }
 
-/// The servers that are up, in groups that can reach each other both ways.
+/// Groups the running servers by mutual reachability.
 fn groups(lesson: &VectorClocks, world: &World<VectorClocks>) -> Vec<Vec<NodeId>> {
     world.groups(lesson.ids(), |id| lesson.neighbours(id))
 }
@@ -208,17 +207,17 @@ fn converged(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), S
 }
 
 fn exact(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    if whole(lesson, world).is_err() {
+    if all_connected(lesson, world).is_err() {
         return Ok(());
     }
-    let due = due(lesson, world);
+    let due = expected_likes(lesson, world);
     match lesson.ids().find(|id| shown(world, *id) != due) {
         None => Ok(()),
         Some(id) => Err(broken::exact(id, shown(world, id), due)),
     }
 }
 
-fn whole(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn all_connected(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     match groups(lesson, world).as_slice() {
         [all] if all.len() == usize::from(lesson.servers) => Ok(()),
         _ => Err(unless::CUT_OFF.to_string()),
@@ -233,9 +232,9 @@ const BETWEEN: &[&str] = &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sy
 const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
 
-/// What is tried in every order, and the shortest runs that break what is not guaranteed. Gossip is
-/// off, so that a run ends. Commands keep their order, each at any moment; what a sync sends may
-/// arrive in any order, before or after the commands that follow.
+/// The model checks: exhaustive proofs, and shortest counterexamples where a guarantee does not
+/// apply. Gossip is off so that runs terminate. Commands keep their order, but each may happen at
+/// any time. The messages of a sync may arrive in any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("complete"), "gossip=off", LIKES, BOTH, COMPLETE, 245),
     holds(check("complete-between"), "gossip=off&users=4", BETWEEN, BOTH, COMPLETE, 376),

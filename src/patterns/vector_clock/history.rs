@@ -1,4 +1,4 @@
-//! What the guarantees remember: every like that a user was told is counted.
+//! The history that the guarantees are checked against, including every acknowledged like.
 
 use super::Disk;
 use super::crdt::Dot;
@@ -9,10 +9,11 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Time, VectorClock};
 use std::cmp::Ordering;
 
-/// An event by its vector clock, and one that it follows and that is not smaller.
-type Disorder = (NodeId, VectorClock, VectorClock);
+/// A violation of the clock condition: the server, the event's clock, and the clock of a cause that
+/// is not smaller.
+type OrderViolation = (NodeId, VectorClock, VectorClock);
 
-/// Likes acknowledged, and how far each server's version and vector clock have come.
+/// The acknowledged likes, and each server's latest version vector and event clock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     likes: u64,
@@ -26,17 +27,17 @@ pub struct History {
     held_back: u64,
     liked: Option<Time>,
     changed: Option<Time>,
-    /// The latest vector clock of every server that was announced; the server itself has it, too.
+    /// Each server's last reported event clock. It duplicates state that the server also holds.
     clocks: Shown<SortedMap<NodeId, (Time, VectorClock)>>,
-    disorder: Option<Disorder>,
+    disorder: Option<OrderViolation>,
 }
 
 impl History {
-    /// Adds what `who` announced at `now`.
+    /// Records a note that `who` emitted at `now`.
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         match note {
             Note::Liked(Counted { user, slot, clock, change, events, .. }) => {
-                self.order(now, who, None, events);
+                self.check_clock_order(now, who, None, events);
                 self.likes += 1;
                 let dots = self.live.entry(user.clone()).or_default();
                 dots.retain(|dot| !change.gone.contains(dot));
@@ -44,7 +45,7 @@ impl History {
                 self.count(now, who, *slot, clock);
             }
             Note::Unliked(Counted { user, slot, clock, change, events, .. }) => {
-                self.order(now, who, None, events);
+                self.check_clock_order(now, who, None, events);
                 self.unlikes += 1;
                 if let Some(dots) = self.live.get_mut(user) {
                     dots.retain(|dot| !change.gone.contains(dot));
@@ -52,11 +53,11 @@ impl History {
                 self.count(now, who, *slot, clock);
             }
             Note::Compared(Comparison { clock, stamp, events, .. }) => {
-                self.order(now, who, Some(stamp), events);
-                self.see(now, who, clock);
+                self.check_clock_order(now, who, Some(stamp), events);
+                self.record_version(now, who, clock);
             }
             Note::Booted { clock, disk: Disk::Lost, .. } => {
-                // Whoever lost its disk begins again; that is no fall.
+                // A server that lost its disk starts over, which does not count as a regression.
                 self.views.insert(who, clock.clone());
             }
             Note::Shown { early: Early::Yes, .. } => self.early += 1,
@@ -65,10 +66,15 @@ impl History {
         }
     }
 
-    /// Compares an event's vector clock with those of the events that it follows: the sending of
-    /// the message that came, and what its server did before. Two notes of one event have one
-    /// clock.
-    fn order(&mut self, now: Time, who: NodeId, sent: Option<&VectorClock>, events: &VectorClock) {
+    /// Checks that an event's vector clock is greater than those of its causes: the send of the
+    /// received message, and the server's previous event. Two notes of one event share a clock.
+    fn check_clock_order(
+        &mut self,
+        now: Time,
+        who: NodeId,
+        sent: Option<&VectorClock>,
+        events: &VectorClock,
+    ) {
         let before = self.clocks.0.insert(who, (now, events.clone()));
         let before = before.filter(|(time, _)| *time < now).map(|(_, clock)| clock);
         let mut causes = sent.into_iter().chain(&before);
@@ -82,21 +88,21 @@ impl History {
         let count = clock.counts().get(slot);
         self.given.set(slot, self.given.get(slot).max(count));
         self.liked = Some(now);
-        self.see(now, who, clock);
+        self.record_version(now, who, clock);
         if self.apart.is_none() {
-            self.apart = self.strangers();
+            self.apart = self.first_concurrent_pair();
         }
     }
 
-    /// The first two servers neither of which has heard of everything the other has.
-    fn strangers(&self) -> Option<[(NodeId, PostClock); 2]> {
+    /// Returns the first two servers whose version vectors are concurrent.
+    fn first_concurrent_pair(&self) -> Option<[(NodeId, PostClock); 2]> {
         let pairs = self.views.iter().flat_map(|a| self.views.iter().map(move |b| (a, b)));
         let mut pairs = pairs.filter(|(a, b)| a.0 < b.0);
         let (a, b) = pairs.find(|(a, b)| a.1.relation(b.1).is_none())?;
         Some([(*a.0, a.1.clone()), (*b.0, b.1.clone())])
     }
 
-    fn see(&mut self, now: Time, who: NodeId, clock: &PostClock) {
+    fn record_version(&mut self, now: Time, who: NodeId, clock: &PostClock) {
         if let Some(before) = self.views.insert(who, clock.clone()) {
             if before != *clock {
                 self.changed = Some(now);
@@ -109,58 +115,60 @@ impl History {
         }
     }
 
-    /// Likes that were acknowledged, every click counted.
+    /// Returns the number of acknowledged likes, counting every click.
     pub fn likes(&self) -> u64 {
         self.likes
     }
 
-    /// Likes and unlikes that were acknowledged, by slot.
+    /// Returns the number of acknowledged likes and unlikes in each slot.
     pub fn given(&self) -> &VectorClock<Slot> {
         &self.given
     }
 
-    /// Likes less unlikes: what a counter shall show.
+    /// Returns the likes minus the unlikes, which is the correct value for a counter.
     pub fn clicks(&self) -> i128 {
         i128::from(self.likes) - i128::from(self.unlikes)
     }
 
-    /// The users who like the post: what a set shall hold. A like counts while no unlike has
-    /// known of it.
+    /// Returns the number of users who like the post, which is the correct size for a set. A like
+    /// counts until an unlike has observed it.
     pub fn users(&self) -> i128 {
         self.live.values().filter(|dots| !dots.is_empty()).count() as i128
     }
 
-    /// The first clock that went backwards: whose, from what, to what.
+    /// Returns the first version vector that went backward: the server, and its old and new
+    /// versions.
     pub fn fallen(&self) -> Option<&(NodeId, PostClock, PostClock)> {
         self.fallen.as_ref()
     }
 
-    /// The first event whose vector clock is not larger than that of an event it follows.
-    pub(super) fn disorder(&self) -> Option<&Disorder> {
+    /// Returns the first event whose vector clock is not greater than that of one of its causes.
+    pub(super) fn disorder(&self) -> Option<&OrderViolation> {
         self.disorder.as_ref()
     }
 
-    /// The first two servers whose clocks a like made concurrent, with their clocks of then.
+    /// Returns the first two servers whose versions became concurrent through a like, with their
+    /// versions at that time.
     pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
         self.apart.as_ref()
     }
 
-    /// How often a reply was shown before what it answers.
+    /// Returns the number of times that a reply was shown before its parent.
     pub fn early(&self) -> u64 {
         self.early
     }
 
-    /// How often a comment had to wait.
+    /// Returns the number of times that a comment was held back.
     pub fn held_back(&self) -> u64 {
         self.held_back
     }
 
-    /// When the last like or unlike was acknowledged.
+    /// Returns the time at which the last like or unlike was acknowledged.
     pub fn liked(&self) -> Option<Time> {
         self.liked
     }
 
-    /// When a server's clock changed for the last time.
+    /// Returns the time of the last change to any server's version vector.
     pub fn changed(&self) -> Option<Time> {
         self.changed
     }

@@ -1,13 +1,15 @@
-//! The laws of a merge, tried on the posts that there are.
+//! Checks that merging the servers' current posts is commutative, associative and idempotent.
 
 use super::VectorClocks;
 use super::feed::Post;
 use super::text::broken;
 use crate::sim::{Protocol, World};
 
-/// Tries the three laws on all pairs and triples of the different posts that there are, merged as
-/// servers merge.
-pub(super) fn lawful(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+/// Checks the three laws on all pairs and triples of distinct posts, using the servers' own merge.
+pub(super) fn check_merge_laws(
+    lesson: &VectorClocks,
+    world: &World<VectorClocks>,
+) -> Result<(), String> {
     let mut posts: Vec<&Post> = Vec::new();
     for (_, node) in world.nodes() {
         if !posts.contains(&&node.feed.post) {
@@ -25,7 +27,8 @@ pub(super) fn lawful(lesson: &VectorClocks, world: &World<VectorClocks>) -> Resu
             if ab != ba {
                 return Err(broken::order(a, b, &ab, &ba));
             }
-            // The same state once more, before and after: idempotent and associative in one.
+            // Merge each operand again, on either side. This checks both idempotence and
+            // associativity.
             for again in [a, b] {
                 if merged(again, &ab) != ab || merged(&ab, again) != ab {
                     let (once, twice) = (ab.likes.count(), merged(again, &ab).likes.count());
@@ -35,7 +38,7 @@ pub(super) fn lawful(lesson: &VectorClocks, world: &World<VectorClocks>) -> Resu
         }
         for b in &posts {
             let ab = merged(a, b);
-            // Two of a kind were tried above.
+            // Triples with a repeated post were checked above.
             for c in posts.iter().filter(|c| a != *c && b != *c && a != b) {
                 if merged(&ab, c) != merged(a, &merged(b, c)) {
                     return Err(broken::grouped([&a.clock, &b.clock, &c.clock]));

@@ -1,11 +1,11 @@
-//! The likes of a post as a server keeps them, under each rule for merging them.
+//! A server's representation of the likes, for each merge rule.
 //!
 //! ```text
 //! S1 has 1, S2 has 1          merged: S2      back at S1
-//! per-slot-max                 {1, 1} = 2      {1, 1} = 2    one count per slot, the larger stays
-//! set-of-users                 {B, C} = 2      {B, C} = 2    who likes
-//! last-writer-wins             1               1             the later register stays
-//! add                          1 + 1 = 2       1 + 2 = 3     right once
+//! per-slot-max                 {1, 1} = 2      {1, 1} = 2    one count per slot, the larger wins
+//! set-of-users                 {B, C} = 2      {B, C} = 2    the set of users who like it
+//! last-writer-wins             1               1             the later write wins
+//! add                          1 + 1 = 2       1 + 2 = 3     correct only on the first merge
 //! ```
 
 use super::Merge;
@@ -14,16 +14,17 @@ use super::slot::{Slot, likes};
 use crate::sim::LocalTime;
 use crate::sim::sorted::SortedSet;
 
-/// A number, and when and where it was written.
+/// A last-writer-wins register: a count with the time and origin of its write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Register {
-    /// By the clock of the server that wrote it.
+    /// The timestamp, from the writing server's local clock.
     pub written: LocalTime,
-    /// Who; decides between numbers of one time.
+    /// The writer. It breaks ties between equal timestamps.
     pub by: Slot,
-    /// How many that server had written; decides between its own of one time.
+    /// The writer's sequence number. It breaks ties between one server's writes with equal
+    /// timestamps.
     pub ordinal: u64,
-    /// The number.
+    /// The like count.
     pub count: i128,
 }
 
@@ -34,23 +35,23 @@ pub enum Likes {
     PerSlot(PNCounter<Slot>),
     /// For [`Merge::SetOfUsers`].
     Users(OrSet<String, Slot>),
-    /// For [`Merge::LastWriterWins`]; nothing before the first like.
+    /// For [`Merge::LastWriterWins`]. It is `None` before the first like.
     Register(Option<Register>),
     /// For [`Merge::Add`].
     Sum(i128),
 }
 
-/// What a like or an unlike did to the dots of a set of users; nothing for counters.
+/// The effect of a like or an unlike on the dots of a set of users. It is empty for counters.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Change {
-    /// The dot that is new.
+    /// The dot that was added.
     pub new: Option<Dot<Slot>>,
-    /// The dots that are gone.
+    /// The dots that were removed.
     pub gone: SortedSet<Dot<Slot>>,
 }
 
 impl Likes {
-    /// Of a post that nobody likes yet.
+    /// Returns the initial state, with no likes.
     pub fn none(merge: Merge) -> Likes {
         match merge {
             Merge::PerSlotMax => Likes::PerSlot(PNCounter::new()),
@@ -60,7 +61,7 @@ impl Likes {
         }
     }
 
-    /// The number that is shown.
+    /// Returns the like count to display.
     pub fn count(&self) -> i128 {
         match self {
             Likes::PerSlot(counter) => counter.value(),
@@ -70,7 +71,7 @@ impl Likes {
         }
     }
 
-    /// The number, and of a set the users as well: "1 like (user B)".
+    /// Formats the count, and for a set also its users: "1 like (user B)".
     pub fn told(&self) -> String {
         let shown = likes(self.count());
         match self {
@@ -86,7 +87,7 @@ impl Likes {
         }
     }
 
-    /// A like of `user`, counted in `slot` as its `ordinal`-th change, at `now` there.
+    /// Records a like by `user` as change number `ordinal` of `slot`, at the local time `now`.
     pub fn like(&mut self, user: &str, slot: Slot, ordinal: u64, now: LocalTime) -> Change {
         match self {
             Likes::PerSlot(counter) => counter.increment(slot),
@@ -95,13 +96,13 @@ impl Likes {
                 let gone = users.dots(&user);
                 return Change { new: Some(users.add(slot, user)), gone };
             }
-            _ => self.count_on(1, slot, ordinal, now),
+            _ => self.add_to_count(1, slot, ordinal, now),
         }
         Change::default()
     }
 
-    /// An unlike of `user`; `None` when this server knows of no like to take back. A counter does
-    /// not know who likes, so it takes everybody's word.
+    /// Records an unlike by `user`. Returns `None` if this server knows of no like to remove. A
+    /// counter does not track users, so it accepts every unlike.
     pub fn unlike(
         &mut self,
         user: &str,
@@ -115,12 +116,12 @@ impl Likes {
                 let gone = users.remove(&user.to_string());
                 return (!gone.is_empty()).then_some(Change { new: None, gone });
             }
-            _ => self.count_on(-1, slot, ordinal, now),
+            _ => self.add_to_count(-1, slot, ordinal, now),
         }
         Some(Change::default())
     }
 
-    /// An unlike without the rule that counts unlikes apart: the one count of this slot goes down.
+    /// Records an unlike with the `count-apart` rule off, by decrementing the slot's like count.
     pub(super) fn lower(&mut self, slot: Slot) -> Change {
         if let Likes::PerSlot(counter) = self {
             counter.lower(slot);
@@ -128,11 +129,12 @@ impl Likes {
         Change::default()
     }
 
-    fn count_on(&mut self, step: i128, by: Slot, ordinal: u64, written: LocalTime) {
+    fn add_to_count(&mut self, step: i128, by: Slot, ordinal: u64, written: LocalTime) {
         let count = self.count() + step;
         match self {
             Likes::Register(register) => {
-                // A slow clock writes into the past; then even the own like is not the later one.
+                // A slow clock can give even a local write an older timestamp, and then the write
+                // loses.
                 *register = (*register).max(Some(Register { written, by, ordinal, count }));
             }
             Likes::Sum(sum) => *sum = count,
@@ -140,10 +142,11 @@ impl Likes {
         }
     }
 
-    /// Merges what another server has.
+    /// Merges another server's likes.
     ///
     /// # Panics
-    /// When the two are kept under different rules.
+    ///
+    /// Panics if the two values use different merge rules.
     pub fn merge(&mut self, other: &Likes) {
         match (self, other) {
             (Likes::PerSlot(mine), Likes::PerSlot(theirs)) => mine.merge(theirs),
@@ -154,7 +157,7 @@ impl Likes {
         }
     }
 
-    /// Bytes on the way: a slot is 4, a count 8, a time 8, a user 16.
+    /// Returns the wire size in bytes: 4 per slot, 8 per count, 8 per timestamp and 16 per user.
     pub fn bytes(&self) -> u64 {
         let entries = |number: usize| 12 * number as u64;
         match self {

@@ -1,14 +1,14 @@
-//! What is measured: the figures of a run, and how vectors grow with the number of servers.
+//! The metrics of a run, and a sweep of vector size over the number of servers.
 
-use super::guarantees::due;
+use super::guarantees::expected_likes;
 use super::{VectorClocks, text};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep};
 
-/// Figures of a run. Likes shown are those of the servers that are up at its end.
+/// Returns the metrics of a run. Like counts come from the servers that are up at the end.
 pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
-    let due = due(lesson, world);
+    let due = expected_likes(lesson, world);
     let up = || lesson.ids().filter(|id| world.is_up(*id));
     let shown = || up().map(|id| world.node(id).feed.post.likes.count());
     let (least, most) = (shown().min(), shown().max());
@@ -46,7 +46,7 @@ pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// How vectors grow, over many seeds.
+/// The sweep that measures vector size over many seeds.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "clock-size",
     title: said_of("clock-size", text::SWEEPS).title,

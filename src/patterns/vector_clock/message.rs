@@ -1,4 +1,4 @@
-//! What servers say to each other, are asked by people, and announce; `text.rs` has the words.
+//! Messages, timers, commands and notes. Their wording is in `text.rs`.
 
 use super::crdt::Dot;
 use super::feed::{Comment, Feed, Found};
@@ -9,37 +9,38 @@ use crate::sim::{Listed, NodeId, OpId, VectorClock};
 
 pub use super::text::{dotted, named, servers};
 
-/// A message. Every one carries the vector clock of its sender.
+/// A message between servers. Every message carries its sender's vector clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
-    /// The sender's vector clock after the event that sent this.
+    /// The sender's vector clock after the send event.
     pub stamp: Listed,
-    /// What it says.
+    /// The payload.
     pub body: Body,
 }
 
-/// Which state of a server is meant: how often it has booted, and how often the state changed.
+/// Identifies one state of a server by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision {
-    /// Boots after the first.
+    /// Number of restarts.
     pub boots: u16,
-    /// Changes since.
+    /// Number of state changes since the last boot.
     pub changes: u32,
 }
 
-/// What a message says.
+/// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Body {
-    /// This is all I have; it is my `revision`.
+    /// The sender's full state as of `revision`.
     State { feed: Feed, revision: Revision },
-    /// I have what your `revision` had.
+    /// Acknowledges the state with this `revision`.
     Have { revision: Revision },
-    /// Somebody wrote this.
+    /// A new comment.
     Comment(Comment),
 }
 
 impl Message {
-    /// Bytes of clocks in it: a slot or server is 4, a count 8, and what is 0 is not sent.
+    /// Returns the size of the message's vectors in bytes: 4 per slot or server id and 8 per count.
+    /// Zero entries are not sent.
     pub fn clock_bytes(&self) -> u64 {
         let stamp = 12 * self.stamp.0.len() as u64;
         stamp
@@ -50,12 +51,13 @@ impl Message {
             }
     }
 
-    /// Whether it only says that something has come.
+    /// Whether the message is an acknowledgment.
     pub fn is_answer(&self) -> bool {
         matches!(self.body, Body::Have { .. })
     }
 
-    /// All bytes: a header of 24 (from, to, kind, post), the vector clock and what is carried.
+    /// Returns the total size in bytes: a 24-byte header (from, to, kind, post), the vector clock
+    /// and the payload.
     pub fn bytes(&self) -> u64 {
         let carried = match &self.body {
             Body::State { feed, .. } => {
@@ -68,111 +70,111 @@ impl Message {
     }
 }
 
-/// A timer.
+/// A server's timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Send the state to every neighbour that is not known to have it.
+    /// Sends the state to every neighbor that is not known to have it.
     Gossip,
 }
 
-/// What people ask of a server.
+/// A user's request to a server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// This user likes the post.
+    /// The user likes the post.
     Like(String),
-    /// This user takes the like back.
+    /// The user removes the like.
     Unlike(String),
-    /// This user likes the post and the click is counted twice.
+    /// The user double-clicks, which submits two likes.
     DoubleLike(String),
-    /// This user answers the newest comment shown, or the post.
+    /// The user replies to the newest comment shown, or to the post if there is none.
     Comment { user: String, text: String },
-    /// Send the state to every neighbour now.
+    /// Sends the state to every neighbor immediately.
     Sync,
 }
 
-/// An announcement.
+/// Something that a server reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A like was counted here, and its user told so.
+    /// The server counted a like and acknowledged it to the user.
     Liked(Counted),
-    /// An unlike was counted here, and its user told so.
+    /// The server counted an unlike and acknowledged it to the user.
     Unliked(Counted),
-    /// There is no like of this user here to take back.
+    /// The server has no like by this user to remove.
     NotLiked { user: String },
-    /// The state is sent to these.
+    /// The server sent its state to the servers in `to`.
     Pushed { to: Vec<NodeId>, clock: PostClock, count: i128, comments: u32 },
-    /// A copy came, and its version was compared with the own one.
+    /// The server received a copy and compared its version with the local one.
     Compared(Comparison),
-    /// A comment was written here.
+    /// A user wrote a comment at this server.
     Commented { comment: Comment, to: Option<String> },
-    /// A comment from elsewhere is shown; `early` when what it answers is not.
+    /// The server shows a remote comment. `early` says whether its parent is still missing.
     Shown { comment: Comment, early: Early },
-    /// A comment waits for others that it comes after; `lacks` are the next ones of them.
+    /// The server holds back a comment. `lacks` lists the next dependencies that are missing.
     HeldBack { comment: Comment, lacks: Vec<Dot<Slot>> },
-    /// The server has booted again, and goes on counting in `slot`.
+    /// The server restarted and now counts in `slot`.
     Booted { slot: Slot, clock: PostClock, disk: Disk },
 }
 
 /// A like or an unlike that was counted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Counted {
-    /// The step that counted it.
+    /// The id of the operation.
     pub op: OpId,
-    /// Whose it is.
+    /// The user who clicked.
     pub user: String,
-    /// The entry it was counted in.
+    /// The entry in which the click was counted.
     pub slot: Slot,
-    /// The version afterwards.
+    /// The version vector after the click.
     pub clock: PostClock,
-    /// The likes shown afterwards.
+    /// The like count after the click.
     pub count: i128,
-    /// What it did to a set of users.
+    /// The effect on a set of users.
     pub change: Change,
     /// The server's vector clock.
     pub events: VectorClock,
 }
 
-/// A copy that came, compared with the own one.
+/// The comparison of a received copy with the local one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Comparison {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// What its version showed.
+    /// The received version's relation to the local one.
     pub found: Found,
-    /// What the server makes of a copy that has something new.
+    /// The way in which the server combines a newer or concurrent copy with its own.
     pub merges: Merges,
-    /// The own version before.
+    /// The local version before the merge.
     pub mine: PostClock,
-    /// The version that came.
+    /// The received version.
     pub theirs: PostClock,
-    /// The own version afterwards.
+    /// The local version after the merge.
     pub clock: PostClock,
-    /// The likes shown before.
+    /// The like count before the merge.
     pub had: i128,
-    /// The likes shown afterwards.
+    /// The like count after the merge.
     pub count: i128,
-    /// New comments among it, which are shown now.
+    /// Number of new comments in the received copy, which are now shown.
     pub comments: u32,
-    /// The vector clock that came with it.
+    /// The vector clock of the message.
     pub stamp: VectorClock,
-    /// The receiver's own one, afterwards.
+    /// The receiver's vector clock after the receive event.
     pub events: VectorClock,
 }
 
-/// How a server merges what it is told.
+/// The way in which a server combines a received copy with its own.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Merges {
-    /// As this setting says.
+    /// It merges by this rule.
     By(Merge),
-    /// Not at all: it takes what comes.
+    /// It overwrites its own copy with the received one.
     Replaces,
 }
 
-/// Whether a comment is shown before what it answers.
+/// Whether a comment is shown before its parent.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Early {
-    /// It comes after it, as it should.
+    /// The comment is shown in order.
     No,
-    /// It is.
+    /// The comment is shown while its parent is missing.
     Yes,
 }

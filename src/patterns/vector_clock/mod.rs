@@ -1,4 +1,4 @@
-//! Vector clocks, on the likes of a post that several servers count.
+//! Vector clocks, taught with the likes of a post that several servers replicate.
 //!
 //! ```text
 //!  user B ── like ──▶ S1 [1, 0]  1 like ──STATE [1, 0]──▶ S2
@@ -6,13 +6,12 @@
 //!                     S1 [1, 1]  2 likes ◀─STATE [1, 1]── S2 [1, 1]  2 likes
 //! ```
 //!
-//! Two vectors are taught, and kept apart. The *version vector* of the post counts likes and
-//! unlikes by server and says of two copies which is newer, or that neither is. The *vector clock*
-//! counts every event and travels with every message: of two events it says which came before the
-//! other (Fidge 1988, Mattern 1989).
+//! The pattern teaches two distinct vectors. The post's *version vector* counts likes and unlikes
+//! per server, and shows which of two copies is newer or that they are concurrent. The *vector
+//! clock*, or event clock, counts every event and travels with every message. It shows which of two
+//! events happened before the other (Fidge 1988, Mattern 1989).
 //!
-//! Left out: many posts, servers that join or leave, and the pruning of entries that nobody counts
-//! in any more.
+//! Not modeled: multiple posts, membership changes, and the pruning of retired entries.
 
 pub mod algorithm;
 mod cards;
@@ -54,26 +53,26 @@ use algorithm::Line;
 use message::{Body, Command, Early, Message, Note};
 use text::{CAUSAL, DISK, EXPERIMENTS, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
 
-/// The users by name; the first wrote the post. Whoever else is named is one more.
+/// The user names. The first user wrote the post. A command may also name any other user.
 const USERS: &[&str] = &["A", "B", "C", "D", "E", "F", "G", "H"];
 
 settings! {
     /// The pattern with its settings.
     pub struct VectorClocks with SETTINGS {
-        /// How many servers there are.
+        /// Number of servers.
         servers: u16, range(|_| (2, 6)), default(|_| Value::Number(2));
-        /// How many users the story has; the first wrote the post.
+        /// Number of users in the story, including the author of the post.
         users: u16, range(|_| (2, USERS.len() as i64)), default(|_| Value::Number(3));
-        /// How two counts become one.
+        /// The rule for merging two like counts.
         merge: Merge;
-        /// The mean time between two rounds of gossip.
+        /// The mean interval between gossip rounds.
         gossip: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
-        /// Who tells whom.
+        /// The topology, which determines each server's neighbors.
         topology: Topology;
-        /// Whether a comment waits for what it comes after.
+        /// Whether a comment waits for its causal dependencies.
         delivery as causal: Delivery;
-        /// What a crash does to the disk.
+        /// Whether the disk survives a crash.
         disk: Disk;
     }
     and {
@@ -81,27 +80,27 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately omitted rule, under its name from the first release.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// So many rounds of gossip are enough at this loss, however unlucky; decides only how long
-        /// a run goes on that cannot converge.
+        /// Number of gossip rounds that is enough at this loss rate, even for an unfavorable seed.
+        /// It only limits the length of a run that cannot converge.
         rounds: u32 = rounds;
     }
 }
 
-/// Half the rounds' messages may be lost on their way there and half on the way back, and a slow
-/// server gossips ten times more seldom.
+/// Returns the gossip round limit. It allows for 50% message loss in each direction, and for a slow
+/// server that gossips ten times less often.
 fn rounds(values: &Values) -> u32 {
     const ENOUGH: u32 = 40;
     ENOUGH + 8 * values.count("loss").div_ceil(10)
 }
 
 choice! {
-    /// How two counts become one.
+    /// The rule for merging two like counts.
     pub enum Merge with MERGE {
         PerSlotMax = "per-slot-max";
         SetOfUsers = "set-of-users";
@@ -111,7 +110,7 @@ choice! {
 }
 
 choice! {
-    /// Who tells whom.
+    /// The topology, which determines each server's neighbors.
     pub enum Topology with TOPOLOGY {
         Full = "full";
         Ring = "ring";
@@ -120,7 +119,7 @@ choice! {
 }
 
 choice! {
-    /// Whether a comment waits for those it was written after.
+    /// Whether a comment waits for its causal dependencies.
     pub enum Delivery with CAUSAL {
         Causal = "on";
         AsItComes = "off";
@@ -128,7 +127,7 @@ choice! {
 }
 
 choice! {
-    /// What becomes of the disk in a crash.
+    /// Whether the disk survives a crash.
     pub enum Disk with DISK {
         Kept = "kept";
         Lost = "lost";
@@ -136,7 +135,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately omitted rule. The `off` setting is the general way to disable a rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         CompareBySum = "compare-by-sum";
@@ -148,7 +147,7 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments: a link for every claim and every broken rule, in claim order.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -291,7 +290,7 @@ impl Lesson for VectorClocks {
     }
 
     fn study() -> Study {
-        // How long it takes until all agree, when messages are lost, late and doubled.
+        // Measures the convergence time when messages are lost, delayed and duplicated.
         Study {
             compare: Some("merge"),
             measure: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&delay=50ms&\
@@ -320,7 +319,7 @@ impl Lesson for VectorClocks {
     }
 
     fn settle(&self) -> Span {
-        self.sends_again().map_or(Span(0), |period| period.times(u64::from(self.rounds)))
+        self.gossip_period().map_or(Span(0), |period| period.times(u64::from(self.rounds)))
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -442,7 +441,7 @@ impl Lesson for VectorClocks {
     }
 }
 
-/// The modules of the first version, under their old names.
+/// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -450,28 +449,28 @@ pub mod properties {
     };
 }
 
-/// What is in `vector_clock` itself now.
+/// The former location of items that are now in `vector_clock` itself.
 #[deprecated(note = "now in `vector_clock` itself")]
 pub mod params {
     pub use super::{Delivery, Disk, Merge, Mistake, Topology};
 
-    /// The users by name; the first wrote the post.
+    /// The user names. The first user wrote the post.
     pub const USERS: &[&str] = super::USERS;
 }
 
-/// What is in `server` now.
+/// The former name of `server`.
 #[deprecated(note = "now called `server`")]
 pub mod protocol {
     pub use super::VectorClocks;
     pub use super::server::{Round, Server};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The former location of the experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
 }
 

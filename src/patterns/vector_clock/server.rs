@@ -1,10 +1,10 @@
-//! A server: it keeps a copy of the post, counts likes, and exchanges copies with its neighbours.
+//! The server, which keeps a copy of the post, counts likes and exchanges state with its neighbors.
 //!
-//! A like is counted at once and alone, in the server's own entry of the post's version vector.
-//! Copies travel to the neighbours when somebody asks, or by gossip until each has acknowledged
-//! them (Almeida, Shoker and Baquero 2018, without the deltas). A copy that arrives is compared by
-//! its version and merged unless there is nothing new in it. The vector clock is another one: it
-//! counts every event of a server.
+//! A server counts a like immediately and without coordination, in its own entry of the post's
+//! version vector. It sends its state to its neighbors on a `Sync` command, or by gossip until each
+//! has acknowledged it (Almeida, Shoker and Baquero 2018, without the deltas). The receiver
+//! compares version vectors and merges the state if it contains anything new. A separate vector
+//! clock counts all of a server's events.
 
 use super::algorithm::{Line, switched_off};
 use super::feed::{Feed, Found};
@@ -19,35 +19,36 @@ use crate::sim::{
     VectorClock,
 };
 
-/// A server.
+/// The state of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Its vector clock. Kept with its name, where no crash reaches it.
+    /// The event clock. Like the server's identity, it survives every crash.
     pub events: VectorClock,
-    /// How often it has booted again. Kept with its name.
+    /// Number of restarts. It survives every crash.
     pub boots: u16,
-    /// Its entry. Kept with its name, in place of the fresh name that a real server would draw.
+    /// The server's own entry. It survives every crash, and stands in for the fresh random name
+    /// that a real server would generate.
     pub slot: Slot,
-    /// The post. On the disk.
+    /// The post. Stored on disk.
     pub feed: Feed,
-    /// Who liked it here, for the eyes of the learner only. On the disk.
+    /// The users who liked the post at this server, for display only. Stored on disk.
     pub liked_here: SortedSet<String>,
-    /// How often the post changed since the boot. In memory.
+    /// Number of changes to the post since the last boot. Volatile.
     pub changes: u32,
-    /// Which of its own states each neighbour is known to have. In memory.
+    /// The revision of this server's state that each neighbor is known to have. Volatile.
     pub known: SortedMap<NodeId, Revision>,
-    /// Comments that wait. In memory.
+    /// The held-back comments. Volatile.
     pub held: Held,
     /// Whether the gossip timer is armed.
     pub round: Round,
 }
 
-/// Whether a round of gossip is due.
+/// Whether a gossip round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// Everybody is known to have the state.
+    /// Every neighbor is known to have the current state.
     Idle,
-    /// Somebody is not, and will be told.
+    /// At least one neighbor may lack the current state and will be sent it.
     Armed,
 }
 
@@ -67,7 +68,7 @@ impl Protocol for VectorClocks {
     fn boot(&self, me: NodeId, before: Option<&Server>) -> Server {
         let empty = || Feed::new(self.servers, self.merge);
         let Some(before) = before else {
-            // Everybody has the post, and knows that.
+            // Initially, every neighbor is known to have the post.
             let known = self.neighbours(me).into_iter().map(|id| (id, Revision::default()));
             return Server {
                 events: VectorClock::new(),
@@ -105,7 +106,7 @@ impl Protocol for VectorClocks {
         self.tick(server, &input, io);
         match input {
             Input::Boot if server.boots == 0 => {}
-            Input::Boot => self.boot_again(server, io),
+            Input::Boot => self.handle_restart(server, io),
             Input::Command(Command::Like(user)) => self.like(server, user, io),
             Input::Command(Command::DoubleLike(user)) => {
                 self.like(server, user.clone(), io);
@@ -123,8 +124,8 @@ impl Protocol for VectorClocks {
                 Body::State { feed, revision } => {
                     self.receive(server, (from, stamp.0), &feed, revision, io);
                 }
-                Body::Have { revision } => self.acknowledged(server, from, revision, io),
-                Body::Comment(comment) => self.hear(server, from, comment, io),
+                Body::Have { revision } => self.handle_ack(server, from, revision, io),
+                Body::Comment(comment) => self.receive_comment(server, from, comment, io),
             },
             Input::Timer(Timer::Gossip) => {
                 server.round = Round::Idle;
@@ -134,7 +135,7 @@ impl Protocol for VectorClocks {
             }
             Input::Forced(_) => {}
         }
-        self.tend(server, io);
+        self.update_gossip_timer(server, io);
     }
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
@@ -151,36 +152,36 @@ impl Protocol for VectorClocks {
 }
 
 impl VectorClocks {
-    /// Whether this line of the algorithm is on.
+    /// Whether the given line of the algorithm is enabled.
     pub(super) fn keeps(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// How often a copy is sent again, if it is.
-    pub(super) fn sends_again(&self) -> Option<Span> {
+    /// Returns the gossip period, or `None` if retransmission is off.
+    pub(super) fn gossip_period(&self) -> Option<Span> {
         self.gossip.filter(|_| self.keeps(Line::SendAgain))
     }
 
-    /// Every event counts in the vector clock, and a message brings what its sender had counted.
+    /// Advances the event clock: merges the clock of a received message, then counts the event.
     fn tick(&self, server: &mut Server, input: &Input<Self>, io: &mut Context<'_, Self>) {
         if let Input::Message { message, .. } = input
             && io.line(Line::MergeClock)
         {
             server.events.merge(&message.stamp.0);
         }
-        // The very first boot is where every clock begins, not an event.
+        // The first boot is the initial state, not an event.
         let is_event = *input != Input::Boot || server.boots > 0;
         if is_event && io.line(Line::CountEvents) {
             server.events.tick(io.me());
         }
     }
 
-    /// Every server.
+    /// Returns the ids of all servers.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
     }
 
-    /// Whom `me` tells.
+    /// Returns the neighbors of `me` in the configured topology.
     pub fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
         let apart = |other: &NodeId| {
             let apart = me.0.abs_diff(other.0);
@@ -194,14 +195,14 @@ impl VectorClocks {
         self.ids().filter(apart).collect()
     }
 
-    /// The neighbours that are not known to have this server's state.
+    /// Returns the neighbors that are not known to have this server's current state.
     fn behind(&self, server: &Server, me: NodeId) -> Vec<NodeId> {
         let now = server.revision();
         let behind = |id: &NodeId| server.known.get(id) != Some(&now);
         self.neighbours(me).into_iter().filter(behind).collect()
     }
 
-    /// The entry in which a server counts: its own, or without that rule the one of the first.
+    /// Returns the entry in which the server counts: its own, or Server 1's if `own-entry` is off.
     fn slot(&self, server: &Server, io: &mut Context<'_, Self>) -> Slot {
         match io.line(Line::OwnEntry) {
             true => server.slot,
@@ -250,7 +251,7 @@ impl VectorClocks {
         io.note(Note::Unliked(Counted { op, user, slot, clock, count, change, events }));
     }
 
-    /// Sends the whole state to each of `to`.
+    /// Sends the full state to each server in `to`.
     fn push(&self, server: &Server, to: Vec<NodeId>, io: &mut Context<'_, Self>) {
         let (feed, revision) = (&server.feed, server.revision());
         let (clock, count) = (feed.post.clock.clone(), feed.post.likes.count());
@@ -261,7 +262,8 @@ impl VectorClocks {
         }
     }
 
-    /// Compares versions first; merges only what is new.
+    /// Handles a received state: compares the versions, and merges the state if it has anything
+    /// new.
     fn receive(
         &self,
         server: &mut Server,
@@ -279,7 +281,7 @@ impl VectorClocks {
             io.line(Line::KeepLarger);
             io.line(Line::ShowLikes);
         }
-        let comments = server.take_thread(&feed.thread);
+        let comments = server.merge_thread(&feed.thread);
         if matches!(found, Found::Newer | Found::Concurrent) || comments > 0 {
             server.changes += 1;
         }
@@ -304,8 +306,8 @@ impl VectorClocks {
             events: server.events.clone(),
         }));
         self.release(server, io);
-        if self.sends_again().is_some() {
-            // Whoever sends what this server has now needs not be told; whoever sends less does.
+        if self.gossip_period().is_some() {
+            // The sender is up to date only if its state covers this server's merged state.
             if feed.covers(&server.feed, self.switched_off()) {
                 server.known.insert(from, server.revision());
             } else {
@@ -316,8 +318,8 @@ impl VectorClocks {
         }
     }
 
-    /// An old acknowledgement, of a state before or of a life before, counts for nothing.
-    fn acknowledged(
+    /// Handles an ACK. Stale ACKs, for an earlier revision or an earlier boot, are ignored.
+    fn handle_ack(
         &self,
         server: &mut Server,
         from: NodeId,
@@ -330,7 +332,7 @@ impl VectorClocks {
         }
     }
 
-    fn boot_again(&self, server: &Server, io: &mut Context<'_, Self>) {
+    fn handle_restart(&self, server: &Server, io: &mut Context<'_, Self>) {
         if self.disk == Disk::Lost {
             io.line(Line::NewEntry);
         }
@@ -338,10 +340,9 @@ impl VectorClocks {
         io.note(Note::Booted { slot: server.slot, clock, disk: self.disk });
     }
 
-    /// Keeps the gossip timer armed while somebody is behind; when all have the state there is
-    /// nothing to say.
-    fn tend(&self, server: &mut Server, io: &mut Context<'_, Self>) {
-        let Some(period) = self.sends_again() else { return };
+    /// Keeps the gossip timer armed while any neighbor is behind, and disarms it otherwise.
+    fn update_gossip_timer(&self, server: &mut Server, io: &mut Context<'_, Self>) {
+        let Some(period) = self.gossip_period() else { return };
         let next = match self.behind(server, io.me()).is_empty() {
             true => Round::Idle,
             false => Round::Armed,
@@ -358,13 +359,13 @@ impl VectorClocks {
 }
 
 impl Server {
-    /// The name of its present state.
+    /// Returns the revision of the current state.
     pub fn revision(&self) -> Revision {
         Revision { boots: self.boots, changes: self.changes }
     }
 
-    /// The operation that this event is; no other event has its number. Without the rule that
-    /// counts events, the changes since the last start tell operations apart.
+    /// Returns a unique operation id for the current event. If `count-events` is off, the id is
+    /// derived from the restart count and the number of changes since the last boot.
     fn operation(&self, me: NodeId) -> OpId {
         let number = match self.events.get(me) as u32 {
             0 => u32::from(self.boots) << 16 | self.changes,
@@ -373,7 +374,7 @@ impl Server {
         OpId { at: me, number }
     }
 
-    /// Sends `body` with the vector clock.
+    /// Sends `body`, stamped with the event clock.
     pub(super) fn send(&self, to: NodeId, body: Body, io: &mut Context<'_, VectorClocks>) {
         io.line(Line::SendClock);
         io.send(to, Message { stamp: Listed(self.events.clone()), body });

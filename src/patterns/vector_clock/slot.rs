@@ -1,44 +1,44 @@
-//! A slot of a post's clock, and the clock.
+//! The post's version vector and its slots (entries).
 //!
-//! A server counts only in a slot of its own. When it loses its disk it no longer knows how far it
-//! had counted, so it goes on in a new slot: S1, then S1#2.
+//! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
+//! count, so it continues in a new slot: S1, then S1#2.
 //!
-//! Left out: where that name comes from. The number of lost disks is kept with the server's name,
-//! where no crash reaches it. A real server that has lost its disk cannot count them: it draws a
-//! fresh random name, or asks the others which names it has had.
+//! How the new slot gets its name is not modeled. Here, the number of lost disks is part of the
+//! server's identity and survives every crash. A real server cannot know that number after losing
+//! its disk, so it generates a fresh random name or asks the others which names it has used.
 
 use crate::sim::vector::{row, short_row};
 use crate::sim::{Listed, NodeId, VectorClock};
 use std::cmp::Ordering;
 use std::fmt;
 
-/// A place to count in.
+/// The key of a version vector entry: one incarnation of a server.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
-    /// How many disks its owner had lost before.
+    /// The incarnation number: how many disks the owner had lost before it used this slot.
     pub life: u16,
-    /// Whose it is.
+    /// The owner.
     pub server: NodeId,
 }
 
 impl Slot {
-    /// The first slot of `server`.
+    /// Returns the initial slot of `server`.
     pub fn first(server: NodeId) -> Slot {
         Slot { life: 0, server }
     }
 }
 
-/// "Server 1".
+/// Returns a server's display name, such as "Server 1".
 pub fn server(id: NodeId) -> String {
     format!("Server {}", id.0 + 1)
 }
 
-/// "S1": the short name of a server, and of its first slot.
+/// Returns the short name of a server and of its first slot, such as "S1".
 pub fn code(id: NodeId) -> String {
     format!("S{}", id.0 + 1)
 }
 
-/// "1 like".
+/// Formats a like count, such as "1 like".
 pub fn likes(count: i128) -> String {
     match count {
         1 => "1 like".to_string(),
@@ -55,10 +55,11 @@ impl fmt::Display for Slot {
     }
 }
 
-/// The clock of a post: how many likes and unlikes were counted in each slot. It says which state
-/// is the newer one; an event clock, which every step ticks, says which step came first.
+/// The version vector of a post: the number of likes and unlikes counted in each slot. It orders
+/// states, whereas the event clock, which ticks on every step, orders events.
 ///
-/// `<` is an order of values, for messages; [`relation`](PostClock::relation) compares clocks.
+/// `<` is only a total order for sorting messages. Use [`relation`](PostClock::relation) to compare
+/// clocks causally.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PostClock {
     servers: u16,
@@ -66,61 +67,65 @@ pub struct PostClock {
 }
 
 impl PostClock {
-    /// `[0, 0]`, for so many servers.
+    /// Creates an all-zero vector for the given number of servers.
     pub fn new(servers: u16) -> PostClock {
         PostClock { servers, counts: Listed::default() }
     }
 
-    /// Every slot's count.
+    /// Returns the count of every slot.
     pub fn counts(&self) -> &VectorClock<Slot> {
         &self.counts.0
     }
 
-    /// One more in `slot`; its new count.
+    /// Increments `slot` and returns its new count.
     pub fn tick(&mut self, slot: Slot) -> u64 {
         self.counts.0.tick(slot)
     }
 
-    /// Takes the larger of every slot.
+    /// Merges `other` by taking the maximum of each slot.
     pub fn merge(&mut self, other: &PostClock) {
         self.counts.0.merge(&other.counts.0);
     }
 
-    /// `Less`: the other is newer. `None`: concurrent.
+    /// Compares the clocks causally. `Less` means that `other` is newer, and `None` means
+    /// concurrent.
     pub fn relation(&self, other: &PostClock) -> Option<Ordering> {
         self.counts.0.partial_cmp(&other.counts.0)
     }
 
-    /// Every slot there is to show: the first of every server, then those of later lives.
+    /// Returns the slots to display: each server's first slot, then the slots of later
+    /// incarnations.
     pub fn slots(&self) -> Vec<(Slot, u64)> {
         let firsts = (0..self.servers).map(|id| Slot::first(NodeId(id)));
         let firsts = firsts.map(|slot| (slot, self.counts.0.get(slot)));
         firsts.chain(self.counts.0.entries().filter(|(slot, _)| slot.life > 0)).collect()
     }
 
-    /// All counts together; only a mistake compares by it.
+    /// Returns the sum of all counts. Only a deliberately broken variant compares clocks by their
+    /// sums.
     pub fn sum(&self) -> u64 {
         self.counts.0.entries().map(|(_, count)| count).sum()
     }
 
-    /// Bytes on the way: a slot that has counted is 4 and its count 8; a missing one is 0.
+    /// Returns the wire size in bytes: 4 per slot and 8 per count. Zero entries are not sent.
     pub fn bytes(&self) -> u64 {
         12 * self.counts.0.len() as u64
     }
 }
 
 impl PostClock {
-    /// The clock in as few characters as it takes: `[1, 0]`, and `1·0·0·2` from four slots on,
-    /// with the name of a slot of a later life: `1·0·0·S1#2:1`.
+    /// Formats the clock compactly: `[1, 0]`, or `1·0·0·2` for four or more slots. The slot of a
+    /// later incarnation is labeled: `1·0·0·S1#2:1`.
     pub fn short(&self) -> String {
         match self.slots().len() {
             0..4 => self.to_string(),
-            _ => self.in_a_row(":", short_row),
+            _ => self.format_entries(":", short_row),
         }
     }
 
-    /// Every slot's count, those of later lives after their names and `colon`, put side by side.
-    fn in_a_row(&self, colon: &str, put: impl Fn(&[String]) -> String) -> String {
+    /// Formats each count and joins the results with `put`. The count of a later incarnation is
+    /// prefixed with its slot name and `colon`.
+    fn format_entries(&self, colon: &str, put: impl Fn(&[String]) -> String) -> String {
         let entry = |(slot, count): (Slot, u64)| match slot.life {
             0 => count.to_string(),
             _ => format!("{slot}{colon}{count}"),
@@ -131,8 +136,9 @@ impl PostClock {
 }
 
 impl fmt::Display for PostClock {
-    /// `[1, 0]`, in the order of servers; `[1, 0, S1#2: 3]` when a server has a later slot.
+    /// Formats as `[1, 0]` in server order, or `[1, 0, S1#2: 3]` if a server has a later
+    /// incarnation.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.in_a_row(": ", |entries| row(entries)))
+        f.write_str(&self.format_entries(": ", |entries| row(entries)))
     }
 }

@@ -1,11 +1,11 @@
-//! The story of two likes: what happens by itself, when each part is told, and its questions.
+//! The story of two likes: its script, the conditions that trigger its parts, and its questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
+//! A part depends only on the events of the run, so it can narrate any run. The wording is in
 //! `text.rs`.
 
-use super::cards::gone;
+use super::cards::has_lost_disk;
 use super::feed::{Comment, Found};
-use super::guarantees::due;
+use super::guarantees::expected_likes;
 use super::message::{Body, Command, Comparison, Counted, Early, Note};
 use super::slot::PostClock;
 use super::text::{self, Newer};
@@ -22,8 +22,8 @@ type Now<'m> = Moment<'m, VectorClocks>;
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 
-/// Everybody but the author likes the post, each at the next server, before any server has told
-/// another. Then Server 1 syncs, Server 2 answers by a sync of its own, and Server 1 syncs again.
+/// Returns the script. Every user except the author likes the post, on the servers in round-robin
+/// order and before any sync. Then Server 1 syncs, Server 2 syncs back, and Server 1 syncs again.
 pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
     let sync = |at| Intervention::Command(at, Command::Sync);
     let mut cues = Vec::new();
@@ -33,17 +33,17 @@ pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
         cues.push(Cue::at(Time(10_000 + 2_000 * u64::from(number)), like));
     }
     cues.push(Cue::at(Time(40_000), sync(S1)));
-    cues.push(Cue::once(|now| heard(now, S1, S2), Span::ms(10), sync(S2)));
-    cues.push(Cue::once(|now| heard(now, S2, S1), Span::ms(20), sync(S1)));
+    cues.push(Cue::once(|now| has_just_received(now, S1, S2), Span::ms(10), sync(S2)));
+    cues.push(Cue::once(|now| has_just_received(now, S2, S1), Span::ms(20), sync(S1)));
     cues
 }
 
-/// Whether a copy of `from` has just come to `to`.
-fn heard(now: &Now, from: NodeId, to: NodeId) -> bool {
+/// Whether `to` has just received a copy from `from`.
+fn has_just_received(now: &Now, from: NodeId, to: NodeId) -> bool {
     compared(now).is_some_and(|(who, comparison)| who == to && comparison.from == from)
 }
 
-/// The parts that may come under these settings.
+/// Returns the story parts that can occur under the given settings.
 pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     let mut all = vec![
         part("post", post),
@@ -51,7 +51,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("apart", apart),
         part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
-    // Without these rules a vector clock does not say what the part says of it.
+    // Without these rules, the part's description of the vector clock would be false.
     if lesson.keeps(Line::MergeClock) && lesson.keeps(Line::CountEvents) {
         all.push(part("clock", clock));
     }
@@ -66,14 +66,19 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("lost", lost),
         part("twice", twice),
         part("comment", comment),
-        part("overtakes", overtakes).asking(text::WHAT_WITH_A_REPLY, ahead, what_with_it),
+        part("overtakes", overtakes).asking(
+            text::WHAT_WITH_A_REPLY,
+            has_reply_ahead_of_parent,
+            reply_answer,
+        ),
         part("early", early),
         part("comes", comes),
     ]);
     all
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which the questions have different answers than in the story. Each link points to the
+/// event at which the question is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
     when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
@@ -82,7 +87,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("merge", 2, "merge=add&at=4"),
 ];
 
-// What has just happened.
+// Accessors for the current step.
 
 fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     now.notes().find_map(|(who, note)| match note {
@@ -136,7 +141,7 @@ fn which_is_newer(now: &Now) -> Option<usize> {
     })
 }
 
-// Exchange.
+// Exchanging state.
 
 fn sends(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
@@ -147,23 +152,23 @@ fn sends(now: &Now) -> Option<String> {
     })
 }
 
-/// How many likes a server at this version should show, when the version tells: it has heard of
-/// everything, or there were no unlikes and each change is a like of somebody else.
-fn due_at(version: &PostClock, now: &Now) -> Option<i128> {
-    let (history, due) = (now.world.history(), due(now.protocol, now.world));
+/// Returns the correct like count for `version`, if the version determines it. It does if it covers
+/// every update, or if there were no unlikes and every like is from a different user.
+fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
+    let (history, due) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
         return Some(due);
     }
     (i128::from(history.likes()) == due).then(|| i128::from(version.sum()))
 }
 
-/// Returns whether the copy that is sent has a like, and two servers have counted separately.
+/// Whether the first copy sent contains a like and two servers have counted concurrently.
 fn both_have_counted(now: &Now) -> bool {
     let has_likes = first_sent(now).is_some_and(|(_, sent)| !sent.counts().is_empty());
     has_likes && now.world.history().apart().is_some()
 }
 
-/// The first copy that was sent, and by whom.
+/// Returns the sender and version of the first copy that was sent.
 fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
     now.flights.iter().find_map(|flight| match &flight.message.body {
         Body::State { feed, .. } => Some((flight.name.from, &feed.post.clock)),
@@ -171,8 +176,8 @@ fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
     })
 }
 
-/// Of a number that is shown: too few likes, right, too many.
-fn judged(shown: i128, right: i128) -> usize {
+/// Returns the answer index for a displayed count: 0 if too low, 1 if correct, 2 if too high.
+fn count_answer(shown: i128, right: i128) -> usize {
     match shown.cmp(&right) {
         std::cmp::Ordering::Less => 0,
         std::cmp::Ordering::Equal => 1,
@@ -182,7 +187,7 @@ fn judged(shown: i128, right: i128) -> usize {
 
 fn likes_after(now: &Now) -> Option<usize> {
     let (_, comparison) = caught_up(now)?;
-    Some(judged(comparison.count, due_at(&comparison.clock, now)?))
+    Some(count_answer(comparison.count, expected_likes_at(&comparison.clock, now)?))
 }
 
 fn clock(now: &Now) -> Option<String> {
@@ -201,14 +206,14 @@ fn merge(now: &Now) -> Option<String> {
     Some(text::merge(who, comparison))
 }
 
-/// Returns the comparison of this step if a newer copy has reached a server that had counted.
+/// Returns this step's comparison if a newer copy has reached a server with a nonzero version.
 fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     compared(now).filter(|(_, it)| it.found == Found::Newer && !it.mine.counts().is_empty())
 }
 
 fn newer(now: &Now) -> Option<String> {
     let (who, comparison) = caught_up(now)?;
-    // Without a rule about entries they do not tell what a server knows.
+    // If a rule about entries is off, the entries no longer show what a server has seen.
     let newer =
         match [Line::ByEntry, Line::OwnEntry, Line::NewEntry].map(|it| now.protocol.keeps(it)) {
             [false, ..] => Newer::BySum,
@@ -220,27 +225,28 @@ fn newer(now: &Now) -> Option<String> {
 }
 
 fn everywhere(now: &Now) -> Option<String> {
-    let is_said = match now.protocol.sends_again() {
+    let is_said = match now.protocol.gossip_period() {
         None => compared(now).is_some(),
         Some(_) => now.arrived().is_some_and(|(_, _, message)| message.is_answer()),
     };
     let given = now.world.history().given();
-    let knows_all =
-        |id: NodeId| !gone(now.protocol, now.world, id) && version(now, id).counts().covers(given);
+    let knows_all = |id: NodeId| {
+        !has_lost_disk(now.protocol, now.world, id) && version(now, id).counts().covers(given)
+    };
     if !is_said || given.is_empty() || !now.protocol.ids().all(knows_all) {
         return None;
     }
     let shown: Vec<i128> = now.protocol.ids().map(|id| count(now, id)).collect();
-    let right = due(now.protocol, now.world);
+    let right = expected_likes(now.protocol, now.world);
     Some(text::everywhere(version(now, S1), &shown, right, now.protocol.merge))
 }
 
-/// A copy goes to a server that has heard of everything in it.
+/// Triggers when a copy is sent to a server whose version already covers it.
 fn again(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Pushed { to, clock: sent, .. } if !sent.counts().is_empty() => {
             let knows = |id: &&NodeId| {
-                !gone(now.protocol, now.world, **id)
+                !has_lost_disk(now.protocol, now.world, **id)
                     && version(now, **id).counts().covers(sent.counts())
             };
             to.iter().find(knows).map(|id| text::again(who, sent, *id))
@@ -254,7 +260,7 @@ fn what_changed(now: &Now) -> Option<usize> {
     if !comparison.mine.counts().covers(comparison.theirs.counts()) {
         return None;
     }
-    Some(match judged(comparison.count, comparison.had) {
+    Some(match count_answer(comparison.count, comparison.had) {
         0 => 2,
         1 => 0,
         _ => 1,
@@ -267,7 +273,7 @@ fn known(now: &Now) -> Option<String> {
     (is_known && comparison.comments == 0).then(|| text::known(who, comparison))
 }
 
-// What goes wrong.
+// Faults and wrong counts.
 
 fn split(now: &Now) -> Option<String> {
     matches!(fault(now), Some(Fault::Cut(pairs)) if !pairs.is_empty())
@@ -284,8 +290,8 @@ fn restart(now: &Now) -> Option<String> {
     })
 }
 
-/// The versions of the copies that have been sent and have neither arrived nor been lost.
-fn under_way<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
+/// Returns the versions of the copies that are in flight.
+fn in_flight<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
     now.flights.iter().filter_map(|flight| match (&flight.journey, &flight.message.body) {
         (Journey::Arrived(_) | Journey::Lost(..), _) => None,
         (_, Body::State { feed, .. }) => Some(&feed.post.clock),
@@ -296,17 +302,17 @@ fn under_way<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
 fn lost(now: &Now) -> Option<String> {
     let given = now.world.history().given();
     let mut known = VectorClock::new();
-    let kept = now.protocol.ids().filter(|id| !gone(now.protocol, now.world, *id));
+    let kept = now.protocol.ids().filter(|id| !has_lost_disk(now.protocol, now.world, *id));
     kept.for_each(|id| known.merge(version(now, id).counts()));
     if !known.covers(given) {
-        // What is on its way may still arrive.
-        under_way(now).for_each(|version| known.merge(version.counts()));
+        // Copies in flight may still arrive.
+        in_flight(now).for_each(|version| known.merge(version.counts()));
     }
     if !known.covers(given) {
         return Some(text::GONE.to_string());
     }
     now.notes().next()?;
-    let right = due(now.protocol, now.world);
+    let right = expected_likes(now.protocol, now.world);
     let lacks = |id: &NodeId| version(now, *id).counts().covers(given) && count(now, *id) < right;
     let who = now.protocol.ids().find(lacks)?;
     Some(text::lost(who, version(now, who), count(now, who), right))
@@ -331,8 +337,8 @@ fn comment(now: &Now) -> Option<String> {
     commented(now).map(|(who, comment)| text::comment(who, comment))
 }
 
-/// Whether a reply is on its way, or waits, where what it answers is not shown.
-fn ahead(now: &Now) -> bool {
+/// Whether a reply is in flight to, or held back at, a server that does not show its parent.
+fn has_reply_ahead_of_parent(now: &Now) -> bool {
     now.world.nodes().any(|(id, node)| {
         let shown_elsewhere = now.world.nodes().flat_map(|(_, other)| other.feed.thread.comments());
         let mut replies = shown_elsewhere.filter(|comment| comment.answers.is_some());
@@ -347,32 +353,32 @@ fn ahead(now: &Now) -> bool {
 
 fn overtakes(now: &Now) -> Option<String> {
     let (who, reply) = commented(now).filter(|(_, comment)| comment.answers.is_some())?;
-    ahead(now).then(|| text::overtakes(who, reply))
+    has_reply_ahead_of_parent(now).then(|| text::overtakes(who, reply))
 }
 
-/// Whether every server that is up shows `comment`.
-fn everybody_shows(now: &Now, comment: &Comment) -> bool {
+/// Whether every running server shows `comment`.
+fn all_servers_show(now: &Now, comment: &Comment) -> bool {
     let mut up = now.world.nodes().filter(|(id, _)| now.world.is_up(*id));
     up.all(|(_, node)| node.feed.thread.shows(&comment.dot))
 }
 
-/// Whether `reply`, which this event shows or holds back, is the one that the question is about:
-/// the first that was sent of those that are not everywhere.
+/// Whether the question is about `reply`, which this event shows or holds back. The question is
+/// about the earliest reply that not all servers show yet.
 fn asked_about(now: &Now, reply: &Comment) -> bool {
     let replies = now.flights.iter().filter_map(|flight| match &flight.message.body {
         Body::Comment(comment) if comment.answers.is_some() => Some(comment),
         _ => None,
     });
-    let mut open = replies.filter(|one| one.dot == reply.dot || !everybody_shows(now, one));
+    let mut open = replies.filter(|one| one.dot == reply.dot || !all_servers_show(now, one));
     reply.answers.is_some() && open.next().is_some_and(|first| first.dot == reply.dot)
 }
 
-fn what_with_it(now: &Now) -> Option<usize> {
+fn reply_answer(now: &Now) -> Option<usize> {
     now.notes().find_map(|(_, note)| match note {
         Note::Shown { comment, early } if asked_about(now, comment) => match early {
             Early::Yes => Some(0),
-            // It came first nowhere when all have it, and not before.
-            Early::No => everybody_shows(now, comment).then_some(2),
+            // Only when all servers show the reply is it certain that it never overtook its parent.
+            Early::No => all_servers_show(now, comment).then_some(2),
         },
         Note::HeldBack { comment, .. } if asked_about(now, comment) => Some(1),
         _ => None,

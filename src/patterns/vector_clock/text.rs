@@ -1,7 +1,7 @@
-//! Every sentence of this pattern that a learner reads.
+//! Text that this pattern shows to learners.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
+//! a run is a function of the run's facts. Nothing here decides when a text is shown.
 
 use super::crdt::Dot;
 use super::feed::{Comment, Feed, Found, Post};
@@ -44,7 +44,7 @@ pub(super) const TRADE_OFFS: &[TradeOff] = &[
     bad(9, "The vectors grow with the number of servers"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: labels and descriptions.
 
 pub(super) const SETTINGS: &[Phrase] = &[
     phrase("servers", "Servers", "How many servers keep a copy of the post and its likes"),
@@ -95,7 +95,7 @@ pub(super) const MISTAKE: &[(&str, &str)] = &[
     ("shared-slot", "all servers count in the entry of the first one"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: titles and what to watch for.
 
 pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -223,7 +223,7 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings among the experiments, each with the id of its first one.
+/// Headings that group the experiments, each with the id of its group's first experiment.
 pub(super) const TOPICS: &[Phrase] = &[
     phrase(
         "concurrent",
@@ -240,8 +240,8 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("by-entry", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
 ];
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: a title, and a hint on how to trigger the part. A part without a hint is listed only
+// in runs in which it occurs.
 
 pub(super) const PARTS: &[Phrase] = &[
     phrase("post", "A post with no likes yet", ""),
@@ -280,7 +280,7 @@ pub(super) const PARTS: &[Phrase] = &[
     phrase("twice", "A like counts twice", ""),
 ];
 
-/// "Both servers", "All 3 servers".
+/// Returns "Both servers" or, for example, "All 3 servers".
 fn all(servers: u16) -> String {
     match servers {
         2 => "Both servers".to_string(),
@@ -304,10 +304,10 @@ pub(super) fn like(who: NodeId, Counted { user, slot, clock, .. }: &Counted) -> 
     )
 }
 
-/// A server with its version and the likes that it shows.
+/// A server with its version and its like count.
 pub(super) type Has<'h> = (NodeId, &'h PostClock, i128);
 
-/// `who` has just counted a like.
+/// Describes two concurrent versions just after `who` has counted a like.
 pub(super) fn apart(
     (who, Counted { user, .. }): (NodeId, &Counted),
     (a, mine, one): Has<'_>,
@@ -341,8 +341,9 @@ pub(super) fn sends(
     )
 }
 
-/// `sent` came with the message; `now` is the receiver's clock afterwards. `met` are the versions
-/// that were compared: they tell which copy is newer, the clocks do not.
+/// Explains the event clock. `sent` is the message's clock, and `now` is the receiver's clock
+/// afterward. `met` is the comparison of the version vectors, which, unlike the event clocks, show
+/// which copy is newer.
 pub(super) fn clock(sent: &[u64], to: NodeId, now: &[u64], met: Option<&Comparison>) -> String {
     let newer = met.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
         Found::Concurrent => {
@@ -383,14 +384,14 @@ pub(super) fn merge(who: NodeId, comparison: &Comparison) -> String {
     )
 }
 
-/// What makes a version look newer.
+/// The reason why a version is considered newer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Newer {
-    /// It includes the other one.
+    /// It includes all updates of the other version.
     Includes,
-    /// Its sum is larger; a rule is broken.
+    /// Its sum is larger. This requires a broken rule.
     BySum,
-    /// Its entries are larger, but do not say what was counted; a rule is broken.
+    /// Its entries are larger, but a broken rule means that they do not identify the updates.
     ByEntries,
 }
 
@@ -454,7 +455,7 @@ pub(super) const SPLIT: &str = "\
 Some servers cannot reach each other. A running server can still count likes, because a like \
 needs no other server.";
 
-/// `is_new` tells whether the entry is another one than before.
+/// Describes a restart. `is_new` says whether the server now uses a new entry.
 pub(super) fn restart(
     who: NodeId,
     slot: Slot,
@@ -538,7 +539,7 @@ pub(super) fn comes(who: NodeId, comment: &Comment, reply: &Comment) -> String {
     format!("{} now shows {}, and {} below it.", server(who), named(comment), named(reply))
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters, because `story.rs` identifies answers by index.
 
 pub(super) const WHICH_IS_NEWER: Asked = (
     "The first server to receive this copy compares it with its own. Which one will it find newer?",
@@ -568,7 +569,7 @@ pub(super) const WHAT_WITH_A_REPLY: Asked = (
     ],
 );
 
-// What a user may ask for.
+// Commands.
 
 pub(super) const USER: &str = "user";
 pub(super) const COMMENT: &str = "comment";
@@ -596,7 +597,8 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
 
 // Flags on the diagram.
 
-/// `[0, 1] ∥ [1, 0]`, of longer versions only the verdict; nothing when nothing was new.
+/// Returns the diagram flag for a note, such as `[0, 1] ∥ [1, 0]`. Longer versions get only the
+/// verdict, and a copy with nothing new gets no flag.
 pub(super) fn flag(note: &Note) -> Option<String> {
     const SHORT: usize = 2;
     let Comparison { found, mine, theirs, .. } = match note {
@@ -617,12 +619,12 @@ pub(super) fn flag(note: &Note) -> Option<String> {
 
 // Names.
 
-/// "2 likes", "1 like, 3 comments".
+/// Formats the contents of a copy: "2 likes" or "1 like, 3 comments".
 fn held(count: i128, comments: u32) -> String {
     with_comments(likes(count), comments)
 }
 
-/// The same of likes that are told in another way.
+/// Appends the number of comments to an already formatted like count.
 fn with_comments(likes: String, comments: u32) -> String {
     match comments {
         0 => likes,
@@ -630,7 +632,7 @@ fn with_comments(likes: String, comments: u32) -> String {
     }
 }
 
-/// "Server 2 and Server 3".
+/// Lists servers by name, such as "Server 2 and Server 3".
 pub fn servers(ids: &[NodeId]) -> String {
     match ids {
         [] => "nobody".to_string(),
@@ -638,17 +640,17 @@ pub fn servers(ids: &[NodeId]) -> String {
     }
 }
 
-/// "user C's “Where to?”": a comment in few words.
+/// Describes a comment briefly, such as "user C's “Where to?”".
 pub fn named(comment: &Comment) -> String {
     format!("user {}'s “{}”", comment.author, comment.text)
 }
 
-/// "S2.1": the name of a comment, the first of Server 2.
+/// Formats a comment's dot. For example, "S2.1" is the first comment of Server 2.
 pub fn dotted(dot: Dot<Slot>) -> String {
     format!("{}.{}", dot.who, dot.count)
 }
 
-/// "comment 1 from Server 1": comments that are missing.
+/// Lists missing comments, such as "comment 1 from Server 1".
 fn lacking(dots: &[Dot<Slot>]) -> String {
     let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
     let all: Vec<String> = dots.iter().map(one).collect();
@@ -709,11 +711,11 @@ impl fmt::Display for Command {
     }
 }
 
-/// What becomes of two concurrent copies, as the end of a sentence.
+/// Returns the end of a sentence that describes the result of merging two concurrent copies.
 fn merged(Comparison { merges, clock, had, count, .. }: &Comparison) -> String {
     let shown = likes(*count);
     match merges {
-        // The number that stays was written without the changes that only the other one counts.
+        // The surviving count was written without the changes that only the other copy has.
         Merges::By(Merge::LastWriterWins) => format!(
             ". It keeps only the number written later, {shown}, so at least one change is lost."
         ),
@@ -808,7 +810,7 @@ impl fmt::Display for Note {
     }
 }
 
-// Guarantees: the rule, and more about it.
+// Guarantees: titles and explanations.
 
 pub(super) const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -874,7 +876,7 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' names in exports, unchanged since the first release.
 const EXPORTED: &[(&str, &str)] = &[
     ("grows", "A slot never decreases"),
     ("owner", "Nobody knows more of a server's slot than that server"),
@@ -889,7 +891,7 @@ const EXPORTED: &[(&str, &str)] = &[
     ("exact", "In the end every server shows every acknowledged like"),
 ];
 
-/// Why something is not guaranteed under these settings.
+/// Reasons why a guarantee does not apply under some settings.
 pub(super) mod unless {
     pub const ADDED: &str = "a sum counts again what it has counted before";
     pub const ONE_NUMBER: &str = "only the number that was written last, by the clocks, is kept";
@@ -899,7 +901,7 @@ pub(super) mod unless {
     pub const CUT_OFF: &str = "a server is down or cut off, and its likes with it";
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub(super) mod broken {
     use super::{
         Comment, Feed, NodeId, Post, PostClock, Slot, VectorClock, likes, named, server,
@@ -915,7 +917,7 @@ pub(super) mod broken {
         format!("{who} knows of {known} in entry {slot}, where the count reached only {most}")
     }
 
-    /// A server and how far it knows an entry.
+    /// A server and its count for one entry.
     pub type Knows = (NodeId, u64);
 
     pub fn owner((owner, own): Knows, slot: Slot, (other, theirs): Knows) -> String {
@@ -950,7 +952,7 @@ pub(super) mod broken {
     }
 
     pub fn ordered(who: NodeId, clock: &VectorClock, cause: &VectorClock) -> String {
-        let told = |clock: &VectorClock| {
+        let describe = |clock: &VectorClock| {
             let entries: Vec<String> = clock
                 .entries()
                 .map(|(id, count)| format!("{}: {count}", super::server(id)))
@@ -960,19 +962,19 @@ pub(super) mod broken {
         format!(
             "an event at {} has the vector clock {{{}}}, and one of its causes has {{{}}}",
             server(who),
-            told(clock),
-            told(cause)
+            describe(clock),
+            describe(cause)
         )
     }
 
     pub const MET: &str = "the servers have not shown the same likes yet";
 
     pub fn converged((a, mine): (NodeId, &Feed), (b, theirs): (NodeId, &Feed)) -> String {
-        let told = |feed: &Feed| {
+        let describe = |feed: &Feed| {
             let Post { clock, likes } = &feed.post;
             format!("{clock}, {}", with_comments(likes.told(), feed.thread.len() as u32))
         };
-        format!("{} has {}, but {} has {}", server(a), told(mine), server(b), told(theirs))
+        format!("{} has {}, but {} has {}", server(a), describe(mine), server(b), describe(theirs))
     }
 
     pub fn exact(who: NodeId, shown: i128, due: i128) -> String {
@@ -980,19 +982,19 @@ pub(super) mod broken {
         format!("{} shows {}, but {due} {were} acknowledged", server(who), likes(shown))
     }
 
-    /// Two copies that are merged in both orders.
+    /// Describes a violation of commutativity.
     pub fn order(a: &Post, b: &Post, ab: &Post, ba: &Post) -> String {
-        let told = |post: &Post| format!("{} with {}", post.clock, post.likes.told());
+        let describe = |post: &Post| format!("{} with {}", post.clock, post.likes.told());
         format!(
             "merging {} into {} gives {}, but the other way round it gives {}",
             b.clock,
             a.clock,
-            told(ab),
-            told(ba)
+            describe(ab),
+            describe(ba)
         )
     }
 
-    /// A copy that is merged once more, into one that has it.
+    /// Describes a violation of idempotence.
     pub fn repeated(a: &Post, b: &Post, once: i128, again: &Post, twice: i128) -> String {
         format!(
             "{} merged with {} shows {}, but after merging {} once more it shows {twice}",
@@ -1063,7 +1065,7 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 const CHECKS: &[Phrase] = &[
     phrase("complete", "No like is missing, whatever is lost or arrives twice", ""),
@@ -1085,14 +1087,14 @@ const CHECKS: &[Phrase] = &[
     phrase("own-entry", "Broken rule: two servers count in one entry", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check with the given id.
 pub(super) const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
 // Cards.
 
-/// Names of rows, and what stands in them.
+/// Labels and values of the rows on a card.
 pub(super) mod card {
     use super::{Comment, Dot, Slot, dotted, many, named, server};
     use crate::sim::NodeId;
@@ -1112,7 +1114,8 @@ pub(super) mod card {
     pub const NOBODY: &str = "nobody";
     pub const NONE: &str = "none";
 
-    /// What the entry of a version vector says; `is_own` when its server counts in it now.
+    /// Describes an entry of a version vector. `is_own` says whether the server currently counts in
+    /// it.
     pub fn entry(slot: Slot, count: u64, is_own: bool, was_own: bool) -> String {
         match (is_own, was_own) {
             (true, _) => format!("{slot}: the entry in which it counts now, {count} so far"),
@@ -1123,7 +1126,7 @@ pub(super) mod card {
         }
     }
 
-    /// What the entry of a vector clock says.
+    /// Describes an entry of an event clock.
     pub fn events(who: NodeId, count: u64, is_own: bool) -> String {
         let events = many(count, "event");
         match is_own {
@@ -1144,7 +1147,8 @@ pub(super) mod card {
         format!("comment {}", dotted(comment.dot))
     }
 
-    /// `to` is the comment it answers, if it answers one, and if that is shown.
+    /// Describes a comment. `to` is `None` for a top-level comment, `Some(None)` if the parent is
+    /// not shown, and otherwise the parent.
     pub fn comment(comment: &Comment, to: Option<Option<&Comment>>) -> String {
         let to = match to {
             None => "the post".to_string(),
@@ -1168,9 +1172,9 @@ pub(super) mod card {
     }
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: export names and labels.
 pub(super) const FIGURES: &[(&str, &str)] = &[
     ("converge_ms", "From the last like to equal versions, ms"),
     ("likes_given", "Likes acknowledged, every click"),
@@ -1184,7 +1188,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
     ("comments_early", "Replies shown too early"),
 ];
 
-/// What is measured over many seeds, each with what to look at.
+/// The sweeps: titles and what to watch for.
 pub(super) const SWEEPS: &[Phrase] = &[phrase(
     "clock-size",
     "How vectors grow with the number of servers",

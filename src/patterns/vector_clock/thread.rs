@@ -1,11 +1,12 @@
-//! Comments, and the hold-back that shows none before what it comes after.
+//! Comments, and the hold-back queue that delivers them in causal order.
 //!
 //! ```text
 //! S1  comment a ──▶ S2   S3 ·  ·  · ·▶ shown            causal broadcast: b carries the clock of
 //! S2  reply b to a ────▶ S3  waits ────▶ shown            the comments it was written after
 //! ```
 //!
-//! The rule is that of Birman, Schiper and Stephenson (1991) with a clock that counts comments.
+//! This is the causal broadcast of Birman, Schiper and Stephenson (1991), with a clock that counts
+//! comments.
 
 use super::algorithm::Line;
 use super::crdt::Dot;
@@ -17,11 +18,11 @@ use super::{Topology, VectorClocks};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Listed, NodeId};
 
-/// Comments that have come and are not shown yet.
+/// The hold-back queue: comments that have been received but are not shown yet.
 pub type Held = SortedMap<Dot<Slot>, Comment>;
 
 impl VectorClocks {
-    /// A user answers the newest comment that this server shows.
+    /// Posts a user's reply to the newest comment that this server shows, and broadcasts it.
     pub(super) fn comment(
         &self,
         server: &mut Server,
@@ -44,9 +45,9 @@ impl VectorClocks {
         }
     }
 
-    /// A comment came: it is shown, or waits for what it comes after. One that came before is
-    /// nothing new. Where not everybody is a neighbour it is passed on.
-    pub(super) fn hear(
+    /// Handles a received comment: shows it, or holds it back until its dependencies arrive.
+    /// Duplicates are ignored. Unless the topology is a full mesh, the comment is also forwarded.
+    pub(super) fn receive_comment(
         &self,
         server: &mut Server,
         from: NodeId,
@@ -70,7 +71,7 @@ impl VectorClocks {
         }
     }
 
-    /// Shows whatever need not wait any longer.
+    /// Shows all held-back comments whose dependencies are now satisfied.
     pub(super) fn release(&self, server: &mut Server, io: &mut Context<'_, Self>) {
         let in_order = self.keeps(Line::ShowInOrder);
         let ready = |comment: &Comment, thread: &Thread| !in_order || thread.is_ready_for(comment);
@@ -92,8 +93,8 @@ impl VectorClocks {
 }
 
 impl Server {
-    /// Takes over the comments that another server shows; how many were new.
-    pub(super) fn take_thread(&mut self, theirs: &Thread) -> u32 {
+    /// Adds the comments of another server's thread and returns the number of new ones.
+    pub(super) fn merge_thread(&mut self, theirs: &Thread) -> u32 {
         let new = theirs.comments().filter(|comment| !self.feed.thread.shows(&comment.dot));
         let new: Vec<Comment> = new.cloned().collect();
         let count = new.len() as u32;

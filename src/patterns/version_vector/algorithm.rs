@@ -1,7 +1,7 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! The named lines of the pseudocode listing, and the rules among them that can be switched off.
 //!
-//! Every scheme has lines of its own, and so has every way to resolve a conflict. What is no part
-//! of the algorithm under some settings is not listed and cannot be switched off.
+//! Each scheme and each conflict resolution rule has its own lines. A line that does not apply
+//! under the current settings is not listed and cannot be switched off.
 
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;
@@ -45,7 +45,7 @@ lines! {
     }
 }
 
-/// These lines together.
+/// Collects the given lines into a set.
 const fn all<const N: usize>(lines: [Line; N]) -> Lines {
     let (mut all, mut at) = (Lines::NONE, 0);
     while at < N {
@@ -55,32 +55,33 @@ const fn all<const N: usize>(lines: [Line; N]) -> Lines {
     all
 }
 
-/// The lines that only accompany others.
+/// Secondary lines, which only accompany other lines.
 pub(super) const ASIDES: Lines = {
     use Line::{BookOnce, SameForAll, SendAck, SendMerged};
     all([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
 };
-/// What is in the listing only where versions have vectors.
+/// Lines of both vector schemes.
 const BY_VECTORS: Lines = {
     use Line::{CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll};
     all([CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll]).with(RESOLUTIONS)
 };
-/// …where each version has its own. With dots a record itself knows how far everybody has counted.
+/// Lines of the plain scheme, where each version has its own vector. The dotted scheme needs no
+/// `NumberOnce`, because its record already holds every warehouse's write count.
 const BY_OWN_VECTORS: Lines = all([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
-/// …where one vector and dots speak for all.
+/// Lines of the dotted scheme, where all versions share one vector.
 const BY_DOTS: Lines = all([Line::LargerEntries, Line::DropReplaced]);
-/// …where times decide.
+/// Lines of the last-writer-wins scheme.
 const BY_TIMES: Lines = all([Line::StampWrite, Line::LaterTime, Line::BreakTies]);
-/// The ways to resolve a conflict, of which one is in use.
+/// The conflict resolution lines, of which only one is in use at a time.
 const RESOLUTIONS: Lines = {
     use Line::{FirstWarehouse, HighestStock, MovementsOnce, ShowAll};
     all([MovementsOnce, FirstWarehouse, HighestStock, ShowAll])
 };
-/// What only clerks do, or what is done for them.
+/// Lines for clerks and for handling their requests.
 const BY_CLERKS: Lines = all([Line::OnLook, Line::OnBook, Line::BookOnce]);
 
-/// The line by which the stock of versions in conflict is found, when `off` are switched off. Where
-/// movements are not counted once, stocks are added, whatever rule is set.
+/// Returns the line that resolves conflicting versions, with the lines in `off` disabled. If
+/// `MovementsOnce` is off, the stocks are summed regardless of the `resolve` setting.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
         _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,
@@ -91,8 +92,8 @@ fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     }
 }
 
-/// The lines that are no part of the algorithm under these settings, when `off` are switched off.
-fn absent(lesson: &VersionVectors, off: Lines) -> Lines {
+/// Returns the lines that do not apply under these settings, with the lines in `off` disabled.
+fn inapplicable(lesson: &VersionVectors, off: Lines) -> Lines {
     let scheme = match lesson.scheme {
         Scheme::LastWriterWins => BY_VECTORS.with(BY_OWN_VECTORS).with(BY_DOTS),
         Scheme::VersionVector => BY_TIMES.with(BY_DOTS),
@@ -102,8 +103,8 @@ fn absent(lesson: &VersionVectors, off: Lines) -> Lines {
     scheme.with(clerks).with(RESOLUTIONS.without(resolution(lesson, off).into()))
 }
 
-/// What somebody switches off, by whatever words.
-fn asked(lesson: &VersionVectors) -> Lines {
+/// Returns the lines that the user has disabled, whether by `off` or by another setting.
+fn disabled_by_user(lesson: &VersionVectors) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
         Mistake::SumStocks => Line::MovementsOnce.into(),
@@ -121,28 +122,28 @@ fn asked(lesson: &VersionVectors) -> Lines {
         .with(unless(lesson.scheme != Scheme::LastWriterWins, Line::KeepBoth))
 }
 
-/// The lines that do not run under these settings.
+/// Returns the lines that apply under these settings but are disabled.
 pub(super) fn switched_off(lesson: &VersionVectors) -> Lines {
-    let asked = asked(lesson);
-    asked.without(absent(lesson, asked))
+    let off = disabled_by_user(lesson);
+    off.without(inapplicable(lesson, off))
 }
 
 impl VersionVectors {
-    /// Whether this line of the algorithm is on.
+    /// Whether the given line of the algorithm is enabled.
     pub(super) fn keeps(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// The line by which the stock of versions in conflict is found.
+    /// Returns the line that resolves conflicting versions into a stock.
     pub(super) fn resolution(&self) -> Line {
         resolution(self, switched_off(self))
     }
 }
 
-/// The words of `off` in links.
+/// The values that the `off` parameter accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
-/// A write at each of two warehouses, neither of which knows of the other.
+/// A run with concurrent writes at two warehouses.
 const APART: &str = "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.ship.B.40";
 
 const TWO_WRITES: &[&str] = &["receive.A.20", "receive.A.40"];

@@ -1,4 +1,4 @@
-//! What the stage and the inspector show of a warehouse and of a clerk.
+//! The state of warehouses and clerks, prepared for the stage and the inspector.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
@@ -13,21 +13,21 @@ use super::{Scheme, VersionVectors};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
 use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 
-/// Whether a warehouse has not heard of everything yet, waits for a person, or shows something
-/// wrong.
+/// Returns `Warn` if the warehouse has not seen every write or has unresolved siblings, and
+/// otherwise whether its stock is right.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
     let Some(it) = world.node(node).as_warehouse() else { return Tone::Plain };
     let due = world.history().due(lesson.opening);
-    let given_up = world.history().picks() > 0;
+    let has_discarded = world.history().picks() > 0;
     match (knows_all(world, node), lesson.shows(it, node)) {
         (false, _) | (_, Shows::Open(_)) => Tone::Warn,
         (true, Shows::One(..0)) => Tone::Bad,
-        (true, Shows::One(stock)) if stock == due || given_up => Tone::Good,
+        (true, Shows::One(stock)) if stock == due || has_discarded => Tone::Good,
         (true, Shows::One(_)) => Tone::Bad,
     }
 }
 
-/// The vector of a record; without vectors the version.
+/// Returns a short label for a record: its vector, or its version's dot under last-writer-wins.
 fn short(record: &Record) -> String {
     match &record.kind {
         Kind::Newest(_) => record.dots().first().map_or("–".to_string(), |dot| dotted(*dot)),
@@ -35,7 +35,7 @@ fn short(record: &Record) -> String {
     }
 }
 
-/// The vector of a warehouse's record; while a person has to decide, the stocks to choose from.
+/// Returns a node's badge: its vector, or the candidate stocks while siblings are unresolved.
 pub(super) fn badge(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -49,7 +49,7 @@ pub(super) fn badge(
             };
             (text, tone(lesson, world, node))
         }
-        Node::Clerk(clerk) => match remembered(clerk, world.slot(node).status) {
+        Node::Clerk(clerk) => match cached_read(clerk, world.slot(node).status) {
             None => (words::UNREAD.to_string(), Tone::Plain),
             Some(read) if read.versions.is_empty() => (words::OPENING.to_string(), Tone::Plain),
             Some(read) if read.context.counts.0.is_empty() => (dots(&read.versions), Tone::Plain),
@@ -58,37 +58,38 @@ pub(super) fn badge(
     }
 }
 
-/// A vector as cells, the entry of `own` marked.
+/// Returns a vector as cells, with the entry of `own` marked.
 fn cells(vector: &Vector, own: NodeId, keep: Durability) -> Vec<Cell> {
     let entries = (0..).map(NodeId).zip(vector.entries());
     clock_cells(entries, own, keep, |id| letter(id).to_string(), words::entry)
 }
 
-/// A node for the inspector.
+/// Returns a node's card for the inspector.
 pub(super) fn card(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Card {
     let status = world.slot(node).status;
     let mut card = match world.node(node) {
-        Node::Warehouse(it) => of_warehouse(lesson, world, it, node),
-        Node::Clerk(clerk) => of_clerk(lesson, remembered(clerk, status)),
+        Node::Warehouse(it) => warehouse_card(lesson, world, it, node),
+        Node::Clerk(clerk) => clerk_card(lesson, cached_read(clerk, status)),
     };
     if status == Status::Down {
-        // What a crash lost is gone; only the disk is left.
+        // Only durable state survives a crash.
         card.rows.retain(|row| row.keep == Durability::Durable);
         card.tone = Tone::Bad;
     }
     card
 }
 
-fn of_warehouse(
+fn warehouse_card(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
     it: &Warehouse,
     me: NodeId,
 ) -> Card {
-    let (record, means) = (&it.record, tone(lesson, world, me));
+    let (record, stock_tone) = (&it.record, tone(lesson, world, me));
     let shows = lesson.shows(it, me);
     let all = record.versions();
-    let mut rows = vec![Row::durable(words::STOCK, words::stock(&shows, all.len())).tone(means)];
+    let mut rows =
+        vec![Row::durable(words::STOCK, words::stock(&shows, all.len())).tone(stock_tone)];
     let lost = uncounted(lesson, world, it, me);
     if !lost.is_empty() {
         rows.push(Row::durable(words::UNCOUNTED, words::movements(&lost)).tone(Tone::Bad));
@@ -99,11 +100,11 @@ fn of_warehouse(
     if vectors {
         rows.push(Row::durable(words::VECTOR, record.context()).cells(stage.clone()));
     }
-    rows.extend(all.iter().map(|version| of_version(record, version, all.len())));
+    rows.extend(all.iter().map(|version| version_row(record, version, all.len())));
     let known = merge_movements(lesson.opening, &all).movements;
     rows.push(Row::durable(words::MOVEMENTS, words::movements(&known)));
     rows.push(Row::durable(words::WRITES, it.counted));
-    if lesson.sends_again().is_some() {
+    if lesson.sync_period().is_some() {
         let now = it.revision();
         let has = lesson.others(me).filter(|id| it.known.get(id) == Some(&now));
         let has: Vec<String> = has.map(|id| letter(id).to_string()).collect();
@@ -112,8 +113,8 @@ fn of_warehouse(
     }
     let missing: Vec<Dot> = lost.keys().copied().collect();
     let line = words::line(&shows, &missing, all.len());
-    let tone = if means == Tone::Good { Tone::Plain } else { means };
-    // While no single stock is shown, there is a pile for each version.
+    let tone = if stock_tone == Tone::Good { Tone::Plain } else { stock_tone };
+    // Unresolved siblings get one pile each.
     let piles = match shows {
         Shows::One(stock) => vec![stock],
         Shows::Open(stocks) => stocks,
@@ -122,8 +123,9 @@ fn of_warehouse(
     Card { line, tone, rows, cells: stage, picture, ..Card::default() }
 }
 
-/// A version of a record that holds so many; side by side each shows its own vector.
-fn of_version(record: &Record, version: &Version, among: usize) -> Row {
+/// Returns the row for one of a record's `among` versions. Siblings also show their vectors as
+/// cells.
+fn version_row(record: &Record, version: &Version, among: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =
         Row::durable(&words::version_name(version.dot), words::version(version, tag.as_ref()));
@@ -138,8 +140,8 @@ fn of_version(record: &Record, version: &Version, among: usize) -> Row {
     }
 }
 
-/// The movements that a warehouse has heard of and that its stock does not count: what a scheme or
-/// a rule has dropped. While a person has to decide that is open, and there are none.
+/// Returns the movements that a warehouse has seen but that its stock omits, because the scheme or
+/// the resolution rule dropped them. The result is empty while siblings are unresolved.
 fn uncounted(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -149,7 +151,7 @@ fn uncounted(
     let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
     let due = world.history().due_at(lesson.opening, me);
     if due.count.is_some() && due.stock == value.stock {
-        // A count has made up for whatever was dropped.
+        // A stock count has compensated for any dropped movements.
         return SortedMap::new();
     }
     let (heard, all) = (world.history().heard(me), world.history().movements());
@@ -157,12 +159,12 @@ fn uncounted(
     all.iter().filter(|(dot, _)| lost(dot)).map(|(dot, delta)| (*dot, *delta)).collect()
 }
 
-/// What a clerk remembers; a crash takes it.
-fn remembered(clerk: &Clerk, status: Status) -> Option<&Reading> {
+/// Returns a clerk's last read, which is lost in a crash.
+fn cached_read(clerk: &Clerk, status: Status) -> Option<&Reading> {
     clerk.read.as_ref().filter(|_| status != Status::Down)
 }
 
-fn of_clerk(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
+fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     let Some(read) = read else {
         let rows = vec![Row::volatile(words::HAS_READ, words::NOTHING)];
         return Card { line: words::HAS_READ_NOTHING.to_string(), rows, ..Card::default() };
@@ -188,7 +190,7 @@ fn of_clerk(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     Card { line: words::has_read(&stock), rows, cells: stage, ..Card::default() }
 }
 
-/// Versions side by side.
+/// Returns a bar if the warehouse holds siblings.
 pub(super) fn lasting(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,

@@ -1,42 +1,43 @@
-//! A clerk: reads the record at one warehouse, remembers what was read, and records movements
-//! through any.
+//! The clerk, a client that reads the record at one warehouse, caches the result, and records
+//! movements through any warehouse.
 //!
-//! A write replaces what its clerk had read and nothing else. A clerk who has read nothing, or does
-//! not say what, writes blind: the movement alone, on top of the opening stock.
+//! A write replaces only the versions that its clerk had read. A clerk that has read nothing, or
+//! that omits the causal context, makes a blind write: just the movement, on top of the opening
+//! stock.
 
 use super::VersionVectors;
 use super::algorithm::Line;
 use super::message::{Command, Held, Message, Note, Shows};
 use super::version::{Value, Vector};
-use super::writes::too_few;
+use super::writes::reject_shortage;
 use crate::sim::{Context, Dot, Input, NodeId, OpId};
 
-/// A clerk.
+/// The state of a clerk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Clerk {
-    /// How often it has asked a warehouse for something. Kept with its name.
+    /// Number of requests sent. It survives crashes.
     pub asked: u32,
-    /// What it has read. In memory.
+    /// The result of the last read. Volatile.
     pub read: Option<Reading>,
 }
 
-/// What a clerk has read.
+/// The result of a clerk's read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reading {
-    /// Where.
+    /// The warehouse that was read.
     pub at: NodeId,
-    /// Which request that answered; a later answer to an earlier one is not taken.
+    /// The id of the read request. A late reply to an older request is ignored.
     pub op: OpId,
-    /// The versions that there were.
+    /// The dots of the versions that were read.
     pub versions: Vec<Dot>,
-    /// What they come to; `None` when a person has to decide.
+    /// The resolved value, or `None` if the siblings need manual resolution.
     pub value: Option<Value>,
-    /// What the warehouse had heard of.
+    /// The causal context: the warehouse's version vector.
     pub context: Vector,
 }
 
 impl VersionVectors {
-    /// What a clerk does.
+    /// Handles one input at a clerk.
     pub(super) fn clerk(&self, it: &mut Clerk, input: Input<Self>, io: &mut Context<'_, Self>) {
         match input {
             Input::Command(Command::Look(at)) => {
@@ -77,14 +78,14 @@ impl VersionVectors {
     /// Records a movement through the warehouse `at`.
     fn send(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
         let read = it.read.as_ref().filter(|_| self.keeps(Line::SayWhatYouRead));
-        // Of versions that wait for a person a clerk cannot say that this replaces them.
+        // A clerk cannot claim to replace siblings that await manual resolution.
         let decided = read.and_then(|read| Some((read, read.value.clone()?)));
         let blind = || Value::opening(self.opening);
         let (context, versions, base) = match decided {
             Some((read, value)) => (Some(read.context.clone()), read.versions.clone(), value),
             None => (None, Vec::new(), blind()),
         };
-        if let Some(few) = too_few(&base, delta, io) {
+        if let Some(few) = reject_shortage(&base, delta, io) {
             io.note(few);
             return;
         }

@@ -1,4 +1,4 @@
-//! Stock counts as the guarantees see them: a count states the true stock at its moment.
+//! Stock counts as the guarantees model them: a count states the true stock at the time it is made.
 //!
 //! A warehouse stores a count as the difference from its own record. That merges correctly only if
 //! the record had every earlier write. A write that it missed is already reflected on the shelves,
@@ -7,27 +7,27 @@
 use super::message::{Booking, Shows, What};
 use crate::sim::{Dot, OpId, SortedMap, SortedSet};
 
-/// A count of the shelves.
+/// A physical count of the items on the shelves.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Count {
     pub dot: Dot,
-    /// Number of pieces found.
+    /// Number of items found.
     pub stock: i64,
-    /// Movements that happened before the count, and its own difference.
+    /// The movements that happened before the count, and the count's own correction.
     pub included: SortedMap<Dot, i64>,
-    /// Included movements that its warehouse had not heard of.
+    /// The included movements that the counting warehouse had not seen.
     pub missed: Vec<(Dot, i64)>,
-    /// Earlier movements of clerks that no warehouse had recorded yet.
+    /// Earlier movements by clerks that no warehouse had recorded yet.
     pub in_flight: SortedSet<OpId>,
 }
 
-/// The right stock, and the count that it starts from.
+/// The correct stock, and the stock count that it is based on.
 #[derive(Clone, Debug)]
 pub(super) struct Due {
     pub stock: i64,
-    /// The latest count: its write and the number of pieces found.
+    /// The latest count: its dot and the number of items found.
     pub count: Option<(Dot, i64)>,
-    /// Earlier movements that this count missed.
+    /// The earlier movements that the latest count missed.
     pub missed: Vec<(Dot, i64)>,
 }
 
@@ -39,15 +39,16 @@ impl Due {
     }
 }
 
-/// Returns the number of pieces found, if `booking` is a count.
+/// Returns the number of items found, if `booking` is a count.
 pub(super) fn pieces_found(booking: &Booking) -> Option<i64> {
     let Booking { what: What::Counted(delta), dot, held, .. } = booking else { return None };
     let Shows::One(stock) = held.shows else { return None };
     match held.dots.as_slice() {
         [only] if only == dot => Some(stock),
-        // The count lost to a later timestamp, so the record still shows what it was compared with.
+        // The count lost to a later timestamp, so the record still shows the stock before the
+        // count.
         [_] => Some(stock.saturating_add(*delta)),
-        // Versions survive a count only if write numbers are reused. It is then a plain movement.
+        // Siblings survive a count only if write numbers are reused. Treat it as a plain movement.
         _ => None,
     }
 }

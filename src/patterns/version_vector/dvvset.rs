@@ -1,16 +1,16 @@
-//! Dotted version vector sets: all concurrent values of a record under one vector (Almeida,
-//! Baquero, Gonçalves, Preguiça and Fonte 2012, 2014).
+//! Dotted version vector sets (DVVSets), which keep all concurrent values of a record under one
+//! vector (Almeida, Baquero, Gonçalves, Preguiça and Fonte 2012, 2014).
 //!
 //! ```text
-//! {(a, 3, [v5, v2]), (b, 1, [])}      the dots a1, a2, a3 and b1 have been heard of;
-//!                                     v5 is a3, v2 is a2, and what a1 and b1 wrote is overwritten
+//! {(a, 3, [v5, v2]), (b, 1, [])}      the dots a1, a2, a3 and b1 have been seen;
+//!                                     v5 is a3, v2 is a2, and a1 and b1 have been overwritten
 //! ```
 //!
-//! The values of an entry are the newest ones of its replica, newest first: their dots need not be
-//! written down. So two values that one replica took from two writers with the same context stand
-//! side by side, where a version vector would take the later one for a successor of the earlier.
-//! Values without a dot, in the *anonymous list*, are those of a client that are not stored yet,
-//! and those into which others were reconciled.
+//! An entry holds its replica's most recent values, newest first, so their dots are implicit. If
+//! one replica accepts two writes with the same context, the values become siblings, whereas a
+//! plain version vector would treat the later write as a successor of the earlier one. The
+//! *anonymous list* holds the values that have no dot: client values that are not stored yet, and
+//! the results of reconciliation.
 //!
 //! ```
 //! use patternscope::patterns::version_vector::dvvset::DvvSet;
@@ -19,73 +19,74 @@
 //! let first = DvvSet::new("v1").update('a');
 //! let both = DvvSet::new("v2").update_at(&first, 'a');
 //! assert_eq!(both, DvvSet::of([('a', 2, vec!["v2", "v1"])], vec![]));
-//! // A third has read both: its value replaces them.
+//! // A third client has read both values, so its write replaces them.
 //! let third = DvvSet::with_context(&both.join(), "v3").update_at(&both, 'b');
 //! assert_eq!(third, DvvSet::of([('a', 2, vec![]), ('b', 1, vec!["v3"])], vec![]));
 //! ```
 //!
-//! Names are those of the authors' `dvvset.erl`, but for `size`, which is [`DvvSet::len`], and
-//! `update` with a server's set, which is [`DvvSet::update_at`].
+//! The names follow the authors' `dvvset.erl`, with two exceptions: `size` is [`DvvSet::len`], and
+//! the `update` that takes a server's set is [`DvvSet::update_at`].
 
 use crate::sim::VectorClock;
 use std::cmp::Ordering;
 
-/// What is known of one replica.
+/// The entry of one replica.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry<I, V> {
-    /// Whose it is.
+    /// The replica's id.
     pub id: I,
-    /// How many of its writes have been heard of.
+    /// Number of this replica's writes in the causal history.
     pub count: u64,
-    /// The values of its last writes that nothing has overwritten, newest first; never more than
-    /// `count`.
+    /// The values of the replica's latest writes that have not been overwritten, newest first.
+    /// There are at most `count` of them.
     pub values: Vec<V>,
 }
 
-/// A set of concurrent values with what they have heard of.
+/// A set of concurrent values with their causal history.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DvvSet<I, V> {
-    /// One entry for each replica that wrote, in order of their names.
+    /// One entry for each replica that has written, sorted by id.
     entries: Vec<Entry<I, V>>,
     /// Values without a dot.
     anonymous: Vec<V>,
 }
 
 impl<I, V> Default for DvvSet<I, V> {
-    /// Nothing written, nothing heard of.
+    /// Creates a set with no values and no causal history.
     fn default() -> Self {
         DvvSet { entries: Vec::new(), anonymous: Vec::new() }
     }
 }
 
 impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
-    /// A value that has heard of nothing: what a client sends that has read nothing.
+    /// Creates a client's set for a blind write: one value and no causal history.
     pub fn new(value: V) -> Self {
         DvvSet::new_list(vec![value])
     }
 
-    /// Several values that have heard of nothing.
+    /// Creates a set with several values and no causal history.
     pub fn new_list(values: Vec<V>) -> Self {
         DvvSet { entries: Vec::new(), anonymous: values }
     }
 
-    /// A value written by a client that has read what `context` tells; take it from
-    /// [`join`](Self::join).
+    /// Creates a client's set with one value and the `context` that the client has read. The
+    /// context comes from [`join`](Self::join).
     pub fn with_context(context: &VectorClock<I>, value: V) -> Self {
         DvvSet::with_context_list(context, vec![value])
     }
 
-    /// Several values under one context.
+    /// Creates a set with several values under one context.
     pub fn with_context_list(context: &VectorClock<I>, values: Vec<V>) -> Self {
         let entry = |(id, count)| Entry { id, count, values: Vec::new() };
         DvvSet { entries: context.entries().map(entry).collect(), anonymous: values }
     }
 
-    /// A set of these entries, each `(replica, count, values newest first)`, and these anonymous
-    /// values.
+    /// Creates a set from entries of the form `(replica, count, values newest first)` and from
+    /// anonymous values.
     ///
     /// # Panics
-    /// When a replica comes twice, or an entry has more values than it counts.
+    ///
+    /// Panics if a replica occurs twice, or if an entry has more values than its count.
     pub fn of(entries: impl IntoIterator<Item = (I, u64, Vec<V>)>, anonymous: Vec<V>) -> Self {
         let mut set = DvvSet { entries: Vec::new(), anonymous };
         for (id, count, values) in entries {
@@ -96,12 +97,12 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         set
     }
 
-    /// The entries, in order of their replicas.
+    /// Returns the entries, sorted by replica id.
     pub fn entries(&self) -> &[Entry<I, V>] {
         &self.entries
     }
 
-    /// The values without a dot.
+    /// Returns the values that have no dot.
     pub fn anonymous(&self) -> &[V] {
         &self.anonymous
     }
@@ -110,50 +111,51 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         self.entries.binary_search_by(|entry| entry.id.cmp(&id))
     }
 
-    /// The version vector of all that has been heard of: the context that a reader takes along.
+    /// Returns the version vector of the causal history. A reader passes it as its next write's
+    /// context.
     pub fn join(&self) -> VectorClock<I> {
         self.entries.iter().map(|entry| (entry.id, entry.count)).collect()
     }
 
-    /// The replicas that wrote.
+    /// Returns the ids of the replicas that have written.
     pub fn ids(&self) -> impl Iterator<Item = I> {
         self.entries.iter().map(|entry| entry.id)
     }
 
-    /// Every value: the anonymous ones, then those of each replica, newest first.
+    /// Returns all values: the anonymous ones, then each replica's values, newest first.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.anonymous.iter().chain(self.entries.iter().flat_map(|entry| &entry.values))
     }
 
-    /// How many values there are.
+    /// Returns the number of values.
     #[doc(alias = "size")]
     pub fn len(&self) -> usize {
         self.values().count()
     }
 
-    /// Whether there is no value.
+    /// Whether the set has no values.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How what was heard of is related, whatever the values: `Less` means that every value here
-    /// is outdated; `None` is concurrent.
+    /// Compares the causal histories, ignoring the values. `Less` means that every value in `self`
+    /// is outdated, and `None` means that the sets are concurrent.
     pub fn ordering(&self, other: &Self) -> Option<Ordering> {
         self.join().partial_cmp(&other.join())
     }
 
-    /// Whether this has heard of less than `other`.
+    /// Whether this set's causal history is strictly contained in that of `other`.
     pub fn less(&self, other: &Self) -> bool {
         self.ordering(other) == Some(Ordering::Less)
     }
 
-    /// Whether both have heard of the same and keep as many values of every replica.
+    /// Whether both sets have the same causal history and the same number of values per replica.
     pub fn equal(&self, other: &Self) -> bool {
         let shape = |entry: &Entry<I, V>| (entry.id, entry.count, entry.values.len());
         self.entries.iter().map(shape).eq(other.entries.iter().map(shape))
     }
 
-    /// Replica `id` counts one more, and `value` is what it wrote.
+    /// Increments the count of replica `id` and adds `value` as its newest write.
     pub fn event(&mut self, id: I, value: V) {
         match self.find(id) {
             Ok(at) => {
@@ -164,10 +166,11 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         }
     }
 
-    /// The first write at replica `id`, of a client's one value.
+    /// Stores a client's single value as the first write at replica `id`.
     ///
     /// # Panics
-    /// When this is not a client's set, with one anonymous value and no other.
+    ///
+    /// Panics unless `self` is a client's set, which has exactly one anonymous value.
     pub fn update(mut self, id: I) -> Self {
         let value = self.take_one();
         self.event(id, value);
@@ -179,7 +182,7 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         self.anonymous.remove(0)
     }
 
-    /// The same histories with every value turned into another.
+    /// Returns a set with the same causal history and with `turn` applied to every value.
     pub fn map<W>(&self, turn: impl Fn(&V) -> W) -> DvvSet<I, W> {
         let entry = |entry: &Entry<I, V>| Entry {
             id: entry.id,
@@ -190,19 +193,20 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         DvvSet { entries, anonymous: self.anonymous.iter().map(&turn).collect() }
     }
 
-    /// All values made one, which is anonymous: it stands for everything heard of.
+    /// Combines all values into one anonymous value, which represents the whole causal history.
     pub fn reconcile(&self, make: impl FnOnce(Vec<&V>) -> V) -> Self {
         DvvSet::with_context(&self.join(), make(self.values().collect()))
     }
 
-    /// The newest value by an order of values, in which `at_most(a, b)` says that `a` is not newer
-    /// than `b`; of equal ones the last. Only the newest write of each replica is looked at, as its
-    /// older ones cannot be newer. `None` when there is no value.
+    /// Returns the newest value, where `at_most(a, b)` means that `a` is not newer than `b`. The
+    /// last of several equal values wins. Only each replica's latest write is considered, because
+    /// its earlier writes cannot be newer. Returns `None` if the set has no values.
     pub fn last(&self, at_most: impl Fn(&V, &V) -> bool) -> Option<&V> {
         self.newest(at_most).map(|(_, value)| value)
     }
 
-    /// Only the newest value by an order of values, where it was; see [`last`](Self::last).
+    /// Returns a set that keeps only the newest value, in its original entry. See
+    /// [`last`](Self::last).
     pub fn lww(&self, at_most: impl Fn(&V, &V) -> bool) -> Self {
         let Some((id, value)) = self.newest(at_most) else { return self.clone() };
         let mut set = DvvSet::with_context_list(&self.join(), Vec::new());
@@ -225,9 +229,9 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
 }
 
 impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
-    /// Everything that both have heard of, with every value that is in both, or in one and not
-    /// heard of by the other. Commutative, associative and idempotent for sets that replicas make
-    /// by [`update_at`](Self::update_at).
+    /// Merges two sets. The result has both causal histories, and keeps a value if both sets have
+    /// it, or if one has it and the other has never seen it. The merge is commutative, associative
+    /// and idempotent for sets that replicas build with [`update_at`](Self::update_at).
     pub fn sync(&self, other: &Self) -> Self {
         let anonymous = match self.ordering(other) {
             Some(Ordering::Less) => other.anonymous.clone(),
@@ -249,7 +253,7 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
         set
     }
 
-    /// [`sync`](Self::sync) of all of these; nothing for none.
+    /// Merges all `sets` with [`sync`](Self::sync). The result is empty if there are none.
     pub fn sync_all<'s>(sets: impl IntoIterator<Item = &'s Self>) -> Self
     where
         Self: 's,
@@ -257,11 +261,12 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
         sets.into_iter().fold(DvvSet::default(), |all, one| all.sync(one))
     }
 
-    /// A client's write, `self` (one value and the context it was written in), at replica `id`,
-    /// which has `server`: the value replaces what its context has heard of, and nothing else.
+    /// Applies a client's write at replica `id`, whose current set is `server`. `self` holds the
+    /// new value and its context. The value replaces exactly the values that the context covers.
     ///
     /// # Panics
-    /// When `self` is not a client's set, with one anonymous value and no other.
+    ///
+    /// Panics unless `self` is a client's set, which has exactly one anonymous value.
     pub fn update_at(mut self, server: &Self, id: I) -> Self {
         let value = self.take_one();
         let mut set = self.sync(server);
@@ -270,11 +275,11 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
     }
 }
 
-/// One replica's entry from two: of the values those that both have, and those above what the
-/// other has heard of.
+/// Merges two entries of one replica. A value survives if both entries have it, or if its dot is
+/// above the other entry's count.
 fn merged<I: Copy, V: Clone>(a: &Entry<I, V>, b: &Entry<I, V>) -> Entry<I, V> {
     let (newer, older) = if a.count >= b.count { (a, b) } else { (b, a) };
-    // Up to here everything is overwritten, as the one or the other knows.
+    // The highest dot that an entry knows to be overwritten.
     let gone = |entry: &Entry<I, V>| entry.count - entry.values.len() as u64;
     let keep = newer.count - gone(newer).max(gone(older)).min(newer.count);
     let values = newer.values.iter().take(keep as usize).cloned().collect();

@@ -1,5 +1,4 @@
-//! What warehouses that keep one record together guarantee and under which settings, and what the
-//! checker proves of it.
+//! The pattern's guarantees, the settings under which they apply, and their model checks.
 
 use super::counts::Count;
 use super::message::Shows;
@@ -13,45 +12,47 @@ use crate::patterns::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, World};
 
-/// Nothing is lost.
+/// No lost updates: a write is replaced only by a write whose author had read it.
 pub const KEEPS: &str = "keeps";
-/// Nothing comes back.
+/// No false conflicts: an overwritten version never comes back as a sibling.
 pub const TRUE_CONFLICTS: &str = "true_conflicts";
-/// What has been heard of is never forgotten.
+/// No entry of a record's version vector ever decreases.
 pub const GROWS: &str = "grows";
-/// What makes order and repetition harmless.
+/// Syncing is commutative, associative and idempotent.
 pub const LAWS: &str = "laws";
-/// A resolution is a function of the versions.
+/// Conflict resolution depends only on the versions, so equal versions give equal stocks.
 pub const SAME: &str = "same";
-/// What merging movements gives.
+/// If movements are merged, a warehouse that has seen every write shows the right stock.
 pub const COUNTED: &str = "counted";
-/// What nothing here gives.
+/// The stock never falls below zero. No setting guarantees this.
 pub const NOT_OVERSOLD: &str = "not_oversold";
-/// Something good happens.
+/// Reachability: at some point after the first write, all warehouses hold the same record.
 pub const MET: &str = "met";
-/// What periodic syncs give.
+/// With periodic syncs, connected warehouses converge.
 pub const CONVERGED: &str = "converged";
-/// What periodic syncs and merging movements give together.
+/// With periodic syncs and merged movements, every warehouse ends with the right stock.
 pub const STOCK: &str = "stock";
 
 pub(super) fn all() -> Vec<Property<VersionVectors>> {
     vec![
-        // The first four look at what was announced, and records change only then.
-        guarantee(KEEPS, Always, kept).of_history().given(nothing_lost),
-        guarantee(TRUE_CONFLICTS, Always, truly_in_conflict).of_history().given(not_pruned),
+        // The first four only need checking after a note, because records change only in such
+        // steps.
+        guarantee(KEEPS, Always, no_lost_update).of_history().given(nothing_lost),
+        guarantee(TRUE_CONFLICTS, Always, no_false_conflict).of_history().given(not_pruned),
         guarantee(GROWS, Always, grows).of_history().given(not_pruned),
-        guarantee(LAWS, Always, laws::lawful).of_history().given(not_pruned),
+        guarantee(LAWS, Always, laws::check_sync_laws).of_history().given(not_pruned),
         guarantee(SAME, Always, same),
-        guarantee(COUNTED, Always, counted).given(all_counted).within(not_given_up),
+        guarantee(COUNTED, Always, counted).given(all_counted).within(nothing_discarded),
         guarantee(NOT_OVERSOLD, Always, not_oversold).given(never),
-        guarantee(MET, Sometimes, met).given(synced),
+        guarantee(MET, Sometimes, agreement_reached).given(synced),
         guarantee(CONVERGED, Finally, converged).given(synced),
-        guarantee(STOCK, Finally, stock).given(finally_counted).within(whole),
+        guarantee(STOCK, Finally, stock).given(finally_counted).within(all_connected),
     ]
 }
 
-/// A count that missed an earlier write cannot be merged correctly, whatever the settings. A later
-/// count that has seen everything repairs the final stock.
+/// Returns the reason why `guarantee` does not apply to this run, if there is one. A count that
+/// missed an earlier write cannot be merged correctly under any settings. A later count that has
+/// seen every write repairs the final stock.
 pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<String> {
     let counts = world.history().counts();
     let missed = |count: &Count| !count.missed.is_empty();
@@ -63,7 +64,7 @@ pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<S
     is_excused.then(|| unless::CONCURRENT_COUNT.to_string())
 }
 
-/// Whether vectors ever lose an entry by the settings.
+/// Whether the settings can cause a vector entry to be pruned.
 pub(super) fn prunes(lesson: &VersionVectors) -> bool {
     let few = lesson.prune.is_some_and(|most| most < lesson.warehouses);
     few && lesson.scheme != Scheme::LastWriterWins
@@ -110,7 +111,7 @@ fn finally_counted(lesson: &VersionVectors) -> Result<(), String> {
     all_counted(lesson)
 }
 
-/// The warehouses with their ids.
+/// Returns the warehouses with their ids.
 pub(super) fn all_warehouses<'w>(
     lesson: &VersionVectors,
     world: &'w World<VersionVectors>,
@@ -126,29 +127,29 @@ pub(super) fn agree(lesson: &VersionVectors, world: &World<VersionVectors>) -> b
     all.all(|record| Some(record) == first)
 }
 
-/// Whether all warehouses have the same versions under the same vectors. When each was last counted
-/// in may differ: that is kept only to prune by, and no record shows it.
-pub(super) fn show_alike(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
+/// Whether all warehouses have the same versions and vectors. The entries' timestamps may differ,
+/// because they are only used for pruning and are never displayed.
+pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
     let mut all = all_warehouses(lesson, world).map(|(_, one)| &one.record.kind);
     let first = all.next();
     all.all(|kind| Some(kind) == first)
 }
 
-/// Whether `who` has heard of everything that was acknowledged.
+/// Whether `who` has seen every acknowledged write.
 pub(super) fn knows_all(world: &World<VersionVectors>, who: NodeId) -> bool {
     let (history, heard) = (world.history(), world.history().heard(who));
     let mut all = history.acknowledged();
     all.all(|dot| heard.contains(&dot))
 }
 
-fn kept(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn no_lost_update(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().forgotten() {
         None => Ok(()),
         Some((who, dot)) => Err(broken::keeps(who, dot)),
     }
 }
 
-fn truly_in_conflict(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn no_false_conflict(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().false_conflict() {
         None => Ok(()),
         Some((who, old, new)) => Err(broken::true_conflicts(who, old, new)),
@@ -180,7 +181,7 @@ fn same(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), St
 }
 
 fn counted(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    if not_given_up(lesson, world).is_err() {
+    if nothing_discarded(lesson, world).is_err() {
         return Ok(());
     }
     let due = world.history().due_of_all(lesson.opening);
@@ -193,7 +194,7 @@ fn counted(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(),
     Ok(())
 }
 
-fn not_given_up(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn nothing_discarded(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().picks() {
         0 => Ok(()),
         _ => Err(unless::GIVEN_UP.to_string()),
@@ -213,8 +214,8 @@ fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Resul
     Ok(())
 }
 
-fn met(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    match world.history().booked_at().is_some() && show_alike(lesson, world) {
+fn agreement_reached(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+    match world.history().booked_at().is_some() && have_same_versions(lesson, world) {
         true => Ok(()),
         false => Err(broken::MET.to_string()),
     }
@@ -239,7 +240,7 @@ fn converged(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(
 }
 
 fn stock(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    if whole(lesson, world).is_err() {
+    if all_connected(lesson, world).is_err() {
         return Ok(());
     }
     let due = world.history().due_of_all(lesson.opening);
@@ -252,8 +253,8 @@ fn stock(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), S
     Ok(())
 }
 
-fn whole(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    not_given_up(lesson, world)?;
+fn all_connected(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+    nothing_discarded(lesson, world)?;
     match groups(lesson, world).as_slice() {
         [all] if all.len() == usize::from(lesson.warehouses) => Ok(()),
         _ => Err(unless::CUT_OFF.to_string()),
@@ -269,9 +270,9 @@ const BLIND: &[&str] = &["in.K1.A.10", "in.K1.A.20", "look.K1.A", "out.K1.A.5", 
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
 const LAST: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 
-/// What is tried in every order, and the shortest runs that break what is not guaranteed. Periodic
-/// syncs are off, so that a run ends. Commands keep their order, each at any moment; messages may
-/// arrive in any order, before or after the commands that follow.
+/// The model checks: exhaustive proofs, and shortest counterexamples where a guarantee does not
+/// apply. Periodic syncs are off so that runs terminate. Commands keep their order, but each may
+/// happen at any time. Messages may arrive in any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, BOTH, KEEPS, 125),
     holds(check("counted"), "warehouses=2&sync=off&scheme=dotted", CONFLICT, BOTH, COUNTED, 125),

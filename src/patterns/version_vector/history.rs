@@ -1,9 +1,10 @@
-//! What the guarantees remember: the true causal history of every version, as a set of events.
+//! The true causal history of every version, as a set of writes, for checking the guarantees.
 //!
-//! No vector is looked at here. The past of a version is the versions that its writer had read,
-//! their pasts, and itself; what a warehouse has heard of is what was in its record and in the
-//! records that came, with their pasts. Of that the versions that are in no other's past must stand
-//! in the record, and no other: that is what every scheme is measured by.
+//! The histories are computed without using any vector. A version's past consists of the version
+//! itself, the versions that its writer had read, and their pasts. A warehouse has seen the
+//! versions in its own record and in the records that it received, along with their pasts. Every
+//! scheme is held to the same standard: a record must hold exactly the seen versions that are not
+//! in the past of another seen version.
 
 use super::counts::{Count, Due, pieces_found};
 use super::message::{Booking, Comparison, Held, Note, Read, What};
@@ -13,12 +14,12 @@ use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
 /// A set of writes.
 pub type Dots = SortedSet<Dot>;
 
-/// The writes that were acknowledged, and what became of them.
+/// The acknowledged writes and their outcomes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     pasts: SortedMap<Dot, Dots>,
     deltas: SortedMap<Dot, i64>,
-    /// What was asked for and is recorded; each counts once, however often it was recorded.
+    /// The requests that have been recorded. Each counts once, even if it was recorded repeatedly.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
     counts: Vec<Count>,
@@ -27,7 +28,7 @@ pub struct History {
     forgotten: Option<(NodeId, Dot)>,
     false_conflict: Option<(NodeId, Dot, Dot)>,
     fallen: Option<(NodeId, Vector, Vector)>,
-    /// How many versions were forgotten somewhere, and how many false conflicts arose.
+    /// The writes that some warehouse lost. `false_ones` holds the pairs in a false conflict.
     losses: SortedSet<Dot>,
     false_ones: SortedSet<(Dot, Dot)>,
     picks: u32,
@@ -38,7 +39,7 @@ pub struct History {
 }
 
 impl History {
-    /// Adds what `who` announced at `now`.
+    /// Records a note that `who` emitted at `now`.
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         match note {
             Note::Sends { op, read, .. } => {
@@ -46,7 +47,7 @@ impl History {
             }
             Note::Booked(booking) => self.booked(now, who, booking),
             Note::Compared(comparison) => self.compared(now, who, comparison),
-            Note::Pruned { vector, .. } => self.look(who, vector),
+            Note::Pruned { vector, .. } => self.record_vector(who, vector),
             _ => {}
         }
     }
@@ -64,7 +65,7 @@ impl History {
         match what {
             What::Movement(delta) | What::Counted(delta) => {
                 if self.requests.insert(*op) {
-                    // A name that is used again has a movement already.
+                    // A reused dot already has a movement, so add to it.
                     let all = self.deltas.entry(*dot).or_insert(0);
                     *all = all.saturating_add(*delta);
                     self.add_to_counts(*op, *dot, *delta);
@@ -78,7 +79,7 @@ impl History {
         }
         self.booked = Some(now);
         self.changed = Some(now);
-        self.judge(who, &[*dot], held);
+        self.check_record(who, &[*dot], held);
     }
 
     fn counted(&mut self, dot: Dot, stock: i64) {
@@ -105,17 +106,18 @@ impl History {
                 self.conflicts += 1;
             }
         }
-        self.judge(who, came, held);
+        self.check_record(who, came, held);
     }
 
-    /// The pasts of these versions, themselves included.
+    /// Returns the union of the pasts of `dots`, including the dots themselves.
     pub fn union(&self, dots: &[Dot]) -> Dots {
         let pasts = dots.iter().filter_map(|dot| self.pasts.get(dot));
         pasts.flatten().copied().collect()
     }
 
-    /// Compares what `who` holds, after it heard of `news`, with what it must hold.
-    fn judge(&mut self, who: NodeId, news: &[Dot], held: &Held) {
+    /// Adds `news` to the writes that `who` has seen, and checks its record against the true
+    /// history.
+    fn check_record(&mut self, who: NodeId, news: &[Dot], held: &Held) {
         let news = self.union(news);
         let heard = self.heard.entry(who).or_default();
         heard.extend(news);
@@ -133,10 +135,10 @@ impl History {
             }
         }
         self.most = self.most.max(held.dots.len() as u32);
-        self.look(who, &held.vector);
+        self.record_vector(who, &held.vector);
     }
 
-    fn look(&mut self, who: NodeId, vector: &Vector) {
+    fn record_vector(&mut self, who: NodeId, vector: &Vector) {
         if let Some(before) = self.vectors.insert(who, vector.clone())
             && self.fallen.is_none()
             && !vector.counts.0.covers(&before.counts.0)
@@ -150,39 +152,40 @@ impl History {
         self.pasts.get(&new).is_some_and(|past| past.contains(&old))
     }
 
-    /// What `who` has heard of.
+    /// Returns the writes that `who` has seen.
     pub fn heard(&self, who: NodeId) -> Dots {
         self.heard.get(&who).cloned().unwrap_or_default()
     }
 
-    /// The versions that `who` must hold: those it has heard of that are in no other's past.
+    /// Returns the versions that `who` must hold: those it has seen that are not in the past of
+    /// another version it has seen.
     pub fn standing(&self, who: NodeId) -> Vec<Dot> {
         let heard = self.heard(who);
         let over = |old: Dot| heard.iter().any(|new| *new != old && self.is_past(old, *new));
         heard.iter().copied().filter(|dot| !over(*dot)).collect()
     }
 
-    /// Every write that was acknowledged.
+    /// Returns every acknowledged write.
     pub fn acknowledged(&self) -> impl DoubleEndedIterator<Item = Dot> {
         self.pasts.keys().copied()
     }
 
-    /// Every movement that was acknowledged.
+    /// Returns every acknowledged movement.
     pub fn movements(&self) -> &SortedMap<Dot, i64> {
         &self.deltas
     }
 
-    /// The right stock: the latest count, or else `opening`, plus every movement since.
+    /// Returns the correct stock: the latest count, or else `opening`, plus every later movement.
     pub fn due(&self, opening: i64) -> i64 {
         self.due_of_all(opening).stock
     }
 
-    /// The right stock, with the count that it starts from.
+    /// Returns the correct stock, with the count that it is based on.
     pub(super) fn due_of_all(&self, opening: i64) -> Due {
         self.due_among(opening, &|_| true)
     }
 
-    /// The right stock by the writes that `who` has heard of.
+    /// Returns the correct stock according to the writes that `who` has seen.
     pub(super) fn due_at(&self, opening: i64, who: NodeId) -> Due {
         let heard = self.heard(who);
         self.due_among(opening, &|dot| heard.contains(&dot))
@@ -201,59 +204,59 @@ impl History {
         }
     }
 
-    /// Every count, in the order in which they were made.
+    /// Returns all stock counts in chronological order.
     pub(super) fn counts(&self) -> &[Count] {
         &self.counts
     }
 
-    /// The first write that a warehouse had heard of and forgot, although nothing it holds was
-    /// written by somebody who had read it.
+    /// Returns the first lost update: a warehouse, and a write that it had seen but that is not in
+    /// the past of any version it holds.
     pub fn forgotten(&self) -> Option<(NodeId, Dot)> {
         self.forgotten
     }
 
-    /// The first two versions side by side of which the second's writer had read the first.
+    /// Returns the first false conflict: a warehouse and two of its siblings, where the writer of
+    /// the second had read the first.
     pub fn false_conflict(&self) -> Option<(NodeId, Dot, Dot)> {
         self.false_conflict
     }
 
-    /// The first vector that fell: whose, from what, to what.
+    /// Returns the first vector that went backward: the warehouse, and its old and new vectors.
     pub fn fallen(&self) -> Option<&(NodeId, Vector, Vector)> {
         self.fallen.as_ref()
     }
 
-    /// How many writes were forgotten somewhere.
+    /// Returns the number of writes that some warehouse lost.
     pub fn losses(&self) -> u32 {
         self.losses.len() as u32
     }
 
-    /// How many pairs of versions were in a false conflict somewhere.
+    /// Returns the number of version pairs that were in a false conflict at some warehouse.
     pub fn false_conflicts(&self) -> u32 {
         self.false_ones.len() as u32
     }
 
-    /// How often a person kept one of several versions.
+    /// Returns the number of times that a user picked one of several siblings.
     pub fn picks(&self) -> u32 {
         self.picks
     }
 
-    /// How often a record that had come left a warehouse with more than one version, where there
-    /// was one at most.
+    /// Returns the number of times that a sync created siblings at a warehouse that had none.
     pub fn conflicts(&self) -> u32 {
         self.conflicts
     }
 
-    /// The most versions that were ever side by side.
+    /// Returns the largest number of versions that a record ever held.
     pub fn most(&self) -> u32 {
         self.most
     }
 
-    /// When the last write was acknowledged.
+    /// Returns the time at which the last write was acknowledged.
     pub fn booked_at(&self) -> Option<Time> {
         self.booked
     }
 
-    /// When the versions that a warehouse holds changed for the last time.
+    /// Returns the time of the last change to any warehouse's versions.
     pub fn changed_at(&self) -> Option<Time> {
         self.changed
     }

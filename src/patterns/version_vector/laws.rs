@@ -1,4 +1,4 @@
-//! The laws of a sync, tried on the records that there are.
+//! Checks that syncing the current records is commutative, associative and idempotent.
 
 use super::VersionVectors;
 use super::algorithm::Line;
@@ -8,9 +8,12 @@ use super::text::broken;
 use super::vectors::{Compare, by_sum, occurred};
 use crate::sim::World;
 
-/// Tries the three laws on all pairs and triples of the different records that there are, synced
-/// as warehouses sync.
-pub(super) fn lawful(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+/// Checks the three laws on all pairs and triples of distinct records, using the warehouses' own
+/// sync.
+pub(super) fn check_sync_laws(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> Result<(), String> {
     let mut records: Vec<&Record> = Vec::new();
     for (_, one) in all_warehouses(lesson, world) {
         if !records.contains(&&one.record) {
@@ -29,12 +32,13 @@ pub(super) fn lawful(lesson: &VersionVectors, world: &World<VersionVectors>) -> 
             if ab != ba {
                 return Err(broken::order([a, b], &ab, &ba));
             }
-            // The same record once more, before and after: idempotent and associative in one.
+            // Sync each operand again, on either side. This checks both idempotence and
+            // associativity.
             if [a, b].iter().any(|again| synced(again, &ab) != ab || synced(&ab, again) != ab) {
                 return Err(broken::repeated([a, b]));
             }
             for c in &records[at..] {
-                // Two of a kind were tried above.
+                // Triples with a repeated record were checked above.
                 if a != b && b != c && a != c && synced(&ab, c) != synced(a, &synced(b, c)) {
                     return Err(broken::grouped([a, b, c]));
                 }

@@ -1,4 +1,4 @@
-//! The pseudocode beside the run, for every scheme and every way to resolve a conflict.
+//! The pseudocode listing for every scheme and every conflict resolution rule.
 
 use super::algorithm::{ASIDES, Line, RULES, switched_off};
 use super::{Scheme, VersionVectors};
@@ -140,7 +140,7 @@ on Put(id, seen, change):
     write it on top of seen
   send PutReply(id)";
 
-/// Returns the listing under these settings.
+/// Builds the listing for the given settings.
 pub(super) fn listing(lesson: &VersionVectors) -> Algorithm {
     let (write, merge) = match lesson.scheme {
         Scheme::VersionVector => (WRITE_WITH_VECTOR, MERGE_VECTORS),
@@ -153,7 +153,7 @@ pub(super) fn listing(lesson: &VersionVectors) -> Algorithm {
     if lesson.sync.is_none() {
         code.reword(Line::SendAgain, "periodically:");
     }
-    if lesson.sends_again().is_none() {
+    if lesson.sync_period().is_none() {
         code.reword(Line::SendAck, "else if periodic: send Ack to p");
     }
     if lesson.scheme != Scheme::LastWriterWins {

@@ -1,12 +1,11 @@
-//! What is measured: the figures of a run, what theory expects of them, and how vectors and syncs
-//! grow with the number of warehouses.
+//! The metrics of a run, their theoretical values, and sweeps of vector size and sync traffic.
 
 use super::message::{Message, Shows};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 
-/// Figures of a run. Stocks shown are those of the warehouses that are up at its end.
+/// Returns the metrics of a run. Stocks come from the warehouses that are up at the end.
 pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
     let due = history.due(lesson.opening);
@@ -56,8 +55,9 @@ pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Bytes of vectors when everybody has written and one write has followed on all: an entry of 12
-/// for each warehouse. A time with its writer is 12 as well, whatever their number.
+/// Returns the expected vector size after every warehouse has written and a final write has
+/// replaced all versions: 12 bytes per warehouse. A timestamp with its writer takes 12 bytes in
+/// total.
 pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
     let settles = lesson.workload == Workload::Busy
         && lesson.sync.is_some()
@@ -78,7 +78,7 @@ pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
     vec![Theory { metric: "vector_bytes", mean, source }]
 }
 
-/// What is measured over many seeds: how vectors grow, and what cutting them costs.
+/// Sweeps over many seeds that measure vector growth and the costs of pruning and syncing.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "vectors",

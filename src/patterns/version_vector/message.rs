@@ -1,42 +1,42 @@
-//! What warehouses and clerks say to each other, are asked by people, and announce; `text/`
-//! has the words.
+//! Messages, timers, commands and notes. Their wording is in `text/`.
 
 use super::record::{Record, Tag};
 use super::vectors::Occurred;
 use super::version::{Value, Vector, Version, Writer};
 use crate::sim::{Dot, NodeId, OpId};
 
-/// Which state of a warehouse is meant: how often it has booted, and how often its record changed
-/// since.
+/// Identifies one state of a warehouse by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision {
-    /// Boots after the first.
+    /// Number of restarts.
     pub boots: u16,
-    /// Changes since.
+    /// Number of changes to the record since the last boot.
     pub changes: u32,
 }
 
-/// A message.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// This is my record; it is my `revision`.
+    /// The sender's record as of `revision`.
     Sync { record: Record, revision: Revision },
-    /// You lacked something: this is my record after taking over yours, which was your `heard`.
+    /// Replies to a `Sync` whose sender was behind, with the merged record as of `revision`. It
+    /// also acknowledges the revision `heard`.
     Back { record: Record, revision: Revision, heard: Revision },
-    /// I have what your `revision` had.
+    /// Acknowledges the record with this `revision`.
     Have { revision: Revision },
-    /// What is the stock?
+    /// A clerk's read request (`Get` in the pseudocode).
     Look { op: OpId },
-    /// The versions that there are, what they come to, and what was heard of.
+    /// The reply to a read: the versions, their resolved value and the causal context.
     Stock { op: OpId, versions: Vec<Version>, value: Option<Value>, context: Vector },
-    /// Record this movement on top of what I know, and replace what I had read.
+    /// A clerk's write request (`Put`): applies `delta` to `base` and replaces what `context`
+    /// covers.
     Book { op: OpId, delta: i64, base: Value, context: Option<Vector> },
-    /// It is recorded.
+    /// Acknowledges a write.
     Booked { op: OpId, dot: Dot },
 }
 
 impl Message {
-    /// Bytes of vectors in it.
+    /// Returns the size of the message's vectors in bytes.
     pub fn vector_bytes(&self) -> u64 {
         match self {
             Message::Sync { record, .. } | Message::Back { record, .. } => record.vector_bytes(),
@@ -46,13 +46,13 @@ impl Message {
         }
     }
 
-    /// Whether warehouses sync by it.
+    /// Whether the message is part of a sync between warehouses.
     pub fn is_sync(&self) -> bool {
         matches!(self, Message::Sync { .. } | Message::Back { .. } | Message::Have { .. })
     }
 
-    /// All bytes: a header of 24 (from, to, kind, item), 6 for a revision or an operation, 12 for
-    /// a dot, 8 for a movement, and what is carried.
+    /// Returns the total size in bytes: a 24-byte header (from, to, kind, item), 6 per revision or
+    /// operation id, 12 per dot, 8 per movement, and the payload.
     pub fn bytes(&self) -> u64 {
         let carried = match self {
             Message::Sync { record, .. } => 6 + record.bytes(),
@@ -68,44 +68,45 @@ impl Message {
     }
 }
 
-/// A timer.
+/// A warehouse's timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Send the record to every warehouse that is not known to have it.
+    /// Sends the record to every warehouse that is not known to have it.
     Sync,
 }
 
-/// What people ask for.
+/// A user's request to a warehouse or a clerk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Of a warehouse: so many pieces have come in.
+    /// To a warehouse: record a delivery of this many items.
     Receive(i64),
-    /// Of a warehouse: so many pieces go out.
+    /// To a warehouse: record a shipment of this many items.
     Ship(i64),
-    /// Of a warehouse: say what the record says.
+    /// To a warehouse: report the current record.
     Read,
-    /// Of a warehouse: send the record to all others now.
+    /// To a warehouse: send the record to all other warehouses immediately.
     Sync,
-    /// Of a warehouse: of the versions in conflict keep the one that this write made.
+    /// To a warehouse: resolve a conflict by keeping the sibling with this dot.
     Pick(Dot),
-    /// Of a warehouse: make one version of all movements of the versions in conflict.
+    /// To a warehouse: resolve a conflict by merging the movements of all siblings into one
+    /// version.
     Merge,
-    /// Of a warehouse: the shelves have been counted, and this is the stock.
+    /// To a warehouse: set the stock to the result of a physical count.
     Count(i64),
-    /// Of a clerk: look at the record of this warehouse, and remember what was read.
+    /// To a clerk: read and cache the record of this warehouse.
     Look(NodeId),
-    /// Of a clerk: record this movement, above or below 0, through this warehouse.
+    /// To a clerk: record a movement, positive or negative, through this warehouse.
     Book(NodeId, i64),
-    /// Of a clerk: forget what was read.
+    /// To a clerk: discard the cached read.
     Forget,
 }
 
-/// What a record says of the stock.
+/// The stock that a record shows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Shows {
-    /// So many pieces.
+    /// A single stock.
     One(i64),
-    /// Each of these, until a person decides.
+    /// The stock of each sibling, while the conflict awaits manual resolution.
     Open(Vec<i64>),
 }
 
@@ -121,101 +122,102 @@ impl Shows {
     }
 }
 
-/// A record after a step.
+/// A summary of a record after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Held {
-    /// The versions it holds.
+    /// The dots of the record's versions.
     pub dots: Vec<Dot>,
-    /// What it has heard of.
+    /// The record's version vector.
     pub vector: Vector,
-    /// What it says of the stock.
+    /// The stock that the record shows.
     pub shows: Shows,
 }
 
-/// What a write is.
+/// The kind of a write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum What {
-    /// Pieces came in or went out.
+    /// A delivery (positive) or a shipment (negative).
     Movement(i64),
-    /// The shelves were counted; the movement that makes the stock right.
+    /// A physical count, stored as the movement that corrects the stock.
     Counted(i64),
-    /// A person merged the versions in conflict.
+    /// A user merged the siblings.
     Merged,
-    /// A person kept this one of them.
+    /// A user kept this sibling and discarded the others.
     Picked(Dot),
 }
 
-/// What the writer of a version had read.
+/// The versions that a writer had read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Read {
-    /// Nothing, or it does not say.
+    /// None, or the write carries no context.
     Nothing,
-    /// These versions, here.
+    /// These versions, read locally at the warehouse.
     Here(Vec<Dot>),
-    /// What the clerk had read when it sent this.
+    /// The versions that the clerk had read before it sent the write.
     Before,
 }
 
 /// A write that was stored.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Booking {
-    /// The operation.
+    /// The id of the operation.
     pub op: OpId,
-    /// What it is.
+    /// The kind of write.
     pub what: What,
-    /// Whose it is.
+    /// The writer.
     pub by: Writer,
     /// The version's dot.
     pub dot: Dot,
-    /// What tells how new the version is; nothing when it was no sooner stored than gone.
+    /// The version's timestamp, vector or dot, or `None` if the write was discarded immediately.
     pub tag: Option<Tag>,
-    /// What its writer had read.
+    /// The versions that the writer had read.
     pub read: Read,
-    /// The versions that it replaced.
+    /// The versions that the write replaced.
     pub gone: Vec<Dot>,
-    /// The record afterwards.
+    /// The record after the write.
     pub held: Held,
 }
 
-/// By what two records are compared.
+/// The basis on which two records are compared.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum By {
-    /// The times of their versions.
+    /// The timestamps of their versions.
     Time,
     /// Their vectors.
     Vector,
-    /// The sums of their vectors, without the rule that compares them entry by entry.
+    /// The sums of their vectors, if the `by-entry` rule is off.
     Sum,
 }
 
-/// A record that came, compared with the own one.
+/// The comparison of a received record with the local one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Comparison {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// How the vector that came is related to the own one; by time, when there are none.
+    /// The received record's relation to the local one, by vector or else by timestamp.
     pub found: Occurred,
-    /// By what it was compared.
+    /// The basis of the comparison.
     pub by: By,
-    /// The own vector or time before; nothing where times decide and nothing was written.
+    /// The local vector or timestamp before the merge. It is `None` under last-writer-wins if
+    /// nothing has been written.
     pub mine: Option<Tag>,
-    /// The one that came.
+    /// The received vector or timestamp.
     pub theirs: Option<Tag>,
-    /// The versions that came.
+    /// The received versions.
     pub came: Vec<Dot>,
-    /// The own versions before.
+    /// The local versions before the merge.
     pub had: Vec<Dot>,
-    /// The record afterwards.
+    /// The record after the merge.
     pub held: Held,
 }
 
 impl Comparison {
-    /// Whether the record holds more than one version now, and did not hold the same ones before.
+    /// Whether the merge changed the record's versions and left more than one.
     pub fn is_conflict(&self) -> bool {
         self.held.dots.len() > 1 && self.held.dots != self.had
     }
 
-    /// Its name in exports and tests.
+    /// Returns the name of this result in exports and tests.
     pub(super) fn fact(&self) -> &'static str {
         use Occurred::{After, Before, Concurrent, Same};
         match (self.by, self.found) {
@@ -232,42 +234,41 @@ impl Comparison {
     }
 }
 
-/// An announcement.
+/// Something that a node reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A write was stored here.
+    /// The warehouse stored a write.
     Booked(Booking),
-    /// A write came that is stored already.
+    /// The warehouse received a duplicate of a write that it has already stored.
     Again { dot: Dot },
-    /// So many pieces cannot be shipped: whoever is asked knows of only so many.
+    /// A shipment of `asked` items was rejected, because the node knows of only `known` items.
     TooFew { asked: i64, known: i64 },
-    /// There is nothing to decide.
+    /// A user asked to resolve a conflict, but there is none.
     NoConflict { has: usize },
-    /// A person wants to keep a version that is not in the record, which has these.
+    /// A user asked to keep the version `wanted`, but the record holds only the versions in `has`.
     NoSuch { wanted: Dot, has: Vec<Dot> },
-    /// Somebody looks at the record.
+    /// A user read the record.
     Said { held: Held },
-    /// The record is sent to these.
+    /// The warehouse sent its record to the warehouses in `to`.
     Pushed { to: Vec<NodeId>, held: Held },
-    /// A record came.
+    /// The warehouse received a record and compared it with its own.
     Compared(Comparison),
-    /// Entries of these warehouses were dropped from vectors.
+    /// The entries of the warehouses in `gone` were pruned.
     Pruned { gone: Vec<NodeId>, vector: Vector },
-    /// A warehouse has booted again.
+    /// The warehouse restarted.
     Booted { held: Held },
-    /// A clerk has read the record: these versions, and this context.
+    /// A clerk received the versions and the context of a record.
     HasRead { at: NodeId, held: Held },
-    /// A clerk sends a write, having read these versions; the context goes along unless it is
-    /// blind.
+    /// A clerk sent a write after reading the versions in `read`. A blind write has no `context`.
     Sends { op: OpId, at: NodeId, delta: i64, read: Vec<Dot>, context: Option<Vector> },
-    /// A clerk is told that the write is stored.
+    /// A clerk received the acknowledgment of its write.
     Confirmed { op: OpId, dot: Dot },
-    /// A clerk no longer knows what was read.
+    /// A clerk discarded its cached read.
     Forgot,
 }
 
 impl Note {
-    /// Its name in exports and tests.
+    /// Returns the name of this note in exports and tests.
     pub(super) fn fact(&self) -> &'static str {
         match self {
             Note::Booked(Booking { what, read, .. }) => match what {

@@ -1,4 +1,4 @@
-//! Version vectors, on the stock of an item that several warehouses keep.
+//! Version vectors, taught with the stock of an item that several warehouses replicate.
 //!
 //! ```text
 //!  A  receive 20 ─▶ 120 [1, 0, 0]   receive 10 ─▶ 130 [2, 0, 0] ──RECORD──▶ B
@@ -6,17 +6,17 @@
 //!  every movement counts once: 100 + 20 + 10 − 40 = 90, at [2, 1, 0], which descends from both
 //! ```
 //!
-//! A version vector has an entry for each replica that coordinates writes of this record; it is no
-//! clock of events (Parker and others 1983). Versions in conflict stand side by side in the record
-//! until a write replaces all of them that its writer had read; a rule says at every moment what
-//! stock they come to. Dotted version vectors (Almeida and others 2014) also keep apart what two
-//! writers wrote through one replica.
+//! A version vector has an entry for each replica that coordinates writes to the record. It is not
+//! an event clock (Parker and others 1983). Conflicting versions stay in the record as siblings
+//! until they are replaced by a write whose author had read them. In the meantime, a resolution
+//! rule derives a stock from them. Dotted version vectors (Almeida and others 2014) also
+//! distinguish concurrent writes that two clients make through the same replica.
 //!
-//! What decides is public, and pure: [`vectors`] compares, merges and prunes plain version vectors,
-//! [`dvvset`] is the dotted ones, [`resolve`](mod@resolve) the rules. Their tests hold the
-//! published tables.
+//! The core logic is public and pure: [`vectors`] compares, merges and prunes plain version
+//! vectors, [`dvvset`] implements dotted version vectors, and [`resolve`](mod@resolve) has the
+//! resolution rules. Their tests include the published test vectors.
 //!
-//! Left out: many items, warehouses that join or leave, and folding old movements into the stock.
+//! Not modeled: multiple items, membership changes, and the compaction of old movements.
 
 pub mod algorithm;
 mod cards;
@@ -65,29 +65,29 @@ use text::{CONTEXT, EXPERIMENTS, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
 settings! {
     /// The pattern with its settings.
     pub struct VersionVectors with SETTINGS {
-        /// How many warehouses there are.
+        /// Number of warehouses.
         warehouses: u16, range(|_| (2, 7)), default(|_| Value::Number(3));
-        /// How it is told which version is newer.
+        /// The versioning scheme.
         scheme: Scheme, default(|_| Value::Choice(Scheme::VersionVector.word()));
-        /// What versions in conflict come to.
+        /// The conflict resolution rule.
         resolve: Resolve, when(by_vectors);
-        /// The mean time between two rounds of syncs.
+        /// The mean interval between sync rounds.
         sync: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
-        /// Whether a write says what its writer had read.
+        /// Whether a write carries the causal context that its writer had read.
         context: CausalContext;
     }
     and {
-        /// How many entries a vector keeps.
+        /// Maximum number of entries in a vector.
         prune: Option<u16> = number("prune").or_off().range(|_| (2, 10)).default(|_| Value::Off)
             .when(by_vectors), |it: &Values| it.number_or_off("prune").map(|most| most as u16);
-        /// How many clerks there are.
+        /// Number of clerks.
         clerks: u16 = number("clerks").range(|_| (0, 3)).default(|_| Value::Number(0)),
             |it: &Values| it.count("clerks") as u16;
         /// The stock at the start.
         opening: i64 = number("opening").group(Group::More).range(|_| (0, 1_000))
             .default(|_| Value::Number(100)), |it: &Values| it.number("opening");
-        /// What the script does.
+        /// The scripted workload.
         workload: Workload = Workload::param(said_of("workload", SETTINGS)).group(Group::More),
             |it: &Values| it.choice("workload");
         /// The distribution of delays.
@@ -96,37 +96,37 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately omitted rule, under its name from the first release.
         mistake: Mistake = Param::mistake::<Mistake>()
             .offering(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
             |it: &Values| it.choice("mistake");
     }
     so {
-        /// So many rounds of syncs are enough at this loss, however unlucky; decides only how long
-        /// a run goes on that cannot converge.
+        /// Number of sync rounds that is enough at this loss rate, even for an unfavorable seed. It
+        /// only limits the length of a run that cannot converge.
         rounds: u32 = rounds;
     }
 }
 
-/// The parameter of a number whose type has none of its own.
+/// Builds the parameter for a numeric setting whose type does not define one.
 fn number(id: &str) -> Param {
     u32::param(said_of(id, SETTINGS))
 }
 
-/// Whether versions can be in conflict: of two times one is always later.
+/// Whether the scheme uses vectors. Timestamps are totally ordered, so they never conflict.
 fn by_vectors(values: &Values) -> bool {
     values.choice::<Scheme>("scheme") != Scheme::LastWriterWins
 }
 
-/// Half the rounds' messages may be lost on their way there and half on the way back, and a slow
-/// warehouse has its rounds ten times more seldom.
+/// Returns the sync round limit. It allows for 50% message loss in each direction, and for a slow
+/// warehouse that syncs ten times less often.
 fn rounds(values: &Values) -> u32 {
     const ENOUGH: u32 = 40;
     ENOUGH + 8 * values.count("loss").div_ceil(10)
 }
 
 choice! {
-    /// How it is told which version of the record is newer.
+    /// The versioning scheme, which determines which version of the record is newer.
     pub enum Scheme with SCHEME {
         LastWriterWins = "last-writer-wins";
         VersionVector = "version-vector";
@@ -135,7 +135,7 @@ choice! {
 }
 
 choice! {
-    /// What stock is shown when versions are in conflict.
+    /// The conflict resolution rule, which determines the stock shown for conflicting versions.
     pub enum Resolve with RESOLVE {
         MergeMovements = "merge-movements";
         Priority = "priority";
@@ -145,7 +145,7 @@ choice! {
 }
 
 choice! {
-    /// Whether a write says what its writer had read.
+    /// Whether a write carries the causal context that its writer had read.
     pub enum CausalContext with CONTEXT {
         Keep = "keep";
         Omit = "omit";
@@ -153,7 +153,7 @@ choice! {
 }
 
 choice! {
-    /// What the script does.
+    /// The scripted workload.
     pub enum Workload with WORKLOAD {
         Scenario = "scenario";
         Busy = "busy";
@@ -162,7 +162,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately omitted rule. The `off` setting is the general way to disable a rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         SumStocks = "sum-stocks";
@@ -173,17 +173,18 @@ choice! {
 }
 
 impl Mistake {
-    /// The one of this word.
+    /// Parses a mistake from its name in links.
     fn of(word: &str) -> Option<Mistake> {
         <Mistake as Choice>::read(word)
     }
 
-    /// Whether leaving the rule out changes anything under these settings.
+    /// Whether omitting the rule has any effect under these settings.
     fn matters(self, values: &Values) -> bool {
         match self {
             Mistake::None => true,
             Mistake::SumStocks | Mistake::PreferOwn => by_vectors(values),
-            // A warehouse has read what is there, unless versions wait for a person.
+            // A warehouse's own write has read every version, unless siblings await manual
+            // resolution.
             Mistake::ReplaceAll => {
                 let waits = values.choice::<Resolve>("resolve") == Resolve::KeepSiblings;
                 let off = off::<Line>(&algorithm::RULES, values);
@@ -198,7 +199,7 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments: a link for every claim and every broken rule, in claim order.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -324,7 +325,7 @@ const ABOUT: About = About {
     ],
 };
 
-/// Returns the amount of a movement, with the value that its form suggests.
+/// Returns the argument for the size of a movement, with `usual` as the form's default.
 const fn items(usual: i64) -> ArgSpec {
     ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, usual) }
 }
@@ -332,12 +333,13 @@ const fn items(usual: i64) -> ArgSpec {
 const THROUGH: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
 const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
 
-/// Returns the result of a stock count, with the value that its form suggests.
+/// Returns the argument for the result of a stock count, with `usual` as the form's default.
 const fn counted(usual: i64) -> ArgSpec {
     ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, usual) }
 }
 
-/// The arguments of a clerk's movement and of a count, by the least opening stock that they suit.
+/// Rows of (minimum opening stock, arguments of a clerk's movement, argument of a count), so that
+/// the forms' defaults suit the opening stock.
 static AMOUNTS: [(i64, [ArgSpec; 2], ArgSpec); 4] = [
     (90, [THROUGH, items(20)], counted(90)),
     (20, [THROUGH, items(5)], counted(20)),
@@ -389,7 +391,7 @@ impl Lesson for VersionVectors {
 
     fn new(values: &Values) -> VersionVectors {
         let set = VersionVectors::set(values);
-        // Whoever does not keep both versions lets the later one win.
+        // Switching off `keep-both` selects last-writer-wins.
         let scheme = match set.keeps(Line::KeepBoth) {
             true => set.scheme,
             false => Scheme::LastWriterWins,
@@ -406,7 +408,7 @@ impl Lesson for VersionVectors {
     }
 
     fn settle(&self) -> Span {
-        self.sends_again().map_or(Span(0), |period| period.times(u64::from(self.rounds)))
+        self.sync_period().map_or(Span(0), |period| period.times(u64::from(self.rounds)))
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -499,7 +501,8 @@ impl Lesson for VersionVectors {
         writes::delivers_into_deficit(moment) && self.keeps(Line::CheckStock)
     }
 
-    /// A warehouse's own write is done at once; a clerk's when the clerk is told so.
+    /// A warehouse's own write completes immediately. A clerk's write completes when it is
+    /// acknowledged.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
             Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
@@ -552,7 +555,7 @@ impl Lesson for VersionVectors {
     }
 }
 
-/// The modules of the first version, under their old names.
+/// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -560,7 +563,7 @@ pub mod properties {
     };
 }
 
-/// What is in `version_vector` itself now.
+/// The former location of items that are now in `version_vector` itself.
 #[deprecated(note = "now in `version_vector` itself")]
 pub mod params {
     pub use super::{CausalContext, Mistake, Resolve, Scheme, Workload};
@@ -569,25 +572,25 @@ pub mod params {
     pub type Context = CausalContext;
 }
 
-/// What is in `message` now.
+/// The former location of items that are now in `message`.
 #[deprecated(note = "now in `message`")]
 pub mod note {
     pub use super::message::{Booking, By, Comparison, Held, Note, Read, Shows, What};
 }
 
-/// What is in `warehouse` now.
+/// The former name of `warehouse`.
 #[deprecated(note = "now called `warehouse`")]
 pub mod protocol {
     pub use super::VersionVectors;
     pub use super::warehouse::{Node, Round, Warehouse};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The former location of the experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
 }
 

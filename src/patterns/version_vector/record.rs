@@ -1,4 +1,4 @@
-//! The record of an item's stock as a warehouse keeps it, in each of the three schemes.
+//! A warehouse's stock record under each of the three versioning schemes.
 //!
 //! ```text
 //! last-writer-wins   130 by A at 18ms                          the later time replaces the earlier
@@ -14,45 +14,45 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, Listed, LocalTime, NodeId, SortedMap, VectorClock};
 use std::fmt;
 
-/// A version with the time of its writing, on the clock of the warehouse that coordinated it.
+/// A version with a timestamp from the clock of the warehouse that coordinated the write.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamped {
-    /// When it was written.
+    /// The timestamp.
     pub at: LocalTime,
-    /// The version. Of equal times the higher dot counts as later.
+    /// The version. If timestamps are equal, the higher dot counts as later.
     pub version: Version,
 }
 
-/// What a record is made of.
+/// The contents of a record under each scheme.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// The version that was written last.
+    /// Last-writer-wins: the version with the latest timestamp.
     Newest(Option<Stamped>),
-    /// Every version from which no other descends, in order of dots.
+    /// Plain version vectors: every version from which no other descends, sorted by dot.
     Vectors(Vec<Sibling>),
-    /// The same under one vector.
+    /// Dotted version vectors: all concurrent versions under one vector.
     Dotted(DvvSet<NodeId, Version>),
 }
 
-/// The record.
+/// A warehouse's replica of the stock record.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Record {
-    /// How many warehouses there are.
+    /// Number of warehouses.
     pub warehouses: u16,
-    /// Its versions.
+    /// The versions.
     pub kind: Kind,
-    /// When each warehouse counted last, by its own clock; kept only to prune by.
+    /// The local time of each warehouse's last write. It is only used for pruning.
     pub ages: SortedMap<NodeId, LocalTime>,
 }
 
-/// What tells how new a version or a whole record is.
+/// The metadata that orders a version, or a whole record, relative to others.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Tag {
-    /// The time of writing.
+    /// The timestamp of the write.
     Time(LocalTime),
-    /// Its vector.
+    /// The version vector.
     Vector(Vector),
-    /// The name of its write, where one vector speaks for all versions.
+    /// The dot of the write, if all versions share one vector.
     Dot(Dot),
 }
 
@@ -66,19 +66,19 @@ impl fmt::Display for Tag {
     }
 }
 
-/// What a write brings along.
+/// A write to apply to a record.
 #[derive(Clone, Debug)]
 pub struct Write {
     /// The new version.
     pub version: Version,
-    /// What its writer had read; `None` for a blind write.
+    /// The causal context that the writer had read, or `None` for a blind write.
     pub context: Option<VectorClock>,
-    /// The coordinator's clock.
+    /// The coordinator's local time.
     pub at: LocalTime,
 }
 
 impl Record {
-    /// Nobody has written anything.
+    /// Creates a record with no writes.
     pub fn new(warehouses: u16, scheme: Scheme) -> Record {
         let kind = match scheme {
             Scheme::LastWriterWins => Kind::Newest(None),
@@ -88,7 +88,7 @@ impl Record {
         Record { warehouses, kind, ages: SortedMap::new() }
     }
 
-    /// The versions it holds, in order of dots.
+    /// Returns the versions, sorted by dot.
     pub fn versions(&self) -> Vec<&Version> {
         let mut all: Vec<&Version> = match &self.kind {
             Kind::Newest(newest) => newest.iter().map(|stamped| &stamped.version).collect(),
@@ -99,13 +99,13 @@ impl Record {
         all
     }
 
-    /// The dots of the versions it holds, in order.
+    /// Returns the dots of the versions in ascending order.
     pub fn dots(&self) -> Vec<Dot> {
         self.versions().into_iter().map(|version| version.dot).collect()
     }
 
-    /// What it has heard of: the context that a reader takes along. Where times decide nobody
-    /// counts, and it is a vector of no warehouses.
+    /// Returns the causal context, which a reader passes with its next write. Last-writer-wins
+    /// keeps no counts, so its context is a vector of zero warehouses.
     pub fn context(&self) -> Vector {
         let counts = match &self.kind {
             Kind::Newest(_) => return Vector::default(),
@@ -115,7 +115,7 @@ impl Record {
         Vector::new(self.warehouses, counts)
     }
 
-    /// What tells how new the version `dot` is.
+    /// Returns the timestamp, vector or dot of the version `dot`.
     pub fn tag(&self, dot: Dot) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
@@ -127,7 +127,7 @@ impl Record {
         }
     }
 
-    /// What tells how new the record is as a whole.
+    /// Returns the timestamp or vector of the record as a whole.
     pub fn newness(&self) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
@@ -135,12 +135,12 @@ impl Record {
         }
     }
 
-    /// `counts` as a vector of this many warehouses.
+    /// Wraps `counts` in a vector with this record's number of warehouses.
     pub fn vector(&self, counts: &VectorClock) -> Vector {
         Vector::new(self.warehouses, counts.clone())
     }
 
-    /// Stores a write. By last-writer-wins an older one is no sooner stored than gone.
+    /// Stores a write. Under last-writer-wins, a write with an older timestamp is discarded.
     pub fn write(&mut self, write: Write) {
         let Write { version, context, at } = write;
         let Dot { who, count } = version.dot;
@@ -156,7 +156,8 @@ impl Record {
             Kind::Dotted(set) => {
                 let known = count - 1;
                 if set.join().get(who) < known {
-                    // The own entry was pruned; the own writes are known all the same.
+                    // The coordinator's own entry was pruned, but it still knows its own write
+                    // count.
                     let own: VectorClock = [(who, known)].into_iter().collect();
                     *set = set.sync(&DvvSet::with_context_list(&own, Vec::new()));
                 }
@@ -165,7 +166,7 @@ impl Record {
         }
     }
 
-    /// Takes over what `other` holds and knows; versions with vectors of their own are compared by
+    /// Merges `other` into this record. Versions that have their own vectors are compared with
     /// `compare`.
     pub fn sync(&mut self, other: &Record, compare: Compare) {
         for (who, age) in &other.ages {
@@ -186,13 +187,13 @@ impl Record {
         }
     }
 
-    /// Notes, to prune by, that `who` has counted at `at` on its own clock.
+    /// Records, for pruning, that `who` wrote at its local time `at`.
     pub fn counted(&mut self, who: NodeId, at: LocalTime) {
         self.ages.insert(who, at);
     }
 
-    /// Drops entries of vectors by `rule`, but none without which a version would have no name;
-    /// the warehouses whose entries went.
+    /// Prunes vector entries by `rule`, but keeps every entry that a version needs for its dot.
+    /// Returns the warehouses whose entries were removed.
     pub fn prune(&mut self, rule: Pruning, now: LocalTime) -> Vec<NodeId> {
         let ages = (&self.ages, now);
         let mut gone = match &mut self.kind {
@@ -217,8 +218,9 @@ impl Record {
         gone
     }
 
-    /// Bytes of times and vectors: a time with its writer is 12, an entry of a vector is 12, and an
-    /// age 8. A version's dot is the name of its movement and needs nothing more.
+    /// Returns the size of the version metadata in bytes: 12 per timestamp with its writer, 12 per
+    /// vector entry and 8 per entry age. A version's dot is free, because it is also its movement's
+    /// id.
     pub fn vector_bytes(&self) -> u64 {
         let entries = |vector: &Listed| 12 * vector.0.len() as u64;
         let tags = match &self.kind {
@@ -230,14 +232,14 @@ impl Record {
         tags + 8 * self.ages.len() as u64
     }
 
-    /// All bytes: the vectors and the versions.
+    /// Returns the total size in bytes, including the vectors and the versions.
     pub fn bytes(&self) -> u64 {
         let versions = self.versions().into_iter().map(Version::bytes);
         self.vector_bytes() + versions.sum::<u64>()
     }
 }
 
-/// Whether `one` was written later than `other`; of equal times the higher dot decides.
+/// Whether `one` was written later than `other`. The higher dot breaks ties.
 fn later(one: &Stamped, other: &Stamped) -> bool {
     (one.at, one.version.dot) > (other.at, other.version.dot)
 }

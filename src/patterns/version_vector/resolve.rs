@@ -1,23 +1,23 @@
-//! What stock versions in conflict come to: pure rules, the same wherever they are applied.
+//! Conflict resolution: pure, deterministic rules that derive one stock from conflicting versions.
 //!
 //! ```text
 //! opening 100      A.2: 130 = 100 + 20 + 10         B.1: 60 = 100 − 40
 //! merge-movements  100 + 20 + 10 − 40 = 90          every movement once
 //! priority         130                              A over B
 //! keep-highest     130
-//! keep-siblings    130 or 60                        a person decides
+//! keep-siblings    130 or 60                        manual resolution
 //! ```
 //!
-//! A rule looks at the versions alone: not at who applies it, nor at the order in which they came.
-//! So all who hold the same versions come to the same stock.
+//! A rule depends only on the versions, not on which node applies it or on their arrival order. All
+//! nodes that hold the same versions therefore derive the same stock.
 
 use super::Resolve;
 use super::version::{Value, Version};
 use crate::sim::SortedMap;
 use std::cmp::Reverse;
 
-/// What these versions come to by `rule`, from a stock of `opening`; `None` when a person has to
-/// decide. Without any version that is the opening stock, and one version is what it says.
+/// Resolves `versions` by `rule`, or returns `None` if they need manual resolution. With no
+/// versions the result is the `opening` stock, and with one version it is that version's value.
 pub fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Value> {
     let chosen = match (rule, versions) {
         (_, []) => return Some(Value::opening(opening)),
@@ -30,7 +30,7 @@ pub fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Val
     Some(chosen.value.clone())
 }
 
-/// The opening stock and every movement of every version, each once.
+/// Applies every movement of every version to the opening stock, each exactly once.
 pub fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
     let all = versions.iter().flat_map(|version| &version.value.movements);
     let movements: SortedMap<_, i64> = all.map(|(dot, delta)| (*dot, *delta)).collect();
@@ -38,12 +38,12 @@ pub fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
     Value { stock, movements }
 }
 
-/// The version that the first warehouse coordinated: A over B over C; of several of it the newest.
+/// Returns the newest version from the highest-priority warehouse: A over B over C.
 pub fn priority<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     versions.iter().copied().min_by_key(|version| (version.dot.who, Reverse(version.dot.count)))
 }
 
-/// The version with the highest stock; of equal ones the one that has priority.
+/// Returns the version with the highest stock. Ties are broken by priority.
 pub fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     let rank = |version: &&Version| {
         (Reverse(version.value.stock), version.dot.who, Reverse(version.dot.count))
@@ -51,8 +51,8 @@ pub fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     versions.iter().copied().min_by_key(rank)
 }
 
-/// Without the rule that counts movements: the stocks of the versions added up, each of which holds
-/// the opening stock.
+/// The broken resolution for when `movements-once` is off. It sums the versions' stocks, although
+/// each of them includes the opening stock.
 pub(super) fn sum_stocks(opening: i64, versions: &[&Version]) -> Value {
     let stock = versions.iter().fold(0_i64, |sum, one| sum.saturating_add(one.value.stock));
     Value { stock, ..merge_movements(opening, versions) }

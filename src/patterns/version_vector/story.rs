@@ -1,12 +1,12 @@
-//! The story of a conflict: what happens by itself, when each part is told, and its questions.
+//! The story of a conflict: its script, the conditions that trigger its parts, and its questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
+//! A part depends only on the events of the run, so it can narrate any run. The wording is in
 //! `text/story.rs`.
 
 use super::algorithm::Line;
 use super::clerk::Reading;
 use super::counts::Due;
-use super::guarantees::{agree, knows_all, show_alike};
+use super::guarantees::{agree, have_same_versions, knows_all};
 use super::message::{Booking, By, Command, Comparison, Note, Read, Shows, What};
 use super::record::Tag;
 use super::resolve::merge_movements;
@@ -27,7 +27,7 @@ type Now<'m> = Moment<'m, VersionVectors>;
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
-/// What happens by default.
+/// Returns the script for the selected workload.
 pub(super) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     match lesson.workload {
         Workload::Scenario => scenario(lesson),
@@ -40,12 +40,12 @@ fn ask(at: NodeId, command: Command) -> Intervention<VersionVectors> {
     Intervention::Command(at, command)
 }
 
-/// The writes before the conflict.
+/// Number of writes before the conflict.
 const WRITES: usize = 3;
 
-/// A takes in two deliveries while B ships. A syncs; B finds the conflict and sends back what A
-/// lacks; A tells the others. When all hold the same, the last warehouse ships something, and
-/// once all have that, A syncs once more.
+/// The default script. A receives two deliveries while B ships. A syncs, B detects the conflict and
+/// replies with the merged record, and A forwards it to the others. After all converge, the last
+/// warehouse ships some items. After that write has spread, A syncs once more.
 fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     let last = NodeId(lesson.warehouses - 1);
     let at = |ms: u64| Time(ms * 1_000);
@@ -54,16 +54,20 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         Cue::at(at(14), ask(B, Command::Ship(40))),
         Cue::at(at(18), ask(A, Command::Receive(10))),
         Cue::at(at(40), ask(A, Command::Sync)),
-        Cue::once(heard_back, Span::ms(16), ask(A, Command::Sync)),
+        Cue::once(got_merged_reply, Span::ms(16), ask(A, Command::Sync)),
         Cue::once(settled, Span::ms(24), ask(last, Command::Ship(25))),
-        Cue::once(move |now| wrote_on(now, last), Span::ms(16), ask(last, Command::Sync)),
-        // So that everybody knows of everybody: nothing is left for a later round.
+        Cue::once(
+            move |now| wrote_after_conflict(now, last),
+            Span::ms(16),
+            ask(last, Command::Sync),
+        ),
+        // This tells every warehouse that the others are up to date, so no later round is needed.
         Cue::once(|now| settled(now) && writes(now) > WRITES, Span::ms(20), ask(A, Command::Sync)),
     ]
 }
 
-/// Every warehouse records three movements, a little after the one before it; when all hold the
-/// same, the first records one more.
+/// The busy script. Each warehouse records three movements, slightly after the previous warehouse.
+/// After all converge, the first warehouse records one more.
 fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     const TURNS: u64 = 3;
     let mut cues = Vec::new();
@@ -83,38 +87,43 @@ fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     cues
 }
 
-/// The record of B, which had written something else, has just come to A.
-fn heard_back(now: &Now) -> bool {
+/// Whether A has just received a record from B that changed A's versions.
+fn got_merged_reply(now: &Now) -> bool {
     compared(now).is_some_and(|(who, comparison)| {
         who == A && comparison.from == B && comparison.held.dots != comparison.had
     })
 }
 
-/// All warehouses have just come to hold the same, and something is written.
+/// Whether all warehouses hold the same record after this step's sync, and at least one write
+/// exists.
 fn settled(now: &Now) -> bool {
     compared(now).is_some()
         && now.world.history().booked_at().is_some()
         && agree(now.protocol, now.world)
 }
 
-/// Writes that were acknowledged.
+/// Returns the number of acknowledged writes.
 fn writes(now: &Now) -> usize {
     now.world.history().acknowledged().count()
 }
 
-/// `who` has just written something after the conflict.
-fn wrote_on(now: &Now, who: NodeId) -> bool {
+/// Whether `who` has just made a write that comes after the conflict.
+fn wrote_after_conflict(now: &Now, who: NodeId) -> bool {
     booked(now).is_some_and(|(at, _)| at == who) && writes(now) > WRITES
 }
 
-/// The parts that may come.
+/// Returns the story parts that can occur.
 pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
     vec![
         part("record", record),
         part("write", write),
         part("builds-on", builds_on),
-        part("apart", apart).asking(text::WHAT_WILL_IT_FIND, |_| true, what_it_found),
-        part("sends", sends).asking(text::WHICH_MOVEMENTS, different_ones_meet, which_count),
+        part("apart", apart).asking(text::WHAT_WILL_IT_FIND, |_| true, comparison_answer),
+        part("sends", sends).asking(
+            text::WHICH_MOVEMENTS,
+            sends_to_diverged_peer,
+            movements_answer,
+        ),
         part("conflict", conflict),
         part("beside", beside),
         part("blind", blind),
@@ -123,7 +132,7 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
         part("wrong-stock", wrong_stock),
         part("by-hand", by_hand),
         part("newer", newer),
-        part("agree", agreed).asking(text::WHAT_WILL_A_WRITE_DO, has_several, what_it_did),
+        part("agree", agreed).asking(text::WHAT_WILL_A_WRITE_DO, has_several, write_answer),
         part("replaces-all", replaces_all),
         part("known", known),
         part("clerk-reads", clerk_reads),
@@ -137,7 +146,8 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
     ]
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which the questions have different answers than in the story. Each link points to the
+/// event at which the question is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("apart", 0, "mistake=compare-by-sum&at=2"),
     when("apart", 2, "scheme=last-writer-wins&at=2"),
@@ -165,7 +175,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     ),
 ];
 
-// What has just happened, and what is there.
+// Accessors for the current step and state.
 
 fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     now.notes().find_map(|(who, note)| match note {
@@ -189,15 +199,14 @@ fn shows(now: &Now, id: NodeId) -> Shows {
     now.protocol.shows(at(now, id), id)
 }
 
-/// Whether neither has heard of all that the other has.
-fn differ(now: &Now, a: NodeId, b: NodeId) -> bool {
+/// Whether `a` and `b` have each seen a write that the other has not.
+fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
     let (mine, theirs) = (now.world.history().heard(a), now.world.history().heard(b));
     mine.iter().any(|dot| !theirs.contains(dot)) && theirs.iter().any(|dot| !mine.contains(dot))
 }
 
-/// Two records that have just met, neither of whose warehouses had heard of all that the other
-/// had.
-fn strangers<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+/// Returns this step's comparison if the two records are concurrent by their true causal histories.
+fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     let history = now.world.history();
     compared(now).filter(|(_, it)| {
         let (came, had) = (history.union(&it.came), history.union(&it.had));
@@ -205,14 +214,14 @@ fn strangers<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     })
 }
 
-/// The movements of which `id` has heard.
+/// Returns the movements that `id` has seen.
 fn movements(now: &Now, id: NodeId) -> Vec<i64> {
     let heard = now.world.history().heard(id);
     let all = now.world.history().movements();
     all.iter().filter(|(dot, _)| heard.contains(dot)).map(|(_, delta)| *delta).collect()
 }
 
-/// The right stock by what `id` has heard of.
+/// Returns the correct stock according to the writes that `id` has seen.
 fn due_at(now: &Now, id: NodeId) -> Due {
     now.world.history().due_at(now.protocol.opening, id)
 }
@@ -237,9 +246,9 @@ fn builds_on(now: &Now) -> Option<String> {
         return None;
     }
     let how = match tag {
-        // A vector that has lost entries may lack what the older one has.
+        // A pruned vector may not cover the older version's vector.
         Some(Tag::Vector(_)) if !now.protocol.keeps(Line::KeepEntries) => Builds::ItsWord,
-        // So may one whose own entry started again from 1.
+        // Neither may a vector whose own entry restarted from 1.
         Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
         Some(Tag::Vector(vector)) => Builds::Vector(vector),
         Some(Tag::Dot(_)) => Builds::ItsWord,
@@ -255,16 +264,16 @@ fn apart(now: &Now) -> Option<String> {
     booked(now)?;
     let ids: Vec<NodeId> = now.protocol.ids().collect();
     let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
-    let (a, b) = pairs.filter(|(a, b)| a < b).find(|(a, b)| differ(now, *a, *b))?;
+    let (a, b) = pairs.filter(|(a, b)| a < b).find(|(a, b)| have_diverged(now, *a, *b))?;
     let held = |id| now.protocol.held(at(now, id), id);
     Some(text::apart((a, &held(a)), (b, &held(b))))
 }
 
-fn what_it_found(now: &Now) -> Option<usize> {
+fn comparison_answer(now: &Now) -> Option<usize> {
     const ONE_IS_NEWER: usize = 0;
     const A_CONFLICT: usize = 1;
     const THE_LATER_TIME: usize = 2;
-    let (_, comparison) = strangers(now)?;
+    let (_, comparison) = concurrent_comparison(now)?;
     Some(match (comparison.by, comparison.found) {
         (By::Time, _) => THE_LATER_TIME,
         (_, Occurred::Concurrent) => A_CONFLICT,
@@ -281,20 +290,20 @@ fn sends(now: &Now) -> Option<String> {
     })
 }
 
-fn different_ones_meet(now: &Now) -> bool {
+fn sends_to_diverged_peer(now: &Now) -> bool {
     now.notes().any(|(who, note)| match note {
-        Note::Pushed { to, .. } => to
-            .iter()
-            .any(|id| now.world.is_up(*id) && now.world.reaches(who, *id) && differ(now, who, *id)),
+        Note::Pushed { to, .. } => to.iter().any(|id| {
+            now.world.is_up(*id) && now.world.reaches(who, *id) && have_diverged(now, who, *id)
+        }),
         _ => false,
     })
 }
 
-fn which_count(now: &Now) -> Option<usize> {
+fn movements_answer(now: &Now) -> Option<usize> {
     const ALL_ONCE: usize = 0;
     const NOT_ALL_OR_TWICE: usize = 1;
     const NONE_YET: usize = 2;
-    let (who, comparison) = strangers(now)?;
+    let (who, comparison) = concurrent_comparison(now)?;
     Some(match comparison.held.shows {
         Shows::Open(_) => NONE_YET,
         Shows::One(stock) if stock == due_at(now, who).stock => ALL_ONCE,
@@ -321,17 +330,18 @@ fn known(now: &Now) -> Option<String> {
     is_known.then(|| text::known(who, it))
 }
 
-/// A sync has left every warehouse with the same versions under the same vectors.
+/// Triggers when a sync leaves every warehouse with the same versions and vectors.
 fn agreed(now: &Now) -> Option<String> {
     compared(now)?;
     let history = now.world.history();
     history.booked_at()?;
-    if !show_alike(now.protocol, now.world) {
+    if !have_same_versions(now.protocol, now.world) {
         return None;
     }
     let held = now.protocol.held(at(now, A), A);
     let is_one = now.protocol.ids().all(|id| shows(now, id) == held.shows);
-    // Once a person has given versions up, no sum tells what is right.
+    // Once a user has discarded siblings, the sum of the movements no longer defines the right
+    // stock.
     let due = (history.picks() == 0).then(|| history.due_of_all(now.protocol.opening));
     Some(text::agree(now.protocol.warehouses, &held, is_one, due.as_ref()))
 }
@@ -340,7 +350,7 @@ fn has_several(now: &Now) -> bool {
     at(now, A).record.versions().len() > 1
 }
 
-fn what_it_did(now: &Now) -> Option<usize> {
+fn write_answer(now: &Now) -> Option<usize> {
     const REPLACED_ALL: usize = 0;
     const ONE_MORE: usize = 1;
     const REPLACED_SOME: usize = 2;
@@ -360,7 +370,7 @@ fn replaces_all(now: &Now) -> Option<String> {
 
 // Versions in conflict.
 
-/// The other versions in the record after a write.
+/// Returns the siblings of a version just after its write.
 fn others(booking: &Booking) -> Vec<Dot> {
     booking.held.dots.iter().copied().filter(|dot| *dot != booking.dot).collect()
 }
@@ -416,7 +426,8 @@ fn lost(now: &Now) -> Option<String> {
     let (who, dot) = now.world.history().forgotten()?;
     let (lesson, record) = (now.protocol, &at(now, who).record);
     let left = record.dots();
-    // A later write of the same warehouse hides this one with every rule on, so no rule is blamed.
+    // A later write at the same warehouse hides the lost one even with all rules on, so blame no
+    // rule.
     let is_hidden = lesson.scheme == Scheme::VersionVector
         && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
     let is_covered = record.context().counts.0.get(dot.who) >= dot.count;
@@ -464,9 +475,9 @@ fn clerk_reads(now: &Now) -> Option<String> {
     })
 }
 
-/// The reading that two clerks have in common, if two have the same.
+/// Returns a read result that two clerks have in common, if there is one.
 fn same_reading<'m>(now: &Now<'m>) -> Option<&'m Reading> {
-    // A crash takes what a clerk remembers.
+    // A crashed clerk has lost its cached read.
     let awake = now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
     let readings = awake.filter_map(|(_, node)| match node {
         Node::Clerk(clerk) => clerk.read.as_ref(),
@@ -482,8 +493,8 @@ fn two_clerks(now: &Now) -> Option<String> {
     same_reading(now).map(|reading| text::two_clerks(&reading.versions))
 }
 
-/// A clerk's write that has just been stored, and an earlier one through the same warehouse that
-/// it had not read: which of the two is kept.
+/// Returns the answer index for which write survives: the clerk's write that was just stored, an
+/// earlier one at the same warehouse that the clerk had not read, or both.
 fn which_write_stays(now: &Now) -> Option<usize> {
     const BOTH: usize = 0;
     const THE_LATER: usize = 1;
@@ -503,7 +514,7 @@ fn which_write_stays(now: &Now) -> Option<usize> {
     })
 }
 
-// What goes wrong.
+// Faults and anomalies.
 
 fn split(now: &Now) -> Option<String> {
     matches!(fault(now), Some(Fault::Cut(pairs)) if !pairs.is_empty())
@@ -512,7 +523,7 @@ fn split(now: &Now) -> Option<String> {
 
 fn restart(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Booted { held } => Some(text::restart(who, &held.shows, now.protocol.sends_again())),
+        Note::Booted { held } => Some(text::restart(who, &held.shows, now.protocol.sync_period())),
         _ => None,
     })
 }
@@ -532,11 +543,11 @@ fn oversold(now: &Now) -> Option<String> {
         Shows::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
     };
     let who = now.protocol.ids().find(below)?;
-    // A count that is merged wrongly, or a delivery that is missing here, oversells nothing.
+    // A wrongly merged count, or a delivery that has not arrived here, is not overselling.
     if now.world.history().due(now.protocol.opening) >= 0 {
         return None;
     }
-    // A write that replaces nothing looks at the opening stock alone.
+    // A blind write checks only the opening stock.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let has_looked = *clerks == 0
         && *resolve != Resolve::KeepSiblings
@@ -557,8 +568,8 @@ fn false_conflict(now: &Now) -> Option<String> {
     Some(text::false_conflict(who, old, new, is_pruned))
 }
 
-/// What a person does, as a sentence; where nothing came of it the general one says that it was
-/// asked for.
+/// Describes a user's command as a sentence. Returns `None` if the command had no effect, so that
+/// the generic sentence reports it only as a request.
 pub(super) fn tell(now: &Now) -> Option<String> {
     let (who, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
     let is_done = match command {

@@ -1,4 +1,4 @@
-//! Plain version vectors: every version has its own, with an entry for each replica that
+//! Plain version vectors. Every version has its own vector, with an entry for each replica that
 //! coordinated a write (Parker and others 1983).
 //!
 //! ```text
@@ -6,29 +6,29 @@
 //! [2, 1, 0] ≥ both           it descends from both: it replaces them
 //! ```
 //!
-//! Their weakness: a write counts in the entry of its coordinator, above everything counted there
-//! before. So it descends from whatever the same coordinator wrote, whether its writer had read
-//! that or not.
+//! Their weakness is that a write increments its coordinator's entry past all earlier writes there.
+//! It therefore appears to descend from every earlier write at that coordinator, even if its writer
+//! had not read them.
 
 use super::version::Version;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, Listed, LocalTime, NodeId, SortedMap, Span, VectorClock};
 use std::cmp::Ordering;
 
-/// How a version vector is related to another.
+/// The causal relation of one version vector to another.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Occurred {
-    /// They are equal.
+    /// The vectors are equal.
     Same,
-    /// The other descends from it.
+    /// The second vector descends from the first.
     Before,
-    /// It descends from the other.
+    /// The first vector descends from the second.
     After,
-    /// Neither: the versions are in conflict.
+    /// Neither descends from the other, so the versions conflict.
     Concurrent,
 }
 
-/// How `one` is related to `other`; an entry that is missing is 0.
+/// Returns the causal relation of `one` to `other`. Missing entries count as 0.
 pub fn occurred<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> Occurred {
     match one.partial_cmp(other) {
         Some(Ordering::Equal) => Occurred::Same,
@@ -38,7 +38,7 @@ pub fn occurred<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> 
     }
 }
 
-/// The vector after these increments, in whatever order: `1, 1, 2` is `{1: 2, 2: 1}`.
+/// Builds a vector from increments in any order. For example, `1, 1, 2` gives `{1: 2, 2: 1}`.
 pub fn counted<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> VectorClock<K> {
     let mut vector = VectorClock::new();
     for who in increments {
@@ -47,32 +47,32 @@ pub fn counted<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> Vector
     vector
 }
 
-/// Which entries of a vector may go: the four bounds of Riak's `vclock:prune`, of which Dynamo has
-/// one (DeCandia and others 2007).
+/// The pruning policy: the four thresholds of Riak's `vclock:prune`. Dynamo has only one of them
+/// (DeCandia and others 2007).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Pruning {
-    /// A vector of no more entries than these is left alone.
+    /// A vector with at most this many entries is not pruned.
     pub small: usize,
-    /// Of more entries than these the oldest go.
+    /// A vector with more than this many entries loses its oldest ones.
     pub big: usize,
-    /// While its oldest entry is younger than this, a vector is left alone.
+    /// A vector whose oldest entry is younger than this is not pruned.
     pub young: Span,
-    /// An entry that is older than this goes, unless the vector is small.
+    /// An entry older than this is removed, unless the vector has at most `small` entries.
     pub old: Span,
 }
 
 impl Pruning {
-    /// Dynamo's rule: the `most` entries that were counted in last stay, however old.
+    /// Returns Dynamo's policy: keep the `most` entries that were updated last, regardless of age.
     pub const fn to(most: usize) -> Pruning {
         Pruning { small: most, big: most, young: Span(0), old: Span(u64::MAX) }
     }
 }
 
-/// Drops the oldest entries of `vector` by `rule`; those that went, oldest first.
+/// Removes the oldest entries of `vector` by `rule` and returns their keys, oldest first.
 ///
-/// `ages` says when each entry was counted in last, on the clock that shows `now`; of what it does
-/// not name nothing is known, and that is oldest. Of equally old ones the lower name goes first, so
-/// that everybody drops the same. What `keep` names stays.
+/// `ages` holds the time of each entry's last update, which is compared with `now`. An entry
+/// without a time counts as the oldest. Ties go to the lower key first, so that all replicas prune
+/// the same entries. Entries for which `keep` returns true are never removed.
 pub fn prune<K: Ord + Copy>(
     vector: &mut VectorClock<K>,
     (ages, now): (&SortedMap<K, LocalTime>, LocalTime),
@@ -96,16 +96,16 @@ pub fn prune<K: Ord + Copy>(
 /// A version and its vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sibling {
-    /// What it descends from, itself included.
+    /// The version's causal history, including the version itself.
     pub vector: Listed,
     /// The version.
     pub version: Version,
 }
 
-/// How two vectors are compared; [`occurred`] is right.
+/// A function that compares two vectors. The correct one is [`occurred`].
 pub type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> Occurred;
 
-/// Without the rule that compares entry by entry: by the sums, which are never concurrent.
+/// The broken comparison for when `by-entry` is off. It compares sums, which are never concurrent.
 pub(super) fn by_sum(one: &VectorClock, other: &VectorClock) -> Occurred {
     let sum = |vector: &VectorClock| vector.entries().map(|(_, count)| count).sum::<u64>();
     match sum(one).cmp(&sum(other)) {
@@ -115,15 +115,15 @@ pub(super) fn by_sum(one: &VectorClock, other: &VectorClock) -> Occurred {
     }
 }
 
-/// What is heard of by all of these together.
+/// Returns the entrywise maximum of the siblings' vectors.
 pub fn join(siblings: &[Sibling]) -> VectorClock {
     let mut all = VectorClock::new();
     siblings.iter().for_each(|sibling| all.merge(&sibling.vector.0));
     all
 }
 
-/// A write at `version.dot.who` in `context`: the vector is the context with the coordinator's
-/// entry counted on, and replaces every version that it descends from.
+/// Stores a write that `version.dot.who` coordinates. The new vector is `context` with the
+/// coordinator's entry advanced, and the write replaces every version that this vector covers.
 pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
     let Dot { who, count } = version.dot;
     let mut vector = context.clone();
@@ -132,8 +132,9 @@ pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorCloc
     put(siblings, Sibling { vector: Listed(vector), version });
 }
 
-/// Of these versions those from which no other descends, in their order, and of several under one
-/// vector the first: what a read that finds all of them gives back (DeCandia and others 2007).
+/// Returns the versions from which no other descends, in their original order. Of several versions
+/// with equal vectors, only the first is kept. This is the result of a read that finds all of them
+/// (DeCandia and others 2007).
 pub fn newest<K: Ord + Copy, T: Clone>(
     all: &[T],
     vector: impl Fn(&T) -> &VectorClock<K>,
@@ -147,20 +148,21 @@ pub fn newest<K: Ord + Copy, T: Clone>(
     (0..all.len()).filter(stays).map(|at| all[at].clone()).collect()
 }
 
-/// The versions of both from which no other descends, in order of dots.
+/// Merges two sibling lists. Returns the versions from which no other descends, sorted by dot.
 pub fn sync(ours: &[Sibling], theirs: &[Sibling], compare: Compare) -> Vec<Sibling> {
     let mut all = newest(&[ours, theirs].concat(), |one| &one.vector.0, compare);
     sort_by_key(&mut all, |one| one.version.dot);
     all
 }
 
-/// Puts `sibling` where it belongs in the order of dots.
+/// Inserts `sibling`, keeping the list sorted by dot.
 fn put(siblings: &mut Vec<Sibling>, sibling: Sibling) {
     let at = siblings.partition_point(|other| other.version.dot < sibling.version.dot);
     siblings.insert(at, sibling);
 }
 
-/// [`prune`] of every vector, each of which keeps the entry of its own writer; what went.
+/// Applies [`prune`] to every sibling's vector, always keeping its coordinator's entry. Returns the
+/// keys of the removed entries.
 pub fn prune_all(
     siblings: &mut [Sibling],
     ages: (&SortedMap<NodeId, LocalTime>, LocalTime),

@@ -1,8 +1,8 @@
-//! A warehouse: it keeps the record of one item's stock and syncs it with the others.
+//! The warehouse, a replica that keeps one item's stock record and syncs it with the others.
 //!
-//! Records travel when somebody asks for it, and then again until each warehouse has acknowledged
-//! them (Parker and others 1983, Demers and others 1987). Whoever gets a record takes it over, and
-//! sends back what the other lacks. What a warehouse writes itself is in `writes.rs`.
+//! A warehouse sends its record on a `Sync` command, and periodically until every other warehouse
+//! has acknowledged it (Parker and others 1983, Demers and others 1987). The receiver merges the
+//! record and replies with its own if the sender is behind. The write path is in `writes.rs`.
 
 use super::algorithm::{Line, switched_off};
 use super::clerk::Clerk;
@@ -20,42 +20,42 @@ use crate::sim::{
 };
 use std::cmp::Ordering;
 
-/// A participant.
+/// The state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// Keeps the record.
+    /// A replica of the record.
     Warehouse(Warehouse),
-    /// Works through warehouses.
+    /// A client that reads and writes through warehouses.
     Clerk(Clerk),
 }
 
-/// A warehouse.
+/// The state of a warehouse.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Warehouse {
-    /// The record. On the disk.
+    /// The record. Stored on disk.
     pub record: Record,
-    /// How many writes it has coordinated. On the disk.
+    /// Number of writes that this warehouse has coordinated. Stored on disk.
     pub counted: u64,
-    /// How often people have asked it to write. On the disk.
+    /// Number of writes that its own users have requested. Stored on disk.
     pub asked: u32,
-    /// The writes of clerks that it has stored, so that none is recorded twice. On the disk.
+    /// The clerks' writes that it has stored, for deduplication. Stored on disk.
     pub done: SortedMap<OpId, Dot>,
-    /// How often it has booted again. On the disk.
+    /// Number of restarts. Stored on disk.
     pub boots: u16,
-    /// How often the record changed since the boot. In memory.
+    /// Number of changes to the record since the last boot. Volatile.
     pub changes: u32,
-    /// Which of its own states each other warehouse is known to have. In memory.
+    /// The revision of this record that each other warehouse is known to have. Volatile.
     pub known: SortedMap<NodeId, Revision>,
-    /// Whether the timer is armed.
+    /// Whether the sync timer is armed.
     pub round: Round,
 }
 
-/// Whether a round of syncs is due.
+/// Whether a sync round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// Everybody is known to have the record.
+    /// Every other warehouse is known to have the current record.
     Idle,
-    /// Somebody is not, and will be told.
+    /// At least one warehouse may lack the current record and will be sent it.
     Armed,
 }
 
@@ -91,7 +91,7 @@ impl Protocol for VersionVectors {
                 done: SortedMap::new(),
                 boots: 0,
                 changes: 0,
-                // Everybody has the opening stock, and knows that.
+                // Initially, every warehouse is known to have the opening stock.
                 known: self.others(me).map(|id| (id, Revision::default())).collect(),
                 round: Round::Idle,
             }),
@@ -115,7 +115,7 @@ impl Protocol for VersionVectors {
         match node {
             Node::Warehouse(warehouse) => {
                 self.warehouse(warehouse, input, io);
-                self.tend(warehouse, io);
+                self.update_sync_timer(warehouse, io);
             }
             Node::Clerk(clerk) => self.clerk(clerk, input, io),
         }
@@ -139,17 +139,17 @@ impl Protocol for VersionVectors {
 }
 
 impl VersionVectors {
-    /// Every warehouse.
+    /// Returns the ids of all warehouses.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.warehouses).map(NodeId)
     }
 
-    /// Every warehouse but this one.
+    /// Returns the ids of all warehouses except `me`.
     pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.ids().filter(move |id| *id != me)
     }
 
-    /// Who this node is when it writes.
+    /// Returns the identity of node `id` as a writer.
     pub(super) fn writer(&self, id: NodeId) -> Writer {
         match id.0.checked_sub(self.warehouses) {
             None => Writer::Warehouse(id),
@@ -157,8 +157,8 @@ impl VersionVectors {
         }
     }
 
-    /// How often a record is sent again, if it is.
-    pub(super) fn sends_again(&self) -> Option<Span> {
+    /// Returns the sync period, or `None` if retransmission is off.
+    pub(super) fn sync_period(&self) -> Option<Span> {
         self.sync.filter(|_| self.keeps(Line::SendAgain))
     }
 
@@ -167,13 +167,13 @@ impl VersionVectors {
             Input::Boot if it.boots == 0 => {}
             Input::Boot => {
                 io.line(Line::NumberOnce);
-                let held = self.read_out(it, io);
+                let held = self.read_stock(it, io);
                 io.note(Note::Booted { held });
             }
-            Input::Command(Command::Receive(pieces)) => self.move_here(it, pieces, io),
-            Input::Command(Command::Ship(pieces)) => self.move_here(it, -pieces, io),
+            Input::Command(Command::Receive(pieces)) => self.record_movement(it, pieces, io),
+            Input::Command(Command::Ship(pieces)) => self.record_movement(it, -pieces, io),
             Input::Command(Command::Read) => {
-                let held = self.read_out(it, io);
+                let held = self.read_stock(it, io);
                 io.note(Note::Said { held });
             }
             Input::Command(Command::Sync) => {
@@ -205,7 +205,7 @@ impl VersionVectors {
     ) {
         match message {
             Message::Sync { record, revision } => {
-                self.take_over(it, from, &record, io);
+                self.merge_record(it, from, &record, io);
                 if it.record == record {
                     self.acknowledge(from, revision, io);
                 } else {
@@ -215,15 +215,15 @@ impl VersionVectors {
                 }
             }
             Message::Back { record, revision, heard } => {
-                it.heard(from, heard);
-                self.take_over(it, from, &record, io);
+                it.handle_ack(from, heard);
+                self.merge_record(it, from, &record, io);
                 self.acknowledge(from, revision, io);
             }
             Message::Have { revision } => {
                 io.line(Line::SendAgain);
-                it.heard(from, revision);
+                it.handle_ack(from, revision);
             }
-            Message::Look { op } => self.show(it, from, op, io),
+            Message::Look { op } => self.handle_read(it, from, op, io),
             Message::Book { op, delta, base, context } => {
                 self.book(it, from, (op, delta), base, context, io);
             }
@@ -231,7 +231,7 @@ impl VersionVectors {
         }
     }
 
-    /// The warehouses that are not known to have this record.
+    /// Returns the warehouses that are not known to have the current record.
     fn behind(&self, it: &Warehouse, me: NodeId) -> Vec<NodeId> {
         let now = it.revision();
         self.others(me).filter(|id| it.known.get(id) != Some(&now)).collect()
@@ -244,18 +244,17 @@ impl VersionVectors {
         }
     }
 
-    /// Where nothing is sent again, nobody counts who has what.
+    /// Sends an ACK, unless retransmission is off and no warehouse needs one.
     fn acknowledge(&self, from: NodeId, revision: Revision, io: &mut Context<'_, Self>) {
-        if self.sends_again().is_some() {
+        if self.sync_period().is_some() {
             io.line(Line::SendAck);
             io.send(from, Message::Have { revision });
         }
     }
 
-    /// Keeps the timer armed while somebody is behind; when all have the record there is nothing
-    /// to say.
-    fn tend(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
-        let Some(period) = self.sends_again() else { return };
+    /// Keeps the sync timer armed while any warehouse is behind, and disarms it otherwise.
+    fn update_sync_timer(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
+        let Some(period) = self.sync_period() else { return };
         let next = match self.behind(it, io.me()).is_empty() {
             true => Round::Idle,
             false => Round::Armed,
@@ -270,8 +269,8 @@ impl VersionVectors {
         it.round = next;
     }
 
-    /// Takes over what another warehouse has.
-    fn take_over(
+    /// Merges a record received from another warehouse.
+    fn merge_record(
         &self,
         it: &mut Warehouse,
         from: NodeId,
@@ -280,9 +279,9 @@ impl VersionVectors {
     ) {
         io.line(Line::OnRecord);
         let (before, had) = (it.record.clone(), it.record.dots());
-        let by = self.compares(io);
+        let by = self.comparison_basis(io);
         it.record.sync(theirs, by.order());
-        let pruned = self.tidy(it, None, io);
+        let pruned = self.prune_vectors(it, None, io);
         if it.record != before {
             it.changes += 1;
         }
@@ -297,17 +296,17 @@ impl VersionVectors {
             theirs: theirs.newness(),
             came: theirs.dots(),
             had,
-            held: self.read_out(it, io),
+            held: self.read_stock(it, io),
         };
-        self.decides(&comparison, io);
+        self.highlight_merge_lines(&comparison, io);
         io.note(Note::Compared(comparison));
         if it.record != before {
             pruned.into_iter().for_each(|note| io.note(note));
         }
     }
 
-    /// By what two records are compared.
-    fn compares(&self, io: &mut Context<'_, Self>) -> By {
+    /// Returns the basis on which two records are compared under the current scheme.
+    fn comparison_basis(&self, io: &mut Context<'_, Self>) -> By {
         match self.scheme {
             Scheme::LastWriterWins => {
                 io.line(Line::LaterTime);
@@ -322,8 +321,8 @@ impl VersionVectors {
         }
     }
 
-    /// Lights the lines by which it was decided what stays of two records.
-    fn decides(&self, comparison: &Comparison, io: &mut Context<'_, Self>) {
+    /// Highlights the pseudocode lines that decided which versions survived the merge.
+    fn highlight_merge_lines(&self, comparison: &Comparison, io: &mut Context<'_, Self>) {
         let Comparison { found, mine, theirs, came, had, held, .. } = comparison;
         match (self.scheme, found) {
             (_, Occurred::Same) => {}
@@ -349,7 +348,7 @@ impl VersionVectors {
         }
     }
 
-    /// What these versions come to at warehouse `me`; `None` when a person has to decide.
+    /// Resolves `versions` at warehouse `me`, or returns `None` if they need manual resolution.
     pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
         if versions.len() > 1 && !self.keeps(Line::MovementsOnce) {
             return Some(sum_stocks(self.opening, versions));
@@ -363,7 +362,7 @@ impl VersionVectors {
         resolve(self.resolve, self.opening, versions)
     }
 
-    /// What the record of warehouse `me` shows.
+    /// Returns the stock that the record of warehouse `me` shows.
     pub fn shows(&self, it: &Warehouse, me: NodeId) -> Shows {
         let versions = it.record.versions();
         match self.value(me, &versions) {
@@ -372,14 +371,15 @@ impl VersionVectors {
         }
     }
 
-    /// The record of warehouse `me` for an announcement.
+    /// Summarizes the record of warehouse `me` for a note.
     pub(super) fn held(&self, it: &Warehouse, me: NodeId) -> Held {
         let (dots, vector) = (it.record.dots(), it.record.context());
         Held { dots, vector, shows: self.shows(it, me) }
     }
 
-    /// The same when the stock is read in a step, which finds it by a rule if there is a conflict.
-    pub(super) fn read_out(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
+    /// Summarizes the record like `held`, and highlights the resolution lines if there are
+    /// siblings.
+    pub(super) fn read_stock(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
         let held = self.held(it, io.me());
         if held.dots.len() > 1 {
             io.line(self.resolution());
@@ -388,8 +388,8 @@ impl VersionVectors {
         held
     }
 
-    /// A clerk looks at the record.
-    fn show(&self, it: &Warehouse, from: NodeId, op: OpId, io: &mut Context<'_, Self>) {
+    /// Answers a clerk's read request.
+    fn handle_read(&self, it: &Warehouse, from: NodeId, op: OpId, io: &mut Context<'_, Self>) {
         io.line(Line::OnLook);
         let versions = it.record.versions();
         let value = match self.resolve {
@@ -402,7 +402,7 @@ impl VersionVectors {
     }
 }
 
-/// How the record that came is related to the own one.
+/// Returns the received record's relation to the local one.
 fn compared(theirs: &Record, mine: &Record, by: By) -> Occurred {
     let (Kind::Newest(theirs), Kind::Newest(mine)) = (&theirs.kind, &mine.kind) else {
         return by.order()(&theirs.context().counts.0, &mine.context().counts.0);
@@ -416,7 +416,7 @@ fn compared(theirs: &Record, mine: &Record, by: By) -> Occurred {
 }
 
 impl By {
-    /// How two vectors are compared.
+    /// Returns the function that compares two vectors.
     fn order(self) -> Compare {
         match self {
             By::Time | By::Vector => occurred,
@@ -426,14 +426,13 @@ impl By {
 }
 
 impl Warehouse {
-    /// The name of its present state.
+    /// Returns the revision of the current state.
     pub fn revision(&self) -> Revision {
         Revision { boots: self.boots, changes: self.changes }
     }
 
-    /// Somebody has what was sent at that `revision`: an old one, of a state or of a life before,
-    /// counts for nothing.
-    fn heard(&mut self, from: NodeId, revision: Revision) {
+    /// Handles an ACK. Stale ACKs, for an earlier revision or an earlier boot, are ignored.
+    fn handle_ack(&mut self, from: NodeId, revision: Revision) {
         if revision == self.revision() {
             self.known.insert(from, revision);
         }
@@ -441,7 +440,7 @@ impl Warehouse {
 }
 
 impl Node {
-    /// The warehouse, if it is one.
+    /// Returns the warehouse's state, or `None` for a clerk.
     pub fn as_warehouse(&self) -> Option<&Warehouse> {
         match self {
             Node::Warehouse(warehouse) => Some(warehouse),

@@ -1,8 +1,8 @@
-//! What a warehouse writes into its record: movements, of its own people and of clerks, and what
-//! people decide.
+//! A warehouse's write path: movements by its own workers and by clerks, manual conflict
+//! resolution, and stock counts.
 //!
-//! A warehouse takes a movement at once and asks nobody: the new version gets the next dot of the
-//! warehouse and replaces what its writer had read.
+//! A warehouse accepts a movement immediately and without coordination. The new version gets the
+//! warehouse's next dot and replaces the versions that its writer had read.
 
 use super::algorithm::Line;
 use super::message::{Booking, Message, Note, Read, Shows, What};
@@ -15,11 +15,10 @@ use super::{Scheme, VersionVectors};
 use crate::lesson::Moment;
 use crate::sim::{Context, Dot, NodeId, OpId, VectorClock};
 
-/// So many entries a vector keeps without the rule that keeps them all, unless `prune` says how
-/// many.
-const FEW: u16 = 2;
+/// Maximum number of vector entries if `keep-entries` is off and `prune` is not set.
+const DEFAULT_MAX_ENTRIES: u16 = 2;
 
-/// A write before it has a dot.
+/// A write that has not been assigned a dot yet.
 struct Draft {
     op: OpId,
     what: What,
@@ -30,20 +29,25 @@ struct Draft {
 }
 
 impl VersionVectors {
-    /// The people of a warehouse record a movement on top of what its record says.
-    pub(super) fn move_here(&self, it: &mut Warehouse, delta: i64, io: &mut Context<'_, Self>) {
+    /// Records a movement by the warehouse's own workers, on top of its current record.
+    pub(super) fn record_movement(
+        &self,
+        it: &mut Warehouse,
+        delta: i64,
+        io: &mut Context<'_, Self>,
+    ) {
         io.line(Line::OnMovement);
         let versions = it.record.versions();
         let seen = match self.keeps(Line::SayWhatYouRead) {
             true => self.value(io.me(), &versions),
             false => None,
         };
-        // While versions wait for a person, nobody can say that a movement replaces them.
+        // A movement cannot claim to replace siblings that await manual resolution.
         let (read, base) = match seen {
             Some(value) => (Read::Here(it.record.dots()), value),
             None => (Read::Nothing, Value::opening(self.opening)),
         };
-        if let Some(few) = too_few(&base, delta, io) {
+        if let Some(few) = reject_shortage(&base, delta, io) {
             io.note(few);
             return;
         }
@@ -53,7 +57,7 @@ impl VersionVectors {
         self.store(it, What::Movement(delta), read, base, io);
     }
 
-    /// A person keeps one of the versions in conflict.
+    /// Resolves a conflict manually by keeping one sibling.
     pub(super) fn pick(&self, it: &mut Warehouse, wanted: Dot, io: &mut Context<'_, Self>) {
         let versions = it.record.versions();
         if versions.len() < 2 {
@@ -68,7 +72,7 @@ impl VersionVectors {
         self.store(it, what, Read::Here(it.record.dots()), base, io);
     }
 
-    /// A person makes one version of all movements.
+    /// Resolves a conflict manually by merging the movements of all siblings.
     pub(super) fn merge(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
         let versions = it.record.versions();
         if versions.len() < 2 {
@@ -79,7 +83,8 @@ impl VersionVectors {
         self.store(it, What::Merged, Read::Here(it.record.dots()), base, io);
     }
 
-    /// The shelves have been counted: the difference to what the movements say is one more.
+    /// Records a physical count as a movement: its difference from the stock that the movements
+    /// give.
     pub(super) fn count(&self, it: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
         let versions = it.record.versions();
         let base = merge_movements(self.opening, &versions);
@@ -105,7 +110,7 @@ impl VersionVectors {
         self.write(it, Draft { op, what, by, read, context, base }, io);
     }
 
-    /// A clerk's movement. A copy of one that is stored is not recorded again.
+    /// Records a clerk's movement. A duplicate request is acknowledged but not recorded again.
     pub(super) fn book(
         &self,
         it: &mut Warehouse,
@@ -133,12 +138,12 @@ impl VersionVectors {
         io.send(from, Message::Booked { op, dot });
     }
 
-    /// Gives a write its dot and stores it.
+    /// Assigns a dot to a write and stores it.
     fn write(&self, it: &mut Warehouse, draft: Draft, io: &mut Context<'_, Self>) -> Dot {
         let Draft { op, what, by, read, context, base } = draft;
         let by_times = self.scheme == Scheme::LastWriterWins;
         io.line(if by_times { Line::StampWrite } else { Line::CountWrite });
-        // Whether it is saved shows after a crash.
+        // Whether the counter is persisted only matters after a crash.
         io.line(Line::NumberOnce);
         it.counted += 1;
         let dot = Dot { who: io.me(), count: it.counted };
@@ -150,14 +155,14 @@ impl VersionVectors {
         let version = Version { dot, by, value };
         let context = match io.line(Line::ReplaceWhatWasRead) {
             true => context,
-            // Whatever is there counts as read.
+            // Treat every existing version as read.
             false => Some(it.record.context().counts.0),
         };
         it.record.write(Write { version, context, at: io.now() });
         it.changes += 1;
         io.line(Line::KeepEntries);
-        let pruned = self.tidy(it, Some(dot.who), io);
-        let held = self.read_out(it, io);
+        let pruned = self.prune_vectors(it, Some(dot.who), io);
+        let held = self.read_stock(it, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
         let tag = it.record.tag(dot).filter(|_| held.dots.contains(&dot));
         if tag.is_none() {
@@ -168,8 +173,8 @@ impl VersionVectors {
         dot
     }
 
-    /// Drops entries of vectors, unless all are kept; what is to be said of it.
-    pub(super) fn tidy(
+    /// Prunes the vectors if pruning is enabled. Returns a note if any entries were removed.
+    pub(super) fn prune_vectors(
         &self,
         it: &mut Warehouse,
         counted: Option<NodeId>,
@@ -177,7 +182,7 @@ impl VersionVectors {
     ) -> Option<Note> {
         let most = match self.keeps(Line::KeepEntries) {
             true => self.prune?,
-            false => self.prune.unwrap_or(FEW),
+            false => self.prune.unwrap_or(DEFAULT_MAX_ENTRIES),
         };
         if self.scheme == Scheme::LastWriterWins {
             return None;
@@ -191,8 +196,8 @@ impl VersionVectors {
     }
 }
 
-/// Rejects a shipment of more pieces than `base` has. A delivery is never rejected.
-pub(super) fn too_few(
+/// Rejects a shipment of more items than `base` has. A delivery is never rejected.
+pub(super) fn reject_shortage(
     base: &Value,
     delta: i64,
     io: &mut Context<'_, VersionVectors>,

@@ -7,7 +7,7 @@ use crate::draw::{Cargo, Color, Flight, Progress, Sign};
 use crate::patterns::vector_clock::likes::Likes;
 use crate::patterns::vector_clock::message::Body;
 
-/// The widest comment that a capsule quotes.
+/// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;
 
 pub(super) fn cargo(set: &Set<'_>, flight: Flight, body: &Body) -> Cargo {
@@ -25,7 +25,7 @@ pub(super) fn cargo(set: &Set<'_>, flight: Flight, body: &Body) -> Cargo {
             cargo
         }
         Body::Have { .. } => {
-            // Among many servers, labeled ACKs would take the room of the copies.
+            // With many servers, labeled ACKs would crowd out the state messages.
             let is_routine =
                 set.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };

@@ -1,4 +1,4 @@
-//! The entries of a clock as a row of cells, and numbers and words that fit their room.
+//! Draws a clock as a row of cells, and shortens numbers and labels to fit the available width.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};
@@ -6,14 +6,14 @@ use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::patterns::vector_clock::slot::{PostClock, Slot};
 use crate::sim::sorted::SortedSet;
 
-/// The narrowest cell.
+/// Minimum width of a cell.
 const CELL_MIN: f64 = 20.0;
 
 /// The columns in which the entries of one or more clocks line up.
 pub(super) struct Columns {
     /// The entries that have a column.
     pub(super) slots: Vec<Slot>,
-    /// The number of entries without room. One more column then says how many.
+    /// Number of entries that do not fit. If there are any, an extra column shows this number.
     omitted: usize,
     left: f64,
     width: f64,
@@ -27,7 +27,7 @@ pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
 }
 
 impl Columns {
-    /// Centers columns of at most `widest` in the width of `area`.
+    /// Centers the columns in `area`, each at most `widest` wide.
     pub(super) fn new(clocks: &[&PostClock], own: &[Slot], area: Rect, widest: f64) -> Columns {
         let mut slots = slots(clocks, own);
         let values = clocks.iter().flat_map(|clock| clock.counts().entries());
@@ -98,8 +98,8 @@ impl Columns {
     }
 }
 
-/// Returns `count` in at most `room` at the smallest font size. Adding totals again and again
-/// gives numbers of any length.
+/// Formats `count` to fit the width `room` at the smallest font size. Repeatedly adding totals can
+/// produce numbers of any length.
 pub(super) fn number(count: i128, room: f64) -> String {
     let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
     let digits = size.to_string();

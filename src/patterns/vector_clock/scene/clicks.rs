@@ -1,4 +1,4 @@
-//! Likes and unlikes, and the hearts that stand for them.
+//! Likes and unlikes, and the hearts that represent them.
 
 use super::{Set, color};
 use crate::draw::text::{self, MIN_SIZE};
@@ -10,18 +10,18 @@ use crate::patterns::vector_clock::slot::{PostClock, Slot};
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
 
-/// The smallest heart that holds a letter.
+/// Minimum size of a heart that contains a user's initial.
 pub(super) const HEART_MIN: f64 = 26.0;
 
 /// A like or an unlike that a server has counted.
 pub(super) struct Click<'s> {
-    /// Its position among all clicks.
+    /// The position among all clicks.
     pub(super) index: usize,
     pub(super) event: u32,
     pub(super) user: &'s str,
     pub(super) server: NodeId,
     pub(super) slot: Slot,
-    /// The value to which it raised its entry.
+    /// The value of the click's entry after the click.
     pub(super) ordinal: u64,
     pub(super) is_like: bool,
 }
@@ -45,11 +45,12 @@ pub(super) fn all<'s>(shot: &Shot<'s, VectorClocks>) -> Vec<Click<'s>> {
 }
 
 impl<'s> Set<'s> {
-    /// Returns the clicks that a clock of `holder` counts, by entry.
+    /// Returns the clicks that `clock` covers, sorted by entry. `holder` is the clock's server.
     pub(super) fn clicks_in(&self, clock: &PostClock, holder: NodeId) -> Vec<&Click<'s>> {
         let mut found = SortedMap::new();
         for click in self.clicks.iter().filter(|it| it.ordinal <= clock.counts().get(it.slot)) {
-            // With a broken rule two clicks can share a number. A server then has its own.
+            // With a broken rule, two clicks can share a dot. The holder's own click then takes
+            // priority.
             let dot = (click.slot, click.ordinal);
             if click.server == holder || !found.contains_key(&dot) {
                 found.insert(dot, click);
@@ -58,7 +59,7 @@ impl<'s> Set<'s> {
         found.into_values().collect()
     }
 
-    /// Returns the last click at a server, unless something other than a click has followed.
+    /// Returns a server's last click, unless a note other than a click has followed it.
     pub(super) fn fresh_click(&self, id: NodeId) -> Option<&Click<'s>> {
         let is_click = |note: &Note| matches!(note, Note::Liked(_) | Note::Unliked(_));
         let other = self.shot.notes().iter().rfind(|(.., note)| !is_click(note));
@@ -68,12 +69,12 @@ impl<'s> Set<'s> {
 }
 
 impl Click<'_> {
-    /// Returns the key with which its heart slides from one view of the inset to the next.
+    /// Returns the key that lets the click's heart slide from one view of the inset to the next.
     pub(super) fn key(&self) -> String {
         format!("like-{}", self.index)
     }
 
-    /// Returns its heart in the color of its server. That of an unlike is dashed, with a minus.
+    /// Returns the click's heart in its server's color. An unlike is dashed and has a minus sign.
     pub(super) fn heart(&self, key: String, center: Point, size: f64) -> Item {
         let color = color(self.server);
         if self.is_like {
@@ -120,7 +121,8 @@ pub(super) fn heart_row(
     (0..).zip(clicks).map(|(place, click)| click.heart(key(click), center(place), size)).collect()
 }
 
-/// Makes an item invisible, so that the item with its key in another scene slides from or to it.
+/// Makes an item invisible. It remains as the start or end of the slide animation for the item with
+/// the same key in another scene.
 pub(super) fn hidden(mut item: Item) -> Item {
     for shape in &mut item.shapes {
         if let Geometry::Text(text) = &mut shape.geometry {

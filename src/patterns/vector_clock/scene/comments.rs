@@ -11,7 +11,7 @@ use crate::sim::sorted::sort_by_key;
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum State {
     Shown,
-    /// Shown without the comment that it answers.
+    /// Shown without its parent comment.
     Early,
     Waiting,
 }
@@ -72,7 +72,7 @@ pub(super) fn beside_phone(set: &Set<'_>, id: NodeId) -> Option<Item> {
     (!all.is_empty()).then(|| item.children(pills))
 }
 
-/// Returns the inset with the comments of one server and the state of each in words.
+/// Returns the inset that lists one server's comments, each with a status label.
 pub(super) fn inset(set: &Set<'_>, id: NodeId) -> Item {
     let (frame, layout, all) = (set.layout.inset(), &set.layout, comments(set, id));
     let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
@@ -120,7 +120,8 @@ pub(super) fn inset(set: &Set<'_>, id: NodeId) -> Item {
     item
 }
 
-/// Returns how many comments to leave out of `rows` rows, and the rest. One row gives the number.
+/// Returns the number of comments to omit so that the list fits in `rows` rows, and the remaining
+/// comments. One row is reserved to show that number.
 fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
     let omitted = if all.len() > rows { all.len() + 1 - rows } else { 0 };
     (omitted, &all[omitted..])

@@ -12,7 +12,7 @@ use crate::patterns::vector_clock::slot;
 use crate::sim::NodeId;
 use std::cmp::Ordering;
 
-/// A comparison with its place in the inset.
+/// A comparison and its layout in the inset.
 pub(super) struct Sheet<'a, 's> {
     pub(super) set: &'a Set<'s>,
     /// The server that compares.
@@ -22,7 +22,7 @@ pub(super) struct Sheet<'a, 's> {
     pub(super) columns: Columns,
     /// Whether there are just two entries, which leaves room beside them.
     pub(super) is_short: bool,
-    /// The top edges of the received, the own and the merged row.
+    /// The top edges of the received, local and merged rows.
     pub(super) tops: [f64; 3],
     pub(super) row_height: f64,
 }
@@ -79,14 +79,14 @@ impl<'a, 's> Sheet<'a, 's> {
         }
     }
 
-    /// Returns the name of a row.
+    /// Returns the label of a row.
     pub(super) fn row_name(&self, row: usize, name: &str) -> Item {
         let (indent, size) = self.set.layout.pick((16.0, 14.0), (12.0, MIN_SIZE));
         let start = self.frame.at(indent, self.tops[row] - self.frame.y + self.row_height / 2.0);
         Item::of_text(name, caption(start, name, size))
     }
 
-    /// Returns both clocks with the signs between them. The larger cell of a column is filled.
+    /// Returns both clocks with comparison signs between them. Each column's larger cell is filled.
     fn clocks(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
         let (layout, height) = (&self.set.layout, self.row_height);
@@ -123,7 +123,8 @@ impl<'a, 's> Sheet<'a, 's> {
         !self.set.lesson.keeps(Line::ByEntry) && theirs.relation(mine).is_none()
     }
 
-    /// Returns the verdict: beside two entries, and beside the title if there are more.
+    /// Returns the verdict. It appears beside the clocks if they have two entries, and otherwise
+    /// beside the title.
     fn verdict(&self) -> Vec<Item> {
         let (word, color) = verdict(self.comparison.found);
         let color = if self.is_misjudged() { Color::Bad } else { color };

@@ -7,24 +7,24 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::vector_clock::{Topology, VectorClocks};
 use crate::sim::NodeId;
 
-/// The width of the wide room that three or more servers share. The inset has the rest.
+/// Width available to three or more servers in the wide room. The inset takes the rest.
 const CLUSTER: f64 = 690.0;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Plan {
     /// Two servers side by side, above full-size phones.
     Pair,
-    /// The same for a projector, with the inset between the servers.
+    /// The projector version of `Pair`, with the inset between the servers.
     PresentedPair,
     /// Up to four servers in two columns.
     Square,
     /// Up to six servers in two rows, with the phones above and below.
     Rows,
-    /// The square for a projector, with names in place of the users.
+    /// The projector version of `Square`, with name tags instead of drawn users.
     PresentedSquare,
-    /// The two rows for a projector, with the phones on their sides.
+    /// The projector version of `Rows`, with the phones in landscape orientation.
     PresentedRows,
-    /// Two servers above each other in the narrow room.
+    /// Two servers stacked vertically in the narrow room.
     NarrowPair,
     /// Up to four servers in the corners of the narrow room.
     NarrowSquare,

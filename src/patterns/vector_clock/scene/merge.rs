@@ -1,4 +1,4 @@
-//! The lower half of a comparison: what the server makes of the two copies.
+//! The lower half of the comparison inset: the result of merging the two copies.
 
 use super::cells::{caption, likes_within, number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};
@@ -33,7 +33,7 @@ pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
     }
 }
 
-/// Returns the key of the second heart of a like that both copies have.
+/// Returns the key for the duplicate heart of a like that both copies contain.
 fn second_key(click: &Click<'_>) -> String {
     format!("{}-again", click.key())
 }
@@ -95,7 +95,7 @@ impl<'s> Sheet<'_, 's> {
         Item::of_text(words, note)
     }
 
-    /// Returns the merged clock, of which the larger cells slide down.
+    /// Returns the row of the merged clock. The larger cells slide down into it.
     fn merged_row(&self, top: f64) -> Vec<Item> {
         let clock = &self.comparison.clock;
         self.columns.row("max", clock, &|slot| clock.counts().get(slot) > 0, top, self.row_height)
@@ -166,7 +166,8 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Shows what the maximum would give. A second heart of a like slides onto the first.
+    /// Shows the result that an entrywise maximum would give. Duplicate hearts slide onto the
+    /// originals.
     fn safe_merge(&self) -> Vec<Item> {
         let count = self.merged().iter().map(|click| if click.is_like { 1 } else { -1 }).sum();
         let mut items = self.maximum(count, Color::Answer);
@@ -179,7 +180,7 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Says what the server does, with the count that follows.
+    /// Shows a sentence about the server's action, and the resulting count.
     fn statement<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
         let (layout, frame) = (&self.set.layout, self.frame);
         let (indent, size, room) =
@@ -211,7 +212,8 @@ impl<'s> Sheet<'_, 's> {
         self.statement(&wordings)
     }
 
-    /// Adds the two totals: heart by heart if each total is the number of its likes and they fit.
+    /// Shows the sum of the two totals. It uses individual hearts if they fit and each total equals
+    /// the number of its likes.
     fn addition(&self) -> Vec<Item> {
         let Comparison { had, count, .. } = *self.comparison;
         let (layout, frame) = (&self.set.layout, self.frame);

@@ -19,9 +19,9 @@ mod tests;
 mod users;
 mod writes;
 
-use super::cards::gone;
+use super::cards::has_lost_disk;
 use super::feed::Post;
-use super::guarantees::due;
+use super::guarantees::expected_likes;
 use super::message::Note;
 use super::slot::{self, likes};
 use super::{Topology, VectorClocks};
@@ -40,7 +40,7 @@ pub(super) mod cue {
     pub(crate) const COMPARE: &str = "compare";
     /// Shows what each server has seen, even if a copy has just arrived.
     pub(crate) const SEEN: &str = "seen";
-    /// Shows the likes to come and the rule that will merge them.
+    /// Shows the upcoming likes and the rule that will merge them.
     pub(crate) const SETUP: &str = "setup";
     /// Shows what the maximum of each entry would give, in place of the run's merge.
     pub(crate) const SAFE_MERGE: &str = "safe-merge";
@@ -50,10 +50,10 @@ pub(super) mod cue {
 const INSET: &str = "inset";
 /// The color of the heart beside a count.
 const HEART: Color = Color::Id(3);
-/// The longest verdict that fits into the settings bar, in characters.
+/// Maximum length of a verdict in the settings bar, in characters.
 const VERDICT_MAX: usize = 32;
 
-/// A moment of the pattern, with its layout.
+/// The drawing context: one moment of a run, with its layout.
 struct Set<'s> {
     lesson: &'s VectorClocks,
     shot: &'s Shot<'s, VectorClocks>,
@@ -67,13 +67,13 @@ struct Set<'s> {
 /// How a server's count compares with the likes that users gave.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Accuracy {
-    /// The server is down or has not heard of every like yet.
+    /// The server is down or has not seen every like yet.
     Behind,
     Right,
     Wrong,
 }
 
-/// Draws a moment.
+/// Draws the scene for one moment of a run.
 pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: Room) -> Scene {
     let is_before_merge = shot.has_cue(cue::COMPARE);
     let world = if is_before_merge { shot.before } else { shot.world };
@@ -89,8 +89,9 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
     scene.items.extend(users::items(&set));
     scene.items.extend(set.inset());
     for (flight, sent) in shot.flights() {
-        // An ACK is an effect of the merge. On the short tracks of a crowded small room it would
-        // also cover the copy that has just arrived.
+        // Hide a new ACK while the state before the merge is shown, because the ACK follows the
+        // merge. Also hide it in a small, crowded room, where it would cover the copy that has just
+        // arrived.
         let is_new_ack = flight.is_reply && sent.sent_by == shot.event;
         let is_crowded = match room {
             Room::Wide => false,
@@ -123,7 +124,7 @@ impl<'s> Set<'s> {
 
     /// Returns the count that every server should end up with.
     fn given(&self) -> i128 {
-        due(self.lesson, self.world)
+        expected_likes(self.lesson, self.world)
     }
 
     fn is_down(&self, id: NodeId) -> bool {
@@ -131,7 +132,7 @@ impl<'s> Set<'s> {
     }
 
     fn has_lost_disk(&self, id: NodeId) -> bool {
-        gone(self.lesson, self.world, id)
+        has_lost_disk(self.lesson, self.world, id)
     }
 
     fn shows_clocks(&self) -> bool {
@@ -156,8 +157,8 @@ impl<'s> Set<'s> {
         if self.accuracy(id) == Accuracy::Wrong { Color::Bad } else { Color::Ink }
     }
 
-    /// Picks the inset by the latest event that announced anything, so that an ACK leaves it as
-    /// it is.
+    /// Selects the inset by the latest event that has a note, so that an ACK does not change the
+    /// inset.
     fn inset(&self) -> Option<Item> {
         if !self.layout.has_inset() {
             return None;

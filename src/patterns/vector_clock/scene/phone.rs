@@ -7,7 +7,7 @@ use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::sim::NodeId;
 
-/// The size of the heart on its way to the server.
+/// Size of the heart that travels from the phone to the server.
 const TAP: f64 = 34.0;
 
 pub(super) fn items(set: &Set<'_>, id: NodeId) -> Vec<Item> {
@@ -23,7 +23,7 @@ pub(super) fn items(set: &Set<'_>, id: NodeId) -> Vec<Item> {
         site.link.idle(link)
     });
     if site.link.length() > 2.0 * TAP {
-        // The next heart waits unseen at the phone, so that it rises from there.
+        // Keep the next heart hidden at the phone, so that its animation starts there.
         let number = set.clicks.iter().filter(|click| click.server == id).count();
         let key = |number: usize| format!("tap-{}-{number}", id.0 + 1);
         items.push(hidden(heart(
@@ -91,7 +91,7 @@ fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
     ]))
 }
 
-/// Returns the post: its author and text from `start` down, and its photo of 102 × 54 at `photo`.
+/// Draws the post: its author and text from `start` downward, and its 102 × 54 photo at `photo`.
 pub(super) fn post(start: Point, photo: Point) -> [Shape; 7] {
     [
         Shape::circle(start.offset(9.0, 0.0), 8.0).fill(Color::GOLD),

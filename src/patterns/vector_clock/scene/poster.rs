@@ -6,7 +6,7 @@ use super::clicks::heart;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::lesson::Shot;
 use crate::patterns::vector_clock::VectorClocks;
-use crate::patterns::vector_clock::guarantees::due;
+use crate::patterns::vector_clock::guarantees::expected_likes;
 use crate::sim::NodeId;
 
 pub(in crate::patterns::vector_clock) fn poster(
@@ -14,7 +14,7 @@ pub(in crate::patterns::vector_clock) fn poster(
     shot: &Shot<'_, VectorClocks>,
 ) -> Vec<Item> {
     let shown = shot.world.node(NodeId(0)).feed.post.likes.count();
-    let given = due(lesson, shot.world);
+    let given = expected_likes(lesson, shot.world);
     let pitch = (112.0 / given.max(1) as f64).min(56.0);
     let like = |index: i128| {
         let center = Point::new(214.0 + pitch * (index as f64 - (given - 1) as f64 / 2.0), 50.0);

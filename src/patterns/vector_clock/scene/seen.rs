@@ -9,7 +9,7 @@ use crate::patterns::vector_clock::Merge;
 use crate::patterns::vector_clock::slot::{self, Slot};
 use crate::sim::NodeId;
 
-/// The narrowest cell that shows hearts.
+/// Minimum width of a cell that shows hearts.
 const HEARTS_FROM: f64 = 70.0;
 
 pub(super) fn inset(set: &Set<'_>) -> Item {

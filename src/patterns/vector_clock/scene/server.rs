@@ -9,7 +9,7 @@ use crate::patterns::vector_clock::likes::Likes;
 use crate::patterns::vector_clock::slot;
 use crate::sim::NodeId;
 
-/// A narrower title bar has no room to spell out "crashed".
+/// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;
 
 pub(super) fn server(set: &Set<'_>, id: NodeId) -> Item {

@@ -1,4 +1,4 @@
-//! The inset that opens the third chapter: the likes to come, and the rule that will merge them.
+//! The inset that opens the third chapter: the upcoming likes and the rule that will merge them.
 
 use super::cells::{caption, rule};
 use super::clicks::heart;

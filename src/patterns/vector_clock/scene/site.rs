@@ -2,17 +2,17 @@
 
 use crate::draw::{Point, Rect, Track};
 
-/// The place of one server and of the things that belong to it.
+/// The positions of one server and its related items.
 pub(super) struct Site {
     pub(super) server: Rect,
     pub(super) phone: Rect,
     /// The connection from the phone to the server.
     pub(super) link: Track,
-    /// The feet of its users, front to back.
+    /// The positions of the users' feet, from front to back.
     pub(super) seats: Vec<Point>,
-    /// The center of a user's name, where there is no room to draw the user.
+    /// The center of the name tag that replaces a user if there is no room to draw one.
     pub(super) name_tag: Option<Point>,
-    /// The room for the front user's speech bubble.
+    /// The area for the front user's speech bubble.
     pub(super) speech: Option<Rect>,
     pub(super) comments: Option<Rect>,
 }
@@ -24,7 +24,7 @@ impl Site {
     }
 }
 
-/// Reflects the positions of a left site to the right.
+/// Mirrors positions from the left side of the scene to the right.
 #[derive(Copy, Clone)]
 pub(super) struct Mirror(pub(super) Option<f64>);
 

@@ -1,4 +1,4 @@
-//! Checks what the chapters say against their runs and their pictures.
+//! Checks the chapters' text against their runs and scenes.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::Direction;
@@ -107,7 +107,7 @@ fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
 }
 
 #[test]
-fn the_event_clocks_are_those_of_more_detail() {
+fn the_event_clocks_match_the_more_detail_text() {
     let first = notes::<VectorClocks>("").into_iter().find_map(|(.., note)| match note {
         Note::Compared(comparison) => Some([comparison.stamp, comparison.events]),
         _ => None,

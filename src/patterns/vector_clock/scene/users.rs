@@ -1,4 +1,4 @@
-//! The users. Each stands at the server that it used last and reacts to the count shown there.
+//! Draws the users. Each stands at the server that they used last and reacts to its count.
 
 use super::{Accuracy, Set, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -9,7 +9,7 @@ use crate::patterns::vector_clock::message::Note;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
-/// The widest name below a user.
+/// Maximum width of the name below a user.
 const NAME_WIDTH: f64 = 54.0;
 
 pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
@@ -19,7 +19,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
         let site = set.layout.site(id);
         let here = homes.iter().filter(|(_, (home, _))| *home == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
-        // Where seats are short, the users who acted last get them.
+        // If there are too few seats, the most recently active users get them.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
         here.truncate(site.seats.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);
@@ -50,7 +50,8 @@ fn name(user: &str) -> String {
     first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()
 }
 
-/// Returns each user's server and last event. Until then, users stand where the script has them.
+/// Returns each user's server and last event. A user who has not acted yet stands at the server
+/// that the script assigns.
 fn homes<'s>(set: &Set<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     let fans = (0..).zip(&USERS[1..usize::from(set.lesson.users)]);
     let mut homes: SortedMap<&str, (NodeId, u32)> =

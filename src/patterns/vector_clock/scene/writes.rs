@@ -62,7 +62,7 @@ pub(super) fn inset(set: &Set<'_>) -> Option<Item> {
     Some(item.child(rule(frame, layout.pick(178.0, 97.0))))
 }
 
-/// Returns the row of one write: its server, its time, its heart and its fate.
+/// Returns the row of one write: its server, time, heart and outcome.
 fn write(set: &Set<'_>, click: &Click<'_>, row: Rect, merger: Option<NodeId>) -> Vec<Item> {
     let (layout, key) = (&set.layout, click.key());
     let at = |x: f64| row.at(x, row.height / 2.0);

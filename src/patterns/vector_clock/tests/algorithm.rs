@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
 use crate::patterns::testing::rules;
@@ -30,7 +30,7 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
     let like = ["count-events", "on-like", "own-entry", "add-one", "show-likes"];

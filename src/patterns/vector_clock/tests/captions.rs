@@ -1,4 +1,4 @@
-//! Captions that were false in particular runs.
+//! Regression tests for captions that were wrong in particular runs.
 
 use super::run;
 use crate::patterns::testing::support::agreement::texts;

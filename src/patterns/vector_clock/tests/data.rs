@@ -1,4 +1,4 @@
-//! The replicated data types: published vectors, the laws of a merge, and an oracle.
+//! Tests the CRDTs against published test vectors, the merge laws and a reference implementation.
 
 use crate::patterns::vector_clock::crdt::{Dot, GCounter, OrSet, PNCounter};
 use crate::sim::SortedSet;
@@ -18,7 +18,7 @@ fn counter(slots: &[u64]) -> GCounter<u32> {
     (1..).zip(slots.iter().copied()).collect()
 }
 
-/// Apache Pekko, `GCounterSpec`.
+/// Test vectors from Apache Pekko's `GCounterSpec`.
 #[test]
 fn g_counters_merge_as_pekko_says() {
     for (a, b, slots, value) in [
@@ -39,7 +39,7 @@ fn g_counters_merge_as_pekko_says() {
     assert_eq!(stepwise, counter(&[7, 10]));
 }
 
-/// Apache Pekko, `PNCounterSpec`.
+/// Test vectors from Apache Pekko's `PNCounterSpec`.
 #[test]
 fn pn_counters_merge_as_pekko_says() {
     let count = |steps: [(u32, i64); 5]| {
@@ -64,9 +64,10 @@ fn pn_counters_merge_as_pekko_says() {
     assert_eq!(below_zero.value(), -1);
 }
 
-/// riak_core, `vclock.erl`: `example_test`, `equals_or_dominates_test`, `merge_test`.
+/// Test vectors from riak_core's `vclock.erl`: `example_test`, `equals_or_dominates_test` and
+/// `merge_test`.
 #[test]
-fn clocks_are_those_of_riak() {
+fn clocks_match_the_riak_test_vectors() {
     let tick = |clock: &VectorClock, who| {
         let mut next = clock.clone();
         next.tick(NodeId(who));
@@ -90,7 +91,7 @@ fn holds<T: Ord + Clone>(set: &OrSet<T, u8>) -> Vec<T> {
 }
 
 #[test]
-fn of_an_addition_and_a_removal_that_do_not_know_each_other_the_addition_wins() {
+fn an_add_wins_over_a_concurrent_remove() {
     let mut here = OrSet::new();
     assert_eq!(here.add(1, "B"), Dot { who: 1, count: 1 });
     let mut there = here.clone();
@@ -113,7 +114,7 @@ fn of_an_addition_and_a_removal_that_do_not_know_each_other_the_addition_wins() 
     assert_eq!((before.len(), before.contains(&"C"), all.seen().get(2)), (2, true, 2));
 }
 
-/// A replica of everything, ours beside those of the `crdts` crate.
+/// One replica of each of our CRDTs, alongside its counterpart from the `crdts` crate.
 #[derive(Clone, Default)]
 struct Replica {
     ups: GCounter<u8>,
@@ -200,7 +201,7 @@ fn random_operations_agree_with_the_crdts_crate() {
     assert!(removed > 1_000 && merges > 10_000, "{removed} removals, {merges} merges");
 }
 
-/// Commutative, associative, idempotent, whatever the replicas are.
+/// Asserts that merging the given replicas is commutative, associative and idempotent.
 fn laws(replicas: &[Replica]) {
     let both = |a: &Replica, b: &Replica| merged(a, b, Replica::merge);
     let [a, b, c, ..] = replicas else { panic!("three at least") };

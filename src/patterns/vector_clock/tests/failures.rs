@@ -1,4 +1,4 @@
-//! Crashes: what the disk keeps, what memory loses, and how a card shows it.
+//! Tests crashes: which state is durable, which is volatile, and how the card shows each.
 
 use super::{events, run, shown};
 use crate::lesson::{Durability, Lesson};
@@ -13,7 +13,7 @@ use crate::sim::random::Tag;
 use crate::sim::{Event, Fault, Listed, NodeId, Protocol, Random, Time, World};
 
 #[test]
-fn a_crash_takes_nothing_from_a_disk_that_is_kept() {
+fn durable_state_survives_a_crash() {
     let story = "skip=all&users=4&do=10ms.like.S1.B~11ms.comment.S1.B.Hi~12ms.unlike.S1.B~\
                  13ms.like.S1.C~20ms.crash.S1";
     for merge in ["per-slot-max", "set-of-users", "last-writer-wins"] {
@@ -61,7 +61,7 @@ fn a_lost_disk_is_seen_on_the_card() {
 }
 
 #[test]
-fn comments_that_wait_are_lost_in_a_crash_and_come_again_by_gossip() {
+fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
     let story = "servers=3&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
                  30ms.comment.S2.C.To the lake!~50ms.crash.S3";
     let waits = |trace: &crate::run::Trace, event: u32| {
@@ -82,16 +82,16 @@ fn comments_that_wait_are_lost_in_a_crash_and_come_again_by_gossip() {
 }
 
 #[test]
-fn what_is_broken_is_told_with_the_users() {
+fn a_violation_names_the_users_in_each_set() {
     let trace = run("merge=set-of-users&mistake=shared-slot");
     let said = breaks(&trace, SAME);
     assert!(said.contains("(user B)") && said.contains("(user C)"), "{said}");
 }
 
-/// In a slot of before the disk was lost nobody can know of more than was ever counted there. No
-/// run of a right server shows it, so a state that says otherwise is forged.
+/// No server may report a higher count for a retired slot than was ever counted in it. A correct
+/// server never does, so the test forges such a state.
 #[test]
-fn nobody_knows_more_of_an_old_slot_than_was_counted_there() {
+fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let words = [("disk".to_string(), "lost".to_string())];
     let (values, _) = VectorClocks::params().resolve(&words);
     let protocol = VectorClocks::new(&values);
@@ -123,29 +123,29 @@ fn nobody_knows_more_of_an_old_slot_than_was_counted_there() {
     assert_eq!(judged(2), Err(why));
 }
 
-/// What is gone at the crash is told at the crash, and not when the server is back.
+/// The loss is reported at the crash, not at the restart.
 #[test]
 fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     let at = |acts: &str| {
         let query = format!("disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~{acts}");
         let trace = run(&query);
-        let told = trace.beats.iter().find(|part| part.name == "lost").and_then(|part| part.at);
-        told.map(|event| trace.record(event).kind)
+        let narrated = trace.beats.iter().find(|part| part.name == "lost").and_then(|part| part.at);
+        narrated.map(|event| trace.record(event).kind)
     };
     assert_eq!(at("30ms.crash.S1"), Some(RecordKind::Fault));
-    // Server 2 has it, or will: it is on its way.
+    // Server 2 has the like, or will receive it from a message in flight.
     assert_eq!(at("20ms.sync.S1~40ms.crash.S1"), None);
     assert_eq!(at("20ms.sync.S1~21ms.crash.S1"), None);
     let lost = at("20ms.sync.S1~21ms.crash.S1~22ms.crash.S2");
     assert_eq!(lost, Some(RecordKind::Lost), "it reaches nobody");
 }
 
-/// Nothing is forced for the new slot, and it is said where a real server has its name from.
+/// The new slot needs no fsync, and the text explains how a real server would get its new name.
 #[test]
-fn it_is_said_where_the_name_of_a_new_slot_comes_from() {
+fn the_text_explains_how_a_new_slot_is_named() {
     let trace = run("disk=lost&skip=all&do=10ms.like.S1.B~30ms.crash.S1~40ms.restart.S1");
-    let told = trace.beats.iter().find(|part| part.name == "restart").expect("listed");
-    for text in [told.text.as_str(), VectorClocks::about().omitted] {
+    let narrated = trace.beats.iter().find(|part| part.name == "restart").expect("listed");
+    for text in [narrated.text.as_str(), VectorClocks::about().omitted] {
         assert!(text.contains("a new random name"), "{text}");
     }
     assert_eq!(trace.costs.forced_writes, 0);

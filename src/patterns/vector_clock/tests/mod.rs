@@ -1,5 +1,5 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
-//! Claims that need statistics are asserted over many seeds.
+//! One test per claim. Each runs the claim's experiment and asserts the expected outcome.
+//! Statistical claims are asserted over many seeds.
 
 mod algorithm;
 mod captions;
@@ -24,7 +24,7 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<VectorClocks>(query)
 }
 
-/// The link of the experiment of this id.
+/// Returns the link of the experiment with the given id.
 fn link(id: &str) -> &'static str {
     experiment::<VectorClocks>(id)
 }
@@ -39,19 +39,18 @@ fn reached(trace: &Trace, property: &str) {
     assert!(matches!(found, Standing::Reached(_)), "{property}: {found:?}");
 }
 
-/// What every server shows at the end.
+/// Returns the like count that each server shows at the end.
 fn shown(trace: &Trace) -> Vec<String> {
     trace.stage().cards(trace.last()).into_iter().map(|card| card.line).collect()
 }
 
-/// The events at which this fact was announced, in order.
+/// Returns the events that report `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()
 }
 
-/// What servers found when they compared a copy that came with their own: the own version, the one
-/// that came, and how the two are related.
+/// Returns every comparison in the run as (local version, received version, result).
 fn comparisons(query: &str) -> Vec<(String, String, Found)> {
     let all = notes::<VectorClocks>(query).into_iter();
     let compared = all.filter_map(|(_, _, note)| match note {
@@ -251,7 +250,7 @@ fn claim_7_duplicates_and_order_change_nothing() {
 }
 
 #[test]
-fn claim_7_six_servers_on_a_ring_converge_in_bad_weather() {
+fn claim_7_six_servers_on_a_ring_converge_on_a_lossy_network() {
     let link = link("bad-network");
     let (mut doubled, mut lost) = (0, 0);
     for seed in 0..200 {
@@ -288,7 +287,8 @@ fn claim_9_vectors_grow_with_the_number_of_servers() {
     };
     let all: Vec<f64> = (2..=6).map(bytes).collect();
     assert!(all.windows(2).all(|pair| pair[1] > pair[0] + 4.0), "{all:?}");
-    // An entry is 12 bytes. Two servers: both vectors full in a state and one in an answer.
+    // An entry is 12 bytes. With two servers, a state carries two full vectors and an ACK carries
+    // one.
     assert!(all[0] < 2.0 * 2.0 * 12.0 && all[4] < 2.0 * 6.0 * 12.0, "{all:?}");
     assert!(all[4] > 2.0 * all[0], "{all:?}");
     assert!(metric(&run(link("six-servers")), "clock_bytes") > Some(all[0]));

@@ -1,4 +1,4 @@
-//! The default story: what it tells, how short it is, and what the ways to merge make of it.
+//! Tests the default story: its parts, its length, and its outcome under each merge rule.
 
 use super::{VectorClocks, badges, events, keeps_its_promises, run, shown};
 use crate::lesson::{Cell, Lesson, Picture};
@@ -55,24 +55,26 @@ fn predictions_are_settled_by_the_run() {
     }
 }
 
-/// What was asked in this run, and what answered it: the option, and the event.
+/// Returns the questions asked in a run, each with the correct option and the event that settled
+/// it.
 fn asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
-    let told = trace.beats.iter().filter(|part| part.at.is_some());
-    told.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
+    let narrated = trace.beats.iter().filter(|part| part.at.is_some());
+    narrated.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
 }
 
 #[test]
 fn a_prediction_is_settled_by_what_it_asks_about() {
-    // The second state is not the first once more: nothing is asked about that.
+    // The second state is not a repeat of the first, so no question is asked.
     let newer = "skip=all&do=10ms.like.S1.B~30ms.sync.S1~60ms.like.S2.C~70ms.sync.S2";
     assert_eq!(asked(&run(newer)), []);
-    // Then it comes again, and only that answers; the new like before it does not.
+    // Now the state is resent. Only that message settles the question, not the new like before it.
     let again = format!("{newer}~90ms.sync.S2~91ms.like.S1.B");
     let trace = run(&format!("{again}&gossip=off&merge=add"));
     let [(_, Some((0, at)))] = asked(&trace)[..] else { panic!("{:?}", asked(&trace)) };
     let message = trace.record(at).message.expect("a message answers");
     assert!(trace.letters[message as usize].label.starts_with("STATE [1, 1]"), "{at}");
-    // Server 3 sends first. Its copy is asked about if it has a like, and only that copy answers.
+    // Server 3 sends first. The question is asked only if its copy has a like, and only that copy
+    // settles it.
     for (like, questions) in [("", 0), ("~14ms.like.S3.D", 1)] {
         let trace = run(&format!(
             "servers=3&users=4&topology=line&gossip=off&skip=all&do=10ms.like.S1.B~\
@@ -89,9 +91,9 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
     }
 }
 
-/// What a run does not answer is not asked.
+/// A question that the run does not settle must not be asked.
 #[test]
-fn what_ifs_answer_what_they_ask() {
+fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VectorClocks::presets() {
         let unanswered = asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
@@ -100,21 +102,21 @@ fn what_ifs_answer_what_they_ask() {
     assert!(open.is_empty(), "{open:?}");
 }
 
-/// A message brings a version and a vector clock. What is told of it keeps the two apart, and says
-/// what comparing the versions has shown: an answer may be judged by it.
+/// A message carries both a version vector and an event clock. The narration distinguishes the two,
+/// and states the result of comparing the versions, because an answer may be graded on it.
 #[test]
-fn versions_and_clocks_are_told_apart() {
-    let told = |query: &str| {
+fn the_narration_distinguishes_version_vectors_from_event_clocks() {
+    let narrated = |query: &str| {
         let trace = run(query);
         let part = trace.beats.iter().find(|part| part.name == "clock" && part.at.is_some());
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not told"))
     };
-    let text = told("");
+    let text = narrated("");
     for vector in ["[1, 0]", "[0, 1]", "[2, 0]", "[2, 2]"] {
         assert!(text.contains(vector), "{vector}: {text}");
     }
     for servers in 2..=6 {
-        let text = told(&format!(
+        let text = narrated(&format!(
             "servers={servers}&topology=line&gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~\
              30ms.sync.S1"
         ));
@@ -122,9 +124,9 @@ fn versions_and_clocks_are_told_apart() {
     }
 }
 
-/// The setting says how many users the story has. Whoever else is named is one more.
+/// The `users` setting only applies to the script. A command may name any other user.
 #[test]
-fn a_like_of_a_user_beyond_the_story_counts() {
+fn a_like_by_an_unscripted_user_counts() {
     let acts = "10ms.like.S1.B~12ms.like.S1.H~14ms.like.S2.Zoe~30ms.sync.S1~60ms.sync.S2";
     for merge in ["per-slot-max", "set-of-users"] {
         for users in [2, 8] {
@@ -135,7 +137,7 @@ fn a_like_of_a_user_beyond_the_story_counts() {
     }
 }
 
-/// Where a merge loses a like, its event does not say that the two were merged.
+/// If a merge loses a like, the event's text must not say that the copies were merged.
 #[test]
 fn an_event_says_what_became_of_two_concurrent_copies() {
     let said = |query: &str| {
@@ -150,9 +152,9 @@ fn an_event_says_what_became_of_two_concurrent_copies() {
     }
 }
 
-/// The same events, four ways to merge: 1, 2, 2 or 3 likes.
+/// The same events give 1, 2, 2 or 3 likes under the four merge rules.
 #[test]
-fn ways_to_merge_run_on_the_same_luck() {
+fn merge_rules_see_the_same_events_for_a_seed() {
     for seed in 1..=20 {
         let run = |merge: &str| run(&format!("merge={merge}&seed={seed}"));
         let [right, set] = ["per-slot-max", "set-of-users"].map(run);
@@ -184,11 +186,11 @@ fn the_card_shows_the_likes_and_both_vectors() {
     };
     let expected = [("S1", "1"), ("S2", "1")].map(|(k, v)| (k.to_string(), v.to_string()));
     assert_eq!(cells(&row(text::card::VERSION).cells), expected);
-    // On the stage are the version and the likes; the cells of the card are the vector clock.
+    // The stage shows the version vector and the likes. The card's cells show the event clock.
     assert_eq!((card.badge.as_str(), card.line.as_str()), ("[1, 1]", "2 likes"));
     assert_eq!(card.picture, Some(Picture::Likes { count: 2 }));
     assert_eq!(cells(&card.cells), cells(&row(text::card::CLOCK).cells));
-    // Server 1 had five events: a like, two syncs, and two receipts besides Server 2's state.
+    // Server 1 had five events: a like, two syncs, and two receives besides Server 2's state.
     let own: u32 =
         trace.records.iter().filter(|r| r.node.is_some_and(|id| id.0 == 0)).count() as u32;
     assert_eq!(row(text::card::CLOCK).cells[0].value, own.to_string());
@@ -208,10 +210,11 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
     assert_eq!(events(&set, "nothing-to-undo").len(), 1);
 }
 
-/// The question is about one reply and is settled where that comes first, wherever else it has
-/// been shown by then: at Server 1, which has what it answers, before Server 3 as often as not.
+/// The question is about one reply and is settled at the server where that reply overtakes its
+/// parent. It does not matter where else the reply is already shown: about half the time it reaches
+/// Server 1, which has the parent, before Server 3.
 #[test]
-fn a_reply_is_settled_where_it_comes_first() {
+fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {
         let trace = run(query);
         let beat = trace.beats.iter().find(|part| part.name == "overtakes").expect("listed");
@@ -224,14 +227,14 @@ fn a_reply_is_settled_where_it_comes_first() {
         let on = format!("{story}&seed={seed}&do={acts}");
         assert_eq!(answer(&on), Some(1), "{on}");
         assert_eq!(answer(&format!("causal=off&{on}")), Some(0), "{on}");
-        // What it answers is there in time after all, though not when it is written.
-        let mended = on.replace("80ms", "25ms");
-        assert_eq!(answer(&format!("{mended}~0.delay.S2-S3.1.60ms")), Some(2), "{mended}");
+        // The parent reaches Server 3 after the reply is written, but before the reply arrives.
+        let in_time = on.replace("80ms", "25ms");
+        assert_eq!(answer(&format!("{in_time}~0.delay.S2-S3.1.60ms")), Some(2), "{in_time}");
     }
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted wrongly can open a run in which that prediction is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::answers_are_elsewhere::<VectorClocks>();
 }

@@ -1,11 +1,11 @@
-//! Crates, in proportion to the number of items that they stand for.
+//! Draws piles of crates in proportion to the number of items that they represent.
 
 use super::Set;
 use super::figures::caption;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::patterns::kit::words::many;
 
-/// The most crates in one pile.
+/// Maximum number of crates in one pile.
 const CAPACITY: u64 = 20;
 
 /// Returns the number of items per crate: a round number that leaves room above the opening stock,
@@ -28,8 +28,8 @@ pub(super) struct Pile {
 }
 
 impl Pile {
-    /// Returns crates for `items`, of which those beyond `existing` are red outlines. A crate that
-    /// is partly full is lower.
+    /// Returns crates for `items`. Those beyond `existing` are red outlines, and a partly full
+    /// crate is drawn shorter.
     pub fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));
@@ -66,7 +66,7 @@ pub(super) fn wooden(frame: Rect) -> [Shape; 2] {
     ]
 }
 
-/// Returns the scale of the crates, where warehouses show any.
+/// Returns the legend that gives the items per crate, if the warehouses show crates.
 pub(super) fn legend(set: &Set<'_>) -> Option<Item> {
     let stage = set.layout.stage;
     let words = format!("= {}", many(set.unit.unsigned_abs(), "item"));

@@ -6,7 +6,7 @@ use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::patterns::version_vector::version::{Vector, letter, number};
 use crate::sim::NodeId;
 
-/// Pieces of one line of text, each in its color.
+/// The spans of one line of text, each with its color.
 pub(super) type Words = Vec<(String, Color)>;
 
 /// Returns `value` in full if it fits into `room`, and otherwise in thousands, millions and so on.
@@ -22,20 +22,20 @@ pub(super) fn amount(mut value: i64, room: f64) -> String {
     words
 }
 
-/// Returns a stock that counts up and down, or a question mark if there is none.
+/// Returns a stock figure with a counting animation, or a question mark if `value` is `None`.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, room: f64) -> Shape {
     let words = value.map_or("?".to_string(), |value| amount(value, room));
     Shape::label(center, words, size).fit(room).counting()
 }
 
-/// Returns soft, centered text.
+/// Returns centered text in a muted color.
 pub(super) fn caption(center: Point, words: &str) -> Shape {
     let text = Shape::text(center.offset(0.0, 5.0), words, MIN_SIZE);
     text.anchor(Anchor::Middle).fill(Color::Soft)
 }
 
 /// Returns a vector with one cell for each warehouse, or `None` if its numbers do not fit. The
-/// cells of the warehouses in `filled` stand out.
+/// cells of the warehouses in `filled` are highlighted.
 pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<Item> {
     let pitch = frame.width / f64::from(vector.warehouses.max(1));
     let size = (frame.height * 0.62).max(MIN_SIZE);
@@ -56,7 +56,7 @@ pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<I
     Some(item)
 }
 
-/// Returns the letters of the warehouses, to stand above [`cells`] in the same frame.
+/// Returns the warehouses' letters as column headers for [`cells`] in the same frame.
 pub(super) fn letters(frame: Rect, warehouses: u16) -> impl Iterator<Item = Shape> {
     let pitch = frame.width / f64::from(warehouses);
     (0..warehouses).map(NodeId).map(move |id| {
@@ -65,12 +65,12 @@ pub(super) fn letters(frame: Rect, warehouses: u16) -> impl Iterator<Item = Shap
     })
 }
 
-/// Returns the width of `words` with a space between the pieces.
+/// Returns the width of `words`, including a space between spans.
 pub(super) fn width(words: &Words, size: f64) -> f64 {
     words.iter().map(|(piece, _)| text::width(piece, size) + 0.3 * size).sum::<f64>() - 0.3 * size
 }
 
-/// Returns a centered line on a panel-colored ground, shrunk to fit into `room`.
+/// Returns a centered line of text on a panel-colored background, shrunk to fit into `room`.
 pub(super) fn line(key: &str, center: Point, words: &Words, size: f64, room: f64) -> Item {
     let size = size.min(size * room / width(words, size).max(1.0)).max(MIN_SIZE);
     let frame = Rect::around(center, width(words, size).max(0.0), size + 2.0);

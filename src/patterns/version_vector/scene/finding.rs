@@ -20,7 +20,8 @@ pub(super) enum Finding {
     Settled(usize),
     /// A new vector has been compared with the warehouse's own.
     Compared(Compared),
-    /// Nothing has been compared, or the record is wrong: it stands beside the true stock.
+    /// Nothing has been compared, or the record is wrong. The record is shown beside the true
+    /// stock.
     Balance,
 }
 
@@ -32,7 +33,7 @@ pub(super) struct Conflict {
     pub reason: Words,
     /// The entries in which each of two siblings is larger than the other.
     pub larger: Vec<(Dot, NodeId)>,
-    /// The way in which the stock is found, or the reason why the conflict is false.
+    /// The resolution rule in words, or the reason why the conflict is false.
     pub rule: String,
 }
 
@@ -44,7 +45,7 @@ pub(super) struct Compared {
     pub reason: &'static str,
 }
 
-/// Returns the warehouse that acted last, and what it found.
+/// Returns the warehouse that acted last, and the finding about it.
 pub(super) fn latest(set: &Set<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = set.latest() else { return (NodeId(0), Finding::Balance) };
     let stock = set.stock(id);
@@ -114,11 +115,11 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
         let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
         if let (Some(ahead), Some(behind)) = (ahead, behind) {
             let noun = if set.shot.has_cue(cue::UNRESOLVED) { "entry " } else { "" };
-            let told = |id, sign, end| {
+            let describe_entry = |id, sign, end| {
                 let (left, right) = entries(id);
                 (format!("{noun}{}: {left} {sign} {right}{end}", letter(id)), color(id))
             };
-            reason = vec![told(ahead, '>', ","), told(behind, '<', "")];
+            reason = vec![describe_entry(ahead, '>', ","), describe_entry(behind, '<', "")];
             larger = vec![(a, ahead), (b, behind)];
         }
     }
@@ -137,7 +138,8 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
     Conflict { siblings, name, reason, larger, rule }
 }
 
-/// Returns the calculation by which the siblings at `id` give its stock, in a form that fits.
+/// Returns the arithmetic that turns the siblings at `id` into its stock, in a form that fits
+/// `room`.
 pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words> {
     let (lesson, stock) = (set.lesson, set.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
@@ -177,7 +179,7 @@ pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words>
     forms.into_iter().find(|words| width(words, MIN_SIZE) <= room)
 }
 
-/// Returns the harm, if the record at `id` is wrong.
+/// Describes the damage, if the record at `id` is wrong.
 pub(super) fn harm(set: &Set<'_>, id: NodeId) -> Option<String> {
     let oversold = amount(set.truth.saturating_neg(), 48.0);
     (set.stock(id).accuracy == Accuracy::Wrong).then(|| match set.truth {

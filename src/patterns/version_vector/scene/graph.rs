@@ -29,7 +29,7 @@ pub(super) struct Graph {
 
 impl Graph {
     /// Arranges as many `cards` as fit, dropping replaced versions first and old ones before new
-    /// ones. The `siblings` stand side by side in the last row.
+    /// ones. The `siblings` are placed side by side in the last row.
     pub fn new(mut cards: Vec<Card>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
         const CARDS_MAX: usize = 16;
         cards.drain(..cards.len().saturating_sub(CARDS_MAX));
@@ -70,8 +70,8 @@ impl Graph {
         }
     }
 
-    /// Returns the side that a version prefers: that of its parent, or else that of its warehouse.
-    /// A parent pulls twice as hard, so that a new branch gives way to one that continues.
+    /// Returns the side that a version prefers: its parent's side, or else its warehouse's. A
+    /// parent has twice the weight, so that a new branch yields to one that continues.
     fn pull(&self, at: usize) -> f64 {
         let Placed { card, parents, .. } = &self.placed[at];
         match (parents.as_slice(), card.dot.map(|dot| dot.who)) {
@@ -111,7 +111,7 @@ impl Card {
         self.dot.map_or(Color::Soft, |dot| color(dot.who))
     }
 
-    /// Returns the card in `frame`, with these entries of its vector standing out.
+    /// Draws the card in `frame`, with the vector entries in `filled` highlighted.
     pub(super) fn item(&self, frame: Rect, filled: &[NodeId]) -> Item {
         let outline = Shape::rect(frame, 8.0);
         let (outline, ink) = if self.is_overwritten {
@@ -141,7 +141,7 @@ impl Card {
     }
 }
 
-/// Returns the place of a vector on a card, if the card is wide enough for one.
+/// Returns the area for a vector on a card, if the card is wide enough for one.
 pub(super) fn tag_place(frame: Rect) -> Option<Rect> {
     let place = Rect::new(frame.right() - 73.0, frame.center().y - 10.5, 68.0, 21.0);
     (frame.width > 120.0).then_some(place)
@@ -156,7 +156,7 @@ pub(super) fn with_stock(card: Item, stock: Option<i64>, ink: Color, tag: Option
     card.shape(figures::stock(center, stock, size, width - 4.0).fill(ink)).children(tag)
 }
 
-/// Returns an arrow from `from` down to `to`. It changes sides between the heights in `bend`.
+/// Returns an arrow from `from` down to `to`. It curves sideways between the y values in `bend`.
 pub(super) fn edge(key: String, (from, to): (Point, Point), bend: (f64, f64), ink: Color) -> Item {
     let ([x, y], [dx, end]) = ([from.x, from.y], [to.x - from.x, to.y - 7.0]);
     let [dx, start, height, end] = [dx, bend.0 - y, bend.1 - bend.0, end - y].map(|it| it as i64);

@@ -109,7 +109,7 @@ fn grown(set: &Set<'_>, id: NodeId) -> Vec<NodeId> {
     set.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
 }
 
-/// Returns the most important fact about a warehouse, in words that fit into `room`.
+/// Returns the most important status of a warehouse, in words that fit into `room`.
 fn state(set: &Set<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
     let stock = set.stock(id);
     let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, room).to_string();

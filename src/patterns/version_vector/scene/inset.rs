@@ -23,7 +23,7 @@ struct Panel<'p> {
     id: NodeId,
     frame: Rect,
     graph: Graph,
-    /// The factor by which vertical distances shrink in a low room.
+    /// The factor by which vertical distances shrink in a room with little height.
     scale: f64,
 }
 
@@ -55,7 +55,7 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
 }
 
 impl Panel<'_> {
-    /// Returns the point on the middle line at this height of the unscaled inset.
+    /// Returns the point on the center line at the unscaled height `y`.
     fn middle(&self, y: f64) -> Point {
         self.frame.at(self.frame.width / 2.0, y * self.scale)
     }

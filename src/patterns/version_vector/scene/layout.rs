@@ -1,4 +1,4 @@
-//! The places of warehouses, clerks and the inset, and the tracks between them.
+//! The positions of the warehouses, the clerks and the inset, and the tracks between the nodes.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::version_vector::VersionVectors;
@@ -8,7 +8,7 @@ use crate::sim::NodeId;
 const SMALL: f64 = 94.0;
 /// The height of a large warehouse.
 const LARGE: f64 = 156.0;
-/// The least width of a vector's entry in a small warehouse.
+/// Minimum width of a vector entry in a small warehouse.
 const ENTRY: f64 = 18.0;
 
 /// The arrangement of the nodes.
@@ -79,7 +79,7 @@ impl Layout {
         self.frames[0].height > SMALL
     }
 
-    /// Returns the center of the road on which the truck of a warehouse stands, if it has one.
+    /// Returns the center of the road for a warehouse's truck, if the layout has room for one.
     pub fn road(&self, id: NodeId) -> Option<Point> {
         let frame = self.frame(id);
         match (self.room, self.plan, id.0) {

@@ -8,10 +8,11 @@ use crate::draw::things::{self, chip};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::sim::{NodeId, Status};
 
-/// The height for which the inset is laid out. A taller one is stretched.
+/// The design height of the inset. The layout is stretched for a taller one.
 const HEIGHT: f64 = 344.0;
 
-/// Returns an inset with the limit of version vectors, and a leader that accepts only one order.
+/// Returns an inset that states the limitation of version vectors and shows a leader that accepts
+/// only one order.
 pub(super) fn inset(frame: Rect) -> Item {
     let at = |dx: f64, y: f64| frame.at(frame.width / 2.0 + dx, y * frame.height / HEIGHT);
     let house = Rect::around(at(0.0, 127.0), 150.0, 58.0);

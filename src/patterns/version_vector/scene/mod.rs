@@ -33,23 +33,23 @@ use layout::Layout;
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {
-    /// Shows the siblings that have just met, but not yet the stock that they add up to.
+    /// Shows the siblings of a new conflict, but not yet the resolved stock.
     pub(crate) const UNRESOLVED: &str = "unresolved";
     /// Hides the reply that this event sends.
     pub(crate) const NO_REPLY: &str = "no-reply";
-    /// Hides the acknowledgements.
+    /// Hides the acknowledgments.
     pub(crate) const NO_ACKS: &str = "no-acks";
-    /// Lets the message that this event delivers disappear into its receiver.
+    /// Hides the message that this event delivers, as if its receiver had absorbed it.
     pub(crate) const ABSORBED: &str = "absorbed";
-    /// Says that the records are copies of one total.
+    /// Explains that the records are copies of one total.
     pub(crate) const COPIES: &str = "copies";
-    /// Says what the entries of a vector count.
+    /// Explains what the entries of a vector count.
     pub(crate) const ENTRIES: &str = "entries";
     /// Shows the list of changes that came with a sibling.
     pub(crate) const CHANGES: &str = "changes";
     /// Names the source of a record that a warehouse has copied.
     pub(crate) const SOURCE: &str = "source";
-    /// Shows in the history the merged stock from which the latest write started.
+    /// Adds the merged stock that the latest write was based on to the history.
     pub(crate) const MERGED: &str = "merged";
     /// Shows customers in place of workers.
     pub(crate) const CUSTOMERS: &str = "customers";
@@ -59,10 +59,10 @@ pub(super) mod cue {
 
 /// The key of the inset, whatever it shows.
 const INSET: &str = "inset";
-/// The longest verdict that fits into the settings bar, in characters.
+/// Maximum length of a verdict in the settings bar, in characters.
 const VERDICT_MAX: usize = 32;
 
-/// A moment of the pattern, with its layout.
+/// The drawing context: one moment of a run, with its layout.
 struct Set<'s> {
     lesson: &'s VersionVectors,
     shot: &'s Shot<'s, VersionVectors>,
@@ -71,7 +71,7 @@ struct Set<'s> {
     stocks: Vec<Stock<'s>>,
     /// The stock that every record should end up with.
     truth: i64,
-    /// Number of items in one crate, the same everywhere in the scene.
+    /// Number of items per crate, which is uniform across the scene.
     unit: i64,
 }
 
@@ -81,7 +81,7 @@ struct Stock<'s> {
     /// The stock in its record, or `None` while its siblings are unresolved.
     shown: Option<i64>,
     accuracy: Accuracy,
-    /// The latest write of its own workers.
+    /// The latest write by the warehouse's own workers.
     write: Option<&'s Booking>,
 }
 
@@ -91,11 +91,11 @@ enum Accuracy {
     /// Writes are still spreading, or siblings are unresolved.
     Pending,
     Right,
-    /// No further sync will correct it, or it is below zero.
+    /// The stock is below zero, or it is wrong and no further sync will correct it.
     Wrong,
 }
 
-/// Draws a moment, or returns `None` if the room is too small for this many nodes.
+/// Draws the scene for one moment of a run, or returns `None` if the nodes do not fit in the room.
 pub(super) fn draw(
     lesson: &VersionVectors,
     shot: &Shot<'_, VersionVectors>,
@@ -119,7 +119,7 @@ fn color(id: NodeId) -> Color {
 }
 
 impl Stock<'_> {
-    /// Returns the latest delivery or shipment of its own workers.
+    /// Returns the latest delivery or shipment by the warehouse's own workers.
     fn movement(&self) -> Option<i64> {
         match self.write?.what {
             What::Movement(delta) => Some(delta),
@@ -160,8 +160,8 @@ impl<'s> Set<'s> {
                 _ if shot.has_cue(cue::UNRESOLVED) && actor == Some(id) => None,
                 shows => shows.agreed(),
             };
-            // A write that was overwritten elsewhere never arrives, so a record is final as soon
-            // as a warehouse that has heard of every write holds the same versions.
+            // A write that was overwritten elsewhere never arrives, so a record is final as soon as
+            // a warehouse that has seen every write holds the same versions.
             let accuracy = match shown {
                 Some(..0) => Accuracy::Wrong,
                 Some(stock) if informed.contains(&it.record.dots()) => {
@@ -189,7 +189,7 @@ impl<'s> Set<'s> {
         &self.stocks[id.index()]
     }
 
-    /// Returns the latest write, comparison or sync, with its warehouse. An ACK changes nothing.
+    /// Returns the latest write, comparison or sync, with its warehouse. ACKs are ignored.
     fn latest(&self) -> Option<(NodeId, &'s Note)> {
         let mut notes = self.shot.notes().iter().rev().map(|(_, id, note)| (*id, note));
         notes

@@ -7,7 +7,7 @@ use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track,
 use crate::patterns::version_vector::message::Message;
 use crate::sim::NodeId;
 
-/// Among more nodes than this, only the tracks in use are drawn.
+/// With more nodes than this, only the tracks in use are drawn.
 const SPARSE_MAX: u16 = 4;
 
 pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
@@ -49,7 +49,7 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the part of `track` before its cut, or as much more as a capsule needs.
+/// Returns the part of `track` before its cut, extended if a message capsule needs more room.
 fn up_to_cut(track: &Track, room: Room) -> Track {
     const STEPS: u32 = 12;
     let shortest = if room == Room::Narrow { 66.0 } else { 96.0 };
@@ -83,7 +83,7 @@ fn partition(set: &Set<'_>) -> Vec<Item> {
             x = crossing.x;
         }
     }
-    // In a low room, a speech bubble stands beside Warehouse C.
+    // In the presenting room, leave space for the speech bubble beside Warehouse C.
     let clearance = if layout.room == Room::Presenting { 96.0 } else { 0.0 };
     corners.push(Point::new(x, layout.stage.bottom() - clearance));
     let crack = Shape::line(&zigzag(&corners)).stroke(Color::Bad, 2.5);

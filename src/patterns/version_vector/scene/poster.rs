@@ -1,4 +1,4 @@
-//! The picture on the home page: a warehouse whose record counts crates that are gone.
+//! The picture on the home page: a warehouse whose record still counts crates that were shipped.
 
 use super::crates::Pile;
 use super::house::building;

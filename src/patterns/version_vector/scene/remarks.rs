@@ -4,7 +4,7 @@ use super::{Set, cue};
 use crate::patterns::version_vector::version::{number, signed};
 use crate::sim::NodeId;
 
-/// Returns two lines that introduce the record, for the space that the history does not need yet.
+/// Returns two lines that introduce the record. They fill the space that the history needs later.
 pub(super) fn introduction(set: &Set<'_>) -> Option<[String; 2]> {
     if set.shot.has_cue(cue::COPIES) {
         let total = format!("{} items in the whole company", number(set.truth));

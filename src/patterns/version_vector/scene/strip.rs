@@ -1,4 +1,5 @@
-//! The low inset of a phone: a finding in two lines, with the history from left to right between.
+//! The compact inset for phones: a two-line finding, with a left-to-right history between the
+//! lines.
 
 use super::figures::{self, Words, amount, arrowhead};
 use super::finding::{self, Compared, Finding};
@@ -9,7 +10,7 @@ use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::patterns::version_vector::version::letter;
 use crate::sim::NodeId;
 
-/// A strip that is lower than this has no room for the history.
+/// Minimum height of a strip that has room for the history.
 const HISTORY_HEIGHT: f64 = 100.0;
 
 pub(super) fn strip(set: &Set<'_>) -> Item {

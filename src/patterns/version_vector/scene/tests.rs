@@ -1,4 +1,4 @@
-//! Checks what the chapters say against their runs and their pictures.
+//! Checks the chapters' text against their runs and scenes.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
@@ -37,7 +37,7 @@ fn stocks(scene: &Scene) -> [String; 3] {
     HOUSES.map(|key| words(child(scene, key, "stock")))
 }
 
-/// Returns the number of crates of one kind in a warehouse. A lower crate counts as a fraction.
+/// Returns the number of crates of one kind in a warehouse. A partial crate counts as a fraction.
 fn crates(scene: &Scene, key: &str, kind: &str) -> f64 {
     let all = child(scene, key, "crates").expect("a pile").children.iter();
     let share = |item: &Item| match item.shapes[0].geometry {

@@ -7,7 +7,7 @@ use crate::patterns::version_vector::record::{Record, Tag};
 use crate::patterns::version_vector::version::{Vector, signed};
 use crate::sim::{Dot, NodeId, VectorClock};
 
-/// Number of writes that are considered, besides those that a record still holds.
+/// Number of recent writes to include, besides those that a record still holds.
 const RECENT: usize = 8;
 
 type Notes<'s> = &'s [(u32, NodeId, Note)];
@@ -16,13 +16,13 @@ type Notes<'s> = &'s [(u32, NodeId, Note)];
 pub(super) struct Card {
     /// The event that wrote it, or 0 for the opening stock.
     pub event: u32,
-    /// Its write. The opening stock and a merged stock have none.
+    /// The dot of its write. The opening stock and a merged stock have none.
     pub dot: Option<Dot>,
     pub stock: Option<i64>,
     pub tag: Option<Tag>,
     /// The label of the edge that leads to it.
     pub change: String,
-    /// The versions that its author had read, where `None` is the latest card without a write.
+    /// The versions that its author had read. `None` refers to the latest card that has no dot.
     pub parents: Vec<Option<Dot>>,
     /// Whether a record still holds it.
     pub is_held: bool,
@@ -62,7 +62,7 @@ pub(super) fn recent(set: &Set<'_>, siblings: &[Dot]) -> Vec<Card> {
     cards
 }
 
-/// Inserts the stock that siblings add up to, between them and the write that has replaced them.
+/// Inserts a card with the siblings' merged stock between them and the write that replaced them.
 fn insert_merged(set: &Set<'_>, cards: &mut Vec<Card>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = set.stocks.iter().find(|it| {

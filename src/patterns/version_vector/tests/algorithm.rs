@@ -1,11 +1,11 @@
-//! The listing and the engine say the same.
+//! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
 use crate::patterns::testing::rules;
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::algorithm::RULES;
 
-/// What no experiment does: the same time at two warehouses, and a message that arrives twice.
+/// Cases that no experiment covers: equal timestamps at two warehouses, and a duplicated message.
 const MORE: &[&str] = &[
     "scheme=last-writer-wins&warehouses=2&skip=all&do=10ms.receive.A.20~10ms.ship.B.40~20ms.sync.A",
     "scheme=last-writer-wins&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20",
@@ -48,7 +48,7 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
     let write = [
@@ -78,8 +78,8 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
     assert_eq!(rules::lit(&times, events(&times, "finds-later")[0]).1, "later-time");
 }
 
-/// Each scheme and each way to resolve a conflict has lines of its own; clerks have theirs only
-/// where there are clerks.
+/// Each scheme and each resolution rule has its own lines. The clerks' lines are listed only if
+/// there are clerks.
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<VersionVectors>;
@@ -100,7 +100,7 @@ fn the_listing_follows_the_settings() {
     assert!(!text("").contains("Clerk") && !text("").contains("now()"));
     assert!(!text("resolve=priority").contains("sum(moves)"));
     assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
-    // Whatever rule is set, stocks are added: the line that is missing is the one that is listed.
+    // Stocks are summed regardless of `resolve`, so the listing shows the disabled line instead.
     has("resolve=priority&off=movements-once", &["○   return opening + sum", "return sum(stocks)"]);
     assert!(!text("resolve=priority&mistake=sum-stocks").contains("first warehouse"));
 }
@@ -135,7 +135,7 @@ fn every_variant_lists_its_own_lines_and_fits_the_column() {
 
 /// A line that is not in the listing cannot be switched off.
 #[test]
-fn what_is_not_listed_is_not_off() {
+fn an_unlisted_line_cannot_be_switched_off() {
     for (query, off) in [
         ("", "book-once"),
         ("scheme=dotted", "by-entry~number-once"),

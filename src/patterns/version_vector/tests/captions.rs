@@ -1,6 +1,6 @@
-//! Captions that were false in particular runs.
+//! Regression tests for captions that were wrong in particular runs.
 
-use super::{run, shown, told};
+use super::{narration, run, shown};
 use crate::patterns::testing::holds;
 use crate::patterns::testing::support::agreement::texts;
 use crate::patterns::version_vector::guarantees::STOCK;
@@ -24,7 +24,7 @@ fn a_lost_write_is_not_blamed_on_a_rule_that_would_not_have_kept_it() {
     let with_all_rules = run(clerks);
     for off in ["by-entry", "replace-what-was-read"] {
         let trace = run(&format!("off={off}&{clerks}"));
-        assert_eq!(told(&trace, "lost"), told(&with_all_rules, "lost"), "{off}");
+        assert_eq!(narration(&trace, "lost"), narration(&with_all_rules, "lost"), "{off}");
     }
 }
 

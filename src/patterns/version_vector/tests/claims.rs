@@ -1,8 +1,8 @@
-//! The claims, each by its experiment.
+//! Tests each claim with its experiment.
 
 use super::{
-    A, B, C, bookings, comparisons, dot, due, events, link, mean, met, run, shown, stocks, told,
-    versions,
+    A, B, C, bookings, comparisons, dot, due, events, link, mean, met, narration, run, shown,
+    stocks, versions,
 };
 use crate::patterns::testing::{
     badges, breaks, holds, keeps_its_promises, metric, notes, promised, standing,
@@ -48,7 +48,7 @@ fn claim_2_what_descends_from_both_is_no_conflict() {
     assert_eq!(metric(&trace, "conflicts"), Some(3.0), "the two versions are in conflict still");
     assert_eq!(badges(&trace), ["[2, 1, 0]", "[2, 1, 0]", "[2, 1, 1]"]);
     keeps_its_promises(&trace);
-    // One version that has read both replaces both, and nobody finds a conflict.
+    // A write that has read both versions replaces both, and no warehouse detects a new conflict.
     let last = bookings("").pop().expect("a write");
     assert_eq!((last.dot, last.gone), (dot("C.1"), vec![dot("A.2"), dot("B.1")]));
     let trace = run("");
@@ -101,7 +101,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
         assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, &due(90)));
         assert!(promised(&trace, COUNTED).is_err());
         let says = story::stock(B, &[130, 60], how, &shows, 100, &both);
-        assert_eq!(told(&trace, "stock"), says);
+        assert_eq!(narration(&trace, "stock"), says);
         let card = &trace.stage().cards(trace.last())[2];
         assert_eq!(card.line, "105, without B.1", "{id}");
         let lost = card.rows.iter().find(|row| row.name == card::UNCOUNTED);
@@ -119,7 +119,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
 fn claim_5_last_writer_wins_loses_the_newer_write_of_a_true_clock() {
     let query = link("clock-ahead");
     let trace = run(query);
-    // B's write of 14 ms replaces A's of 18 ms.
+    // B's write at 14 ms replaces A's write at 18 ms.
     let later = notes::<VersionVectors>(query).into_iter().find_map(|(time, _, note)| match note {
         Note::Compared(it) if it.came == [dot("B.1")] && it.found == After => {
             Some((time, it.theirs))
@@ -163,12 +163,13 @@ fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     assert_eq!(shown(&dotted), ["80"; 2]);
     holds(&dotted, KEEPS);
     holds(&dotted, TRUE_CONFLICTS);
-    // The same luck: the same commands and messages at the same times until the loss is sent on.
+    // With one seed, both schemes have the same commands and messages at the same times, until the
+    // lost update propagates.
     let times = |trace: &crate::run::Trace| -> Vec<_> {
         trace.records.iter().map(|record| (record.time, record.kind, record.node)).collect()
     };
     assert_eq!(times(&vector), times(&dotted));
-    // A last writer does not even keep what the other had read.
+    // Last-writer-wins loses the other clerk's write, too.
     let last = "scheme=last-writer-wins&warehouses=2&clerks=2&sync=off&skip=all&do=\
                 10ms.look.K1.A~12ms.look.K2.A~30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A";
     assert_eq!(shown(&run(last)), ["60"; 2]);
@@ -186,7 +187,7 @@ fn claim_8_blind_writes_pile_up_and_a_contextual_one_collapses_them() {
     let trace = run(link("no-context"));
     assert_eq!(versions(&trace, A, trace.last()), ["A.1", "A.2", "B.1", "C.1"]);
     assert_eq!(shown(&trace), ["65"; 3]);
-    // Version vectors have each blind write replace the one before at the same warehouse.
+    // With plain version vectors, each blind write replaces the previous one at the same warehouse.
     let trace = run("context=omit");
     assert_eq!(versions(&trace, A, trace.last()), ["A.2", "B.1", "C.1"]);
     assert!(promised(&trace, KEEPS).is_err());
@@ -194,7 +195,7 @@ fn claim_8_blind_writes_pile_up_and_a_contextual_one_collapses_them() {
 }
 
 #[test]
-fn claim_9_vectors_grow_with_the_warehouses_and_pruned_ones_err() {
+fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts() {
     let trace = run(link("seven-warehouses"));
     assert_eq!(metric(&trace, "vector_bytes"), Some(84.0));
     for scheme in ["version-vector", "dotted"] {
@@ -215,8 +216,8 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruned_ones_err() {
     );
     assert!(promised(&trace, TRUE_CONFLICTS).is_err());
     assert!(!events(&trace, "drops-entries").is_empty());
-    // Without pruning there is none. Dots err only where the version itself comes from whose
-    // entry went: A is cut off, and still has A.1.
+    // Without pruning there is no false conflict. The dotted scheme has one only if the old version
+    // comes from the warehouse whose entry was pruned. Here, A is cut off and still holds A.1.
     let link = "sync=off&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.split.A.B,C~\
                 50ms.receive.B.10~60ms.sync.B~80ms.ship.C.30~100ms.heal~110ms.sync.C";
     for scheme in ["version-vector", "dotted"] {
@@ -227,8 +228,8 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruned_ones_err() {
     }
 }
 
-/// With few warehouses that write all the time, pruning saves nothing: what was overwritten comes
-/// back, and brings its vector along.
+/// With a few warehouses that write constantly, pruning saves no space, because overwritten
+/// versions come back with their vectors.
 #[test]
 fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
     for scheme in ["dotted", "version-vector"] {
@@ -242,7 +243,7 @@ fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
             let (short, whole) = (of("3", name), of("off", name));
             assert!(short > 1.1 * whole, "{scheme} {name}: {short} {whole}");
         }
-        // An entry that may be pruned one day carries its age, 8 bytes beside its 12.
+        // With pruning enabled, each 12-byte entry also carries an 8-byte age.
         assert_eq!((of("7", "vector_bytes"), of("off", "vector_bytes")), (140.0, 84.0));
     }
 }
@@ -272,7 +273,7 @@ fn claim_11_no_vector_prevents_overselling() {
     let at = events(&trace, "finds-concurrent")[0];
     assert!(matches!(standing(&trace, NOT_OVERSOLD), Standing::Broken(found, _) if *found == at));
     let who = trace.record(at).node.expect("a warehouse finds it");
-    assert_eq!(told(&trace, "oversold"), story::oversold(who, &Shows::One(-1), true));
+    assert_eq!(narration(&trace, "oversold"), story::oversold(who, &Shows::One(-1), true));
     holds(&trace, STOCK);
     keeps_its_promises(&trace);
     for scheme in ["dotted", "version-vector"] {
@@ -280,7 +281,7 @@ fn claim_11_no_vector_prevents_overselling() {
                     100ms.heal";
         assert_eq!(shown(&run(&format!("scheme={scheme}&{link}"))), ["−1"; 3]);
     }
-    // Who knows that nothing is left does not ship.
+    // A warehouse that knows that the stock is empty rejects the shipment.
     let query = "opening=1&skip=all&do=10ms.ship.A.1~20ms.sync.A~60ms.ship.B.1";
     let few = |(.., note): &(_, _, Note)| *note == Note::TooFew { asked: 1, known: 0 };
     assert!(notes::<VersionVectors>(query).iter().any(few));
@@ -289,9 +290,9 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(matches!(standing(&alone, MET), Standing::Reached(_)));
 }
 
-/// A picture shows the one stock that there is, or all that a person may choose from.
+/// The card's picture shows the resolved stock, or each candidate if the siblings are unresolved.
 #[test]
-fn crates_are_piled_up_for_each_version_that_waits() {
+fn each_unresolved_sibling_has_a_pile_of_crates() {
     use crate::lesson::Picture;
     for (resolve, piles, badge) in [
         (Resolve::MergeMovements, vec![90], "[2, 1, 0]"),

@@ -1,6 +1,6 @@
-//! Counts of the shelves: the guarantees judge the stock against the latest count.
+//! Tests physical stock counts. The guarantees judge the stock against the latest count.
 
-use super::{events, run, shown, told};
+use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{chance, pick};
 use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, standing};
 use crate::patterns::version_vector::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
@@ -8,17 +8,17 @@ use crate::run::Trace;
 use crate::run::trace::Standing;
 use crate::sim::random::below;
 
-fn run_acts(acts: &str) -> Trace {
+fn run_interventions(acts: &str) -> Trace {
     run(&format!("skip=all&do={acts}"))
 }
 
 #[test]
 fn two_concurrent_counts_break_the_stock_and_the_story_says_why() {
-    let trace = run_acts("10ms.count.A.77~10ms.count.B.77");
+    let trace = run_interventions("10ms.count.A.77~10ms.count.B.77");
     assert_eq!(shown(&trace), ["54"; 3]);
     assert_eq!(metric(&trace, "stock_due"), Some(77.0));
     let reasons = [COUNTED, STOCK].map(|guarantee| breaks(&trace, guarantee));
-    for why in reasons.iter().map(String::as_str).chain([told(&trace, "wrong-stock")]) {
+    for why in reasons.iter().map(String::as_str).chain([narration(&trace, "wrong-stock")]) {
         for fact in ["54", "77", "A.1", "B.1", "−23"] {
             assert!(why.contains(fact), "{fact}: {why}");
         }
@@ -28,10 +28,10 @@ fn two_concurrent_counts_break_the_stock_and_the_story_says_why() {
 
 #[test]
 fn a_count_includes_the_movements_before_it_and_not_those_after_it() {
-    let missed = run_acts("10ms.ship.B.40~20ms.count.A.60");
+    let missed = run_interventions("10ms.ship.B.40~20ms.count.A.60");
     assert_eq!(shown(&missed), ["20"; 3]);
     breaks(&missed, STOCK);
-    let later = run_acts("10ms.count.A.60~20ms.ship.B.40");
+    let later = run_interventions("10ms.count.A.60~20ms.ship.B.40");
     assert_eq!(shown(&later), ["20"; 3]);
     holds(&later, STOCK);
     assert_eq!(promised(&later, STOCK), Ok(()));
@@ -45,7 +45,7 @@ fn a_count_includes_the_movements_before_it_and_not_those_after_it() {
 
 #[test]
 fn a_count_that_has_seen_everything_repairs_the_stock() {
-    let trace = run_acts("10ms.count.A.77~10ms.count.B.77~5s.count.C.77");
+    let trace = run_interventions("10ms.count.A.77~10ms.count.B.77~5s.count.C.77");
     assert_eq!(shown(&trace), ["77"; 3]);
     holds(&trace, STOCK);
     assert_eq!(promised(&trace, STOCK), Ok(()));
@@ -67,13 +67,14 @@ fn a_rule_that_picks_one_of_two_equal_counts_is_right() {
 
 #[test]
 fn a_negative_stock_from_counts_is_not_blamed_on_shipments() {
-    let trace = run_acts("10ms.count.A.10~10ms.count.B.10");
+    let trace = run_interventions("10ms.count.A.10~10ms.count.B.10");
     assert_eq!(shown(&trace), ["−80"; 3]);
     assert!(!breaks(&trace, NOT_OVERSOLD).contains("shipped"));
     assert!(trace.beats.iter().all(|part| part.name != "oversold" || part.at.is_none()));
 }
 
-/// Replays random counts and movements on one real shelf, under every scheme and resolution.
+/// Replays random counts and movements against a model of the real shelf, under every scheme and
+/// resolution rule.
 #[test]
 fn the_final_verdict_agrees_with_a_real_shelf() {
     let (mut right, mut wrong) = (0, 0);

@@ -1,5 +1,4 @@
-//! The data types against causal histories written down in full, the laws of a sync, and the rules
-//! of resolution.
+//! Tests the data types against explicit causal histories, the sync laws and the resolution rules.
 
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::dvvset::DvvSet;
@@ -9,13 +8,13 @@ use crate::sim::random::{Random, Tag, below};
 use crate::sim::{Dot, NodeId, VectorClock};
 use std::collections::BTreeSet;
 
-/// A causal history written down in full: every value with the dots of all it had read.
+/// An explicit causal history: each value with the dots of all the writes that it had read.
 type Full = Vec<(Dot<char>, BTreeSet<Dot<char>>)>;
 
-/// Random writes at four replicas, by clients that read one of them at some time, and syncs:
-/// the sets hold the values that the full histories leave standing.
+/// Runs random syncs and writes at four replicas, by clients that read from a random replica at
+/// random times. The sets must hold exactly the values that survive in the explicit histories.
 #[test]
-fn dvvsets_agree_with_histories_written_down_in_full() {
+fn dvvsets_agree_with_explicit_causal_histories() {
     let mut siblings = 0;
     for number in 0..2_000 {
         let mut rng = Random::stream(0xd5e7, Tag::Test, [number, 0, 0]);
@@ -84,10 +83,10 @@ fn laws(sets: &[DvvSet<char, Dot<char>>]) {
     }
 }
 
-/// Every story of up to four writes and syncs at two replicas, and the laws over whatever states
-/// any of the stories reaches at one time.
+/// Enumerates every sequence of up to five reads, writes and syncs at two replicas, and checks the
+/// laws in every state reached.
 #[test]
-fn the_laws_hold_in_every_short_story() {
+fn the_sync_laws_hold_in_every_short_execution() {
     type State = (DvvSet<char, Dot<char>>, DvvSet<char, Dot<char>>, VectorClock<char>);
     let mut states: BTreeSet<Vec<u8>> = BTreeSet::new();
     let mut queue: Vec<(Vec<u8>, State)> = vec![(Vec::new(), Default::default())];
@@ -144,7 +143,7 @@ fn rules_are_the_same_in_every_order() {
         assert_eq!(stock(rule, &[]), Some(100), "nothing moved");
         assert_eq!(stock(rule, &[&b1]), Some(60), "one version is what it says");
     }
-    // Of two by one warehouse the newer has priority; of equal stocks the one of higher rank.
+    // The newer of one warehouse's two versions has priority, and priority breaks ties in stock.
     for all in [[&a2, &a3], [&a3, &a2]] {
         assert_eq!(resolve(Priority, 100, &all).as_ref(), Some(&a3.value));
         assert_eq!(resolve(KeepHighest, 100, &all).as_ref(), Some(&a3.value));

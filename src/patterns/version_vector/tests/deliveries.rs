@@ -1,9 +1,9 @@
-//! The stock check rejects shipments only.
+//! Checks that the stock check rejects only shipments, never deliveries.
 
 use super::{events, run, shown};
 use crate::run::digest::{Reproduced, compare};
 
-/// Both warehouses ship the last 10 pieces, and then show −10.
+/// Both warehouses ship the last 10 items, and then show −10.
 const OVERSOLD: &str =
     "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A";
 

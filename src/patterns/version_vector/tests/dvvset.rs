@@ -1,5 +1,5 @@
-//! Dotted version vector sets against the tests of their authors (`dvvset.erl`, Gonçalves), written
-//! down again test by test: `(replica, count, values newest first)`, then anonymous values.
+//! The DVVSet tests of the original authors (`dvvset.erl`, Gonçalves), ported test by test. A set
+//! is written as `(replica, count, values newest first)` entries, followed by the anonymous values.
 
 use crate::patterns::version_vector::dvvset::DvvSet;
 
@@ -21,7 +21,7 @@ fn numbers(entries: &[(char, u64, &[i64])], anonymous: &[i64]) -> Numbers {
     DvvSet::of(entries, anonymous.to_vec())
 }
 
-/// What a client sends that has read `set`.
+/// Returns the write of a client that has read `set`.
 fn after(set: &Set, value: &'static str) -> Set {
     DvvSet::with_context(&set.join(), value)
 }
@@ -50,7 +50,8 @@ fn update() {
     assert_eq!(a4, set(&[('a', 3, &["v5", "v2"])]));
 }
 
-/// The example of the project's README: two blind writes, and one whose writer had read the first.
+/// The example from the upstream README: two blind writes, then one whose writer had read the
+/// first.
 #[test]
 fn a_write_replaces_what_its_writer_had_read() {
     let peter = DvvSet::new("v1").update('a');
@@ -81,7 +82,7 @@ fn sync() {
     }
     let last = a4.lww(|a, b| a > b);
     assert_eq!(a4.sync(&last), last);
-    // Anonymous values: of the set that has heard of more; of both when neither has.
+    // The anonymous values come from the dominating set, or from both sets if neither dominates.
     let (old, new) = (with(&[('a', 1, &[])], &["p"]), with(&[('a', 2, &[])], &["q"]));
     assert_eq!(old.sync(&new), new);
     let other = with(&[('b', 1, &[])], &["q", "p"]);
@@ -109,13 +110,13 @@ fn last_and_lww() {
     assert_eq!(x.lww(at_most), numbers(&[('a', 4, &[5]), ('b', 1, &[]), ('c', 1, &[])], &[]));
     assert_eq!(y.lww(at_most), numbers(&[('a', 4, &[]), ('b', 1, &[]), ('c', 1, &[])], &[10]));
     assert_eq!(z.lww(at_most), numbers(&[('a', 4, &[5]), ('b', 1, &[])], &[]));
-    // Values that carry their times.
+    // Values with timestamps.
     let stamped = DvvSet::of(
         [('a', 4, vec![(5, 1_002_345), (7, 1_002_340)]), ('b', 1, vec![(4, 1_001_340)])],
         vec![(2, 1_001_140)],
     );
     assert_eq!(stamped.last(|a, b| a.1 <= b.1), Some(&(5, 1_002_345)));
-    // The first writer wins by the order turned round.
+    // Reversing the order gives first-writer-wins.
     assert_eq!(x.last(|a, b| a >= b), Some(&3), "of each replica only the newest is looked at");
     assert_eq!(Numbers::default().last(at_most), None);
 }
@@ -131,7 +132,7 @@ fn reconcile() {
     assert_eq!((x.reconcile(least), y.reconcile(least)), (made(2), made(0)));
 }
 
-/// The order of replicas does not matter, so `'~'` stands for the test's `[a]`.
+/// The order of replicas does not matter, so `'~'` stands in for the original test's `[a]`.
 #[test]
 fn less() {
     let a = DvvSet::new("v1").update('~');
@@ -150,7 +151,7 @@ fn less() {
     assert_eq!(b.ordering(&b2), None);
 }
 
-/// Only histories are compared: what the values are does not matter, how many there are does.
+/// `equal` compares the causal histories and the number of values, but not the values themselves.
 #[test]
 fn equal() {
     let a = numbers(&[('a', 4, &[5, 2]), ('b', 1, &[]), ('c', 1, &[3])], &[10, 0]);

@@ -1,4 +1,4 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
+//! One test per claim. Each runs the claim's experiment and asserts the expected outcome.
 
 mod algorithm;
 mod captions;
@@ -30,7 +30,7 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<VersionVectors>(query)
 }
 
-/// The link of the experiment of this id.
+/// Returns the link of the experiment with the given id.
 fn link(id: &str) -> &'static str {
     experiment::<VersionVectors>(id)
 }
@@ -39,17 +39,17 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<VersionVectors>(query, name, seeds)
 }
 
-/// The right stock of a run without counts.
+/// Returns the correct stock for a run without stock counts.
 fn due(stock: i64) -> Due {
     Due { stock, count: None, missed: Vec::new() }
 }
 
-/// The write of this name.
+/// Parses a dot such as "A.2".
 fn dot(name: &str) -> Dot {
     parse_dot(name).expect("a name like A.2")
 }
 
-/// The stock that every warehouse shows at the end.
+/// Returns the stock that each warehouse shows at the end.
 fn shown(trace: &Trace) -> Vec<String> {
     stocks(trace, trace.last())
 }
@@ -64,27 +64,27 @@ fn stocks(trace: &Trace, at: u32) -> Vec<String> {
     warehouses.map(|card| stock(card.line)).collect()
 }
 
-/// The versions that the warehouse `who` holds after event `at`.
+/// Returns the versions that warehouse `who` holds after event `at`.
 fn versions(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
     let rows = trace.stage().cards(at).swap_remove(who.index()).rows;
     let names = rows.iter().filter_map(|row| row.name.strip_prefix("version "));
     names.map(str::to_string).collect()
 }
 
-/// The events at which this fact was announced, in order.
+/// Returns the events that report `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()
 }
 
-/// What is told in the part of this id.
+/// Returns the narration of the story part with the given id.
 #[track_caller]
-fn told<'t>(trace: &'t Trace, id: &str) -> &'t str {
+fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
     let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
     &part.unwrap_or_else(|| panic!("“{id}” is not told")).text
 }
 
-/// The writes that were stored in this run.
+/// Returns the writes that were stored in the run.
 fn bookings(query: &str) -> Vec<Booking> {
     let all = notes::<VersionVectors>(query).into_iter();
     let booked = all.filter_map(|(_, _, note)| match note {
@@ -94,7 +94,7 @@ fn bookings(query: &str) -> Vec<Booking> {
     booked.collect()
 }
 
-/// A record that came: to whom, the own vector, the one that came, and how the two are related.
+/// A comparison of records: (receiver, local vector, received vector, result).
 type Met = (NodeId, String, String, Occurred);
 
 fn comparisons(query: &str) -> Vec<Met> {

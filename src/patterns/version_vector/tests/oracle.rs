@@ -1,9 +1,9 @@
-//! An oracle of true causal histories: sets of events, kept beside the run and asked after every
-//! step which versions a warehouse must hold.
+//! Tests the engine against an oracle that tracks true causal histories as sets of writes. After
+//! every step, the oracle determines which versions each warehouse must hold.
 //!
-//! It looks at no vector, no dot of a record that travels and no announcement: a warehouse has
-//! heard of what it wrote itself and of what whoever sent it a record had heard of when it did.
-//! The past of a write is what its writer had read, with the pasts of that.
+//! The oracle uses no vectors, no dots from synced records and no notes. A warehouse has seen its
+//! own writes, and everything that the sender of a received record had seen when sending it. A
+//! write's past consists of the versions that its writer had read, and their pasts.
 
 use crate::lesson::{Lesson, limits};
 use crate::link::Link;
@@ -21,13 +21,13 @@ type Dots = BTreeSet<Dot>;
 struct Oracle {
     pasts: BTreeMap<Dot, Dots>,
     heard: BTreeMap<NodeId, Dots>,
-    /// What the senders of messages had heard of, by flight.
+    /// The writes that each message's sender had seen, by message id.
     sent: BTreeMap<u32, Dots>,
-    /// What each clerk has read, and by which answer.
+    /// Each clerk's last read: the request id, the versions, and whether they were resolved.
     read: BTreeMap<NodeId, (OpId, Vec<Dot>, bool)>,
-    /// What the writers of writes under way had read.
+    /// The versions that the writer of each in-flight write had read.
     writes: BTreeMap<OpId, Vec<Dot>>,
-    /// Before the step: what each warehouse had counted and held.
+    /// Each warehouse's write count and versions before the step.
     before: BTreeMap<NodeId, (u64, Vec<Dot>)>,
 }
 
@@ -43,7 +43,7 @@ impl Oracle {
         dots.iter().flat_map(|dot| &self.pasts[dot]).copied().collect()
     }
 
-    /// A write was stored at `at` if that has counted one more.
+    /// Records a write at `at` if that warehouse's write count has increased.
     fn wrote(&mut self, world: &World<VersionVectors>, at: NodeId, read: &[Dot]) {
         let counted = world.node(at).as_warehouse().expect("a warehouse").counted;
         if counted == self.before[&at].0 {
@@ -128,7 +128,8 @@ impl Oracle {
         }
     }
 
-    /// The versions that `who` must hold: what it has heard of and nothing it has heard of follows.
+    /// Returns the versions that `who` must hold: the seen writes that no other seen write descends
+    /// from.
     fn must(&self, who: NodeId) -> Vec<Dot> {
         let heard = self.heard.get(&who).cloned().unwrap_or_default();
         let over = |old: &Dot| heard.iter().any(|new| new != old && self.pasts[new].contains(old));
@@ -136,9 +137,10 @@ impl Oracle {
     }
 }
 
-/// A random run: splits, crashes, loss and copies; clerks who share warehouses, look seldom, and
-/// forget; people who resolve by hand.
-fn acts(
+/// Generates the interventions of a random run with partitions, crashes, loss and duplication.
+/// Clerks share warehouses, read rarely and forget their reads, and users resolve conflicts
+/// manually.
+fn random_interventions(
     lesson: &VersionVectors,
     draw: &mut impl FnMut(u64) -> u64,
 ) -> Vec<(Time, Intervention<VersionVectors>)> {
@@ -179,7 +181,7 @@ fn acts(
     all
 }
 
-/// What a run came to: steps looked at, versions that were missing, versions too many.
+/// Totals over runs, including the records compared and the missing and extra versions.
 #[derive(Default, Debug)]
 struct Tally {
     compared: u64,
@@ -209,7 +211,7 @@ fn play(query: &str, number: u64, tally: &mut Tally) {
     network.loss_ppm = draw(3) as u32 * 100_000;
     network.duplication_ppm = draw(3) as u32 * 100_000;
     let mut simulation = Simulation::new(&lesson, network, number, limits(lesson.settle()));
-    for (at, (time, act)) in (0..).zip(acts(&lesson, &mut draw)) {
+    for (at, (time, act)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
         simulation.post((time, Priority::Person), act, at, None);
     }
     let mut oracle = Oracle::default();
@@ -228,15 +230,18 @@ fn play(query: &str, number: u64, tally: &mut Tally) {
             tally.missing += must.iter().filter(|dot| !held.contains(dot)).count() as u64;
             tally.extra += held.iter().filter(|dot| !must.contains(dot)).count() as u64;
             if lesson.resolve == Resolve::MergeMovements && query == "scheme=dotted" {
-                moved(&oracle, it.record.versions());
+                assert_movements_in_past(&oracle, it.record.versions());
             }
         }
     }
     tally.writes += oracle.pasts.len() as u64;
 }
 
-/// With merged movements a version holds exactly the movements of its past.
-fn moved(oracle: &Oracle, versions: Vec<&crate::patterns::version_vector::version::Version>) {
+/// Asserts that, if movements are merged, a version holds only movements from its causal past.
+fn assert_movements_in_past(
+    oracle: &Oracle,
+    versions: Vec<&crate::patterns::version_vector::version::Version>,
+) {
     for version in versions {
         let sum: i64 = version.value.movements.values().sum();
         assert_eq!(version.value.stock, 100 + sum);
@@ -253,23 +258,23 @@ fn tally(query: &str, runs: u64) -> Tally {
 }
 
 #[test]
-fn dots_keep_exactly_what_true_histories_leave_standing() {
+fn dotted_vectors_keep_exactly_the_versions_of_the_oracle() {
     let found = tally("scheme=dotted", 1_200);
     assert_eq!((found.missing, found.extra), (0, 0), "{found:?}");
     assert!(found.writes > 8_000 && found.conflicts > 25_000, "not much to see: {found:?}");
 }
 
-/// A version vector never keeps what was overwritten, and loses what one warehouse took from two
-/// writers; a time loses whatever is concurrent.
+/// Plain version vectors never keep an overwritten version, but lose a write if two writers go
+/// through one warehouse. Timestamps lose any concurrent write.
 #[test]
-fn the_other_schemes_lose_what_must_stand() {
+fn the_other_schemes_lose_concurrent_writes() {
     let vectors = tally("scheme=version-vector", 250);
     assert!(vectors.missing > 500, "{vectors:?}");
     let times = tally("scheme=last-writer-wins", 250);
     assert!(times.missing > 2 * vectors.missing, "{times:?} {vectors:?}");
 }
 
-/// A pruned vector forgets what was overwritten, never what stands.
+/// Pruning can bring back overwritten versions, but never loses a current one.
 #[test]
 fn pruning_brings_back_what_was_overwritten_and_loses_nothing() {
     let pruned = tally("scheme=dotted&prune=2", 250);

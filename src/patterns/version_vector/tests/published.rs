@@ -1,5 +1,5 @@
-//! Version vectors against published tables and figures: the tests of Voldemort, Riak and Akka, and
-//! the examples of two papers, played by the engine.
+//! Tests version vectors against published data: the tests of Voldemort, Riak and Akka, and
+//! examples from two papers, which the engine replays.
 
 use super::{A, C, bookings, dot, events, link, run, versions};
 use crate::patterns::testing::{badges, keeps_its_promises};
@@ -36,7 +36,7 @@ fn vectors_compare_as_voldemort_says() {
     }
 }
 
-/// The same test, `testMerge`.
+/// Voldemort's `VectorClockTest`: `testMerge`.
 #[test]
 fn vectors_merge_as_voldemort_says() {
     for (one, other, both) in [
@@ -57,7 +57,7 @@ fn vectors_merge_as_voldemort_says() {
 
 /// Voldemort's `VectorClockInconsistencyResolverTest`.
 #[test]
-fn of_several_versions_those_stay_from_which_no_other_descends() {
+fn newest_keeps_the_versions_from_which_no_other_descends() {
     let current = &[1, 1, 2, 3][..];
     let (prior, concurrent, later) = (&[1, 2, 3][..], &[1, 2, 3, 3][..], &[1, 1, 2, 2, 3][..]);
     for (all, expected) in [
@@ -107,8 +107,8 @@ fn vectors_descend_and_merge_as_riak_says() {
     }
 }
 
-/// Riak's `vclock.erl`: the tests of `prune`, in its words small, young, big and old. Ages are how
-/// long ago an entry was counted in last.
+/// Riak's `vclock.erl`: the tests of `prune`, with its thresholds small, young, big and old. An age
+/// is the time since an entry was last incremented.
 #[test]
 fn vectors_are_pruned_as_riak_says() {
     let rule = |small, young, big, old| Pruning { small, young: Span(young), big, old: Span(old) };
@@ -121,7 +121,7 @@ fn vectors_are_pruned_as_riak_says() {
         ("old, but small", &[100_000, 100_000, 100_000], rule(2, 1, 2, 10_000), &[2, 3]),
         ("order", &[100_000, 100_000], rule(1, 1, 2, 10_000), &[2]),
         ("neither", &[5_000, 5_000], rule(1, 1, 2, 10_000), &[1, 2]),
-        // Dynamo has the one threshold.
+        // Dynamo has a single threshold.
         ("most", &[never, 1, 2], Pruning::to(2), &[2, 3]),
     ] {
         let now = LocalTime(1 << 40);
@@ -135,7 +135,7 @@ fn vectors_are_pruned_as_riak_says() {
 }
 
 #[test]
-fn pruning_keeps_what_was_counted_in_last() {
+fn pruning_keeps_the_most_recently_updated_entries() {
     let ages: SortedMap<u16, LocalTime> = [(1, 30), (2, 10), (3, 20), (4, 10)]
         .map(|(who, at)| (who, LocalTime(at)))
         .into_iter()
@@ -150,28 +150,28 @@ fn pruning_keeps_what_was_counted_in_last() {
         (0, Some(1), &[2, 4, 3]),
     ] {
         let mut vector = whole.clone();
-        // A clock that is behind those that counted changes nothing.
+        // It makes no difference if the local clock is behind the entries' timestamps.
         let now = LocalTime(15);
         let went = prune(&mut vector, (&ages, now), Pruning::to(most), |who| Some(who) == keep);
         assert_eq!(went, gone, "{most} {keep:?}");
         assert!(whole.covers(&vector) && went.iter().all(|who| vector.get(*who) == 0));
         assert_eq!(vector.len(), 4 - went.len());
     }
-    // Nothing is known of the age of 9: it goes first.
+    // Entry 9 has no known age, so it is pruned first.
     let mut vector = counted([1, 9]);
     assert_eq!(prune(&mut vector, (&ages, LocalTime(40)), Pruning::to(1), |_| false), [9]);
 }
 
-/// The vectors of the versions that the warehouse `who` holds after event `at`.
+/// Returns the vectors of the versions that warehouse `who` holds after event `at`.
 fn vectors(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
     let rows = trace.stage().cards(at).swap_remove(who.index()).rows;
     let versions = rows.into_iter().filter(|row| row.name.starts_with("version "));
     versions.filter_map(|row| Some(row.value.split_once(", at ")?.1.to_string())).collect()
 }
 
-/// DeCandia and others 2007, Figure 3: D1 to D5, of Sx, Sy and Sz.
+/// DeCandia and others 2007, Figure 3: versions D1 to D5 at the nodes Sx, Sy and Sz.
 #[test]
-fn the_figure_of_dynamo() {
+fn reproduces_the_figure_in_the_dynamo_paper() {
     let query = link("dynamo");
     let trace = run(query);
     let (d3, d4, d5) = ("[2, 1, 0]", "[2, 0, 1]", "[3, 1, 1]");
@@ -185,9 +185,9 @@ fn the_figure_of_dynamo() {
     keeps_its_promises(&trace);
 }
 
-/// Parker and others 1983: a file at A, B, C and D while the network falls apart in different ways.
+/// Parker and others 1983: a file replicated at A, B, C and D under a series of partitions.
 #[test]
-fn the_figure_of_parker() {
+fn reproduces_the_figure_in_parker_1983() {
     let query = link("parker");
     let trace = run(query);
     let met = events(&trace, "finds-concurrent")[0];

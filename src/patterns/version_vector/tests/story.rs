@@ -1,6 +1,6 @@
-//! The default story: what it tells, how short it is, and what schemes and rules make of it.
+//! Tests the default story: its parts, its length, and its outcome under each scheme and rule.
 
-use super::{A, C, events, run, shown, stocks, told};
+use super::{A, C, events, narration, run, shown, stocks};
 use crate::lesson::{AnyLesson, Durability, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::testing::support::stories;
@@ -46,7 +46,7 @@ fn the_default_story_is_the_scenario() {
     assert_eq!(badge(3), ["[2, 0, 0]", "[0, 1, 0]", "[0, 0, 0]"]);
     assert_eq!(stocks(&trace, 3), ["130", "60", "100"]);
     keeps_its_promises(&trace);
-    // All hold the same stock, and a vector that dominates both.
+    // All warehouses have the same stock, and a vector that dominates both siblings.
     let agreed = trace.beats.iter().find(|part| part.name == "agree").and_then(|part| part.at);
     let agreed = agreed.expect("they agree");
     assert_eq!(badge(agreed), ["[2, 1, 0]"; 3]);
@@ -57,17 +57,17 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// A version that is replaced takes no items with it, and the story says so.
+/// Replacing a version does not lose its movement, and the narration says so.
 #[test]
 fn a_write_on_top_of_another_keeps_its_movement() {
     for scheme in ["version-vector", "dotted", "last-writer-wins"] {
         let trace = run(&format!("scheme={scheme}"));
-        let told = told(&trace, "builds-on");
-        assert!(told.contains("+20"), "{scheme}: {told}");
+        let narration = narration(&trace, "builds-on");
+        assert!(narration.contains("+20"), "{scheme}: {narration}");
     }
 }
 
-/// On the stage there is room for the first words of a message: they say all stocks in it.
+/// The stage shows only the first words of a message, so they must list all of its stocks.
 #[test]
 fn a_message_names_the_stocks_of_all_its_versions_first() {
     for scheme in ["version-vector", "dotted"] {
@@ -77,10 +77,10 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
     }
 }
 
-/// What was asked in this run, and what answered it.
+/// Returns the questions asked in a run, each with its correct option.
 fn asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
-    let told = trace.beats.iter().filter(|part| part.at.is_some());
-    let questions = told.filter_map(|part| Some((part.name, part.predict.as_ref()?)));
+    let parts = trace.beats.iter().filter(|part| part.at.is_some());
+    let questions = parts.filter_map(|part| Some((part.name, part.predict.as_ref()?)));
     questions.map(|(part, it)| (part, it.answer.map(|(option, _)| option))).collect()
 }
 
@@ -111,9 +111,9 @@ fn predictions_are_settled_by_the_run() {
     assert_eq!(two("last-writer-wins"), [("two-clerks", Some(1))]);
 }
 
-/// What a run does not answer is not asked.
+/// A question that the run does not settle must not be asked.
 #[test]
-fn what_ifs_answer_what_they_ask() {
+fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VersionVectors::presets() {
         let unanswered = asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
@@ -122,15 +122,16 @@ fn what_ifs_answer_what_they_ask() {
     assert!(open.is_empty(), "{open:?}");
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted wrongly can open a run in which that prediction is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_other_answer_is_correct_in_some_run() {
     answers_are_elsewhere::<VersionVectors>();
 }
 
-/// The same events until the schemes come to differ: one flips a parameter and sees what vanishes.
+/// All schemes have the same events until their behavior diverges, so a learner can change one
+/// setting and see which writes disappear.
 #[test]
-fn schemes_and_rules_run_on_the_same_luck() {
+fn schemes_and_rules_see_the_same_events_for_a_seed() {
     for seed in 1..=20 {
         let of = |query: &str| run(&format!("{query}&seed={seed}"));
         let rules = ["merge-movements", "priority", "keep-highest", "keep-siblings"];
@@ -178,7 +179,7 @@ fn a_write_at_a_warehouse_costs_no_message_delay_and_a_clerks_two() {
     let clerk = run("clerks=1&sync=off&skip=all&do=10ms.look.K1.A~40ms.in.K1.B.5");
     assert_eq!((clerk.costs.operations, clerk.costs.message_delays), (1, 2));
     assert_eq!(clerk.costs.messages, 4);
-    // A copy of a clerk's write is not recorded again.
+    // A duplicate of a clerk's write is not recorded again.
     let twice = run("clerks=1&sync=off&skip=all&do=0.dup.K1-B.1~40ms.in.K1.B.5");
     assert_eq!(metric(&twice, "movements"), Some(1.0));
     assert_eq!(shown(&twice), ["100", "105", "100"]);
@@ -186,7 +187,7 @@ fn a_write_at_a_warehouse_costs_no_message_delay_and_a_clerks_two() {
 }
 
 #[test]
-fn theory_meets_what_is_measured() {
+fn theoretical_values_match_the_measurements() {
     let entry = Entry::<VersionVectors>::new();
     for scheme in ["last-writer-wins", "version-vector", "dotted"] {
         for warehouses in [2, 4, 7] {
@@ -202,9 +203,9 @@ fn theory_meets_what_is_measured() {
     assert!(entry.theory(&values).is_empty(), "the story is no measurement");
 }
 
-/// What a clerk has read is in memory; what a warehouse holds is on its disk.
+/// A clerk's cached read is volatile, and a warehouse's record is durable.
 #[test]
-fn a_crashed_node_shows_its_disk_alone() {
+fn a_crashed_node_shows_only_durable_state() {
     let read = "clerks=2&sync=off&skip=all&do=5ms.receive.A.20~10ms.look.K1.A";
     let up = run(read);
     let down = run(&format!("{read}~40ms.crash.K1~41ms.crash.A"));
@@ -217,7 +218,7 @@ fn a_crashed_node_shows_its_disk_alone() {
     let (before, after) = (warehouse(&up), warehouse(&down));
     assert_eq!((before.badge, before.line), (after.badge, after.line));
     assert!(after.rows.iter().all(|row| row.keep == Durability::Durable));
-    // Nor do two clerks share what one of them has forgotten in a crash.
+    // Two clerks no longer share a read after one of them has lost it in a crash.
     let share = |acts: &str| {
         let trace = run(&format!("{read}{acts}~60ms.look.K2.A"));
         trace.beats.iter().any(|it| it.name == "two-clerks" && it.at.is_some())
@@ -225,29 +226,29 @@ fn a_crashed_node_shows_its_disk_alone() {
     assert_eq!((share(""), share("~40ms.crash.K1")), (true, false));
 }
 
-/// To agree is not to be right: what is missing is said.
+/// Agreement does not imply correctness, so the narration must point out a wrong stock.
 #[test]
-fn an_agreement_on_a_wrong_stock_is_not_told_as_a_success() {
+fn agreement_on_a_wrong_stock_is_not_reported_as_a_success() {
     for (query, stock, is_right) in [
         ("", "90", true),
         ("mistake=compare-by-sum", "130", false),
         ("resolve=priority", "130", false),
     ] {
         let trace = run(query);
-        let told = told(&trace, "agree");
-        assert!(told.contains(&format!("and show {stock}")), "{query}: {told}");
-        assert_eq!(!told.contains("But"), is_right, "{query}: {told}");
-        assert!(told.ends_with("90."), "what is right is said: {told}");
+        let narration = narration(&trace, "agree");
+        assert!(narration.contains(&format!("and show {stock}")), "{query}: {narration}");
+        assert_eq!(!narration.contains("But"), is_right, "{query}: {narration}");
+        assert!(narration.ends_with("90."), "what is right is said: {narration}");
     }
-    // Records may come in any order where that is guaranteed.
+    // Independence of sync order is guaranteed only without pruning.
     let any_order = |query: &str| promised(&run(query), LAWS).is_ok();
     let busy = "workload=busy&warehouses=4&sync=200ms";
     assert_eq!((any_order(busy), any_order(&format!("prune=2&{busy}"))), (true, false));
 }
 
-/// A person is said to have done only what a warehouse did.
+/// The narration describes a command as done only if the warehouse carried it out.
 #[test]
-fn what_is_rejected_is_not_told_as_done() {
+fn a_rejected_command_is_not_reported_as_done() {
     let text = |query: &str| {
         let trace = run(query);
         trace.record(1).text.clone()
@@ -257,7 +258,7 @@ fn what_is_rejected_is_not_told_as_done() {
     for query in ["skip=all&do=10ms.ship.A.400", "skip=all&do=10ms.merge.A"] {
         assert!(text(query).starts_with("Warehouse A is asked"), "{query}: {}", text(query));
     }
-    // A stock below zero rejects every shipment.
+    // With a negative stock, every shipment is rejected.
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\
                  50ms.ship.B.2";
     let all = notes::<VersionVectors>(query);
@@ -265,9 +266,9 @@ fn what_is_rejected_is_not_told_as_done() {
     assert_eq!(few.2, Note::TooFew { asked: 2, known: -10 });
 }
 
-/// A warehouse that uses a number again makes a new write look like the old one.
+/// A warehouse that reuses a write number makes a new write look like the old one.
 #[test]
-fn a_number_that_is_used_again_hides_a_write() {
+fn a_reused_write_number_hides_a_write() {
     let query = "warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.crash.A~\
                  50ms.restart.A~60ms.receive.A.10";
     let (kept, lost) = (run(query), run(&format!("{query}&off=number-once")));
@@ -276,7 +277,7 @@ fn a_number_that_is_used_again_hides_a_write() {
     assert_eq!(shown(&lost), ["130", "120"], "and another stock");
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
@@ -309,7 +310,7 @@ fn no_text_is_too_long() {
                 question.options.iter().for_each(|option| check("answer", option, 50));
             }
         }
-        // Of very many versions and warehouses a line may say more.
+        // Runs with many nodes, and thus many versions, may have longer event texts.
         if trace.cast.len() < 5 {
             for record in &trace.records {
                 let notes = record.notes.iter().map(|note| format!(" {}", note.text));
@@ -320,7 +321,7 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The nodes of the story are those of the text.
+/// The nodes have the names that the text uses.
 #[test]
 fn clerks_and_warehouses_have_their_names() {
     let lesson = VersionVectors::new(&VersionVectors::params().resolve(&[]).0);

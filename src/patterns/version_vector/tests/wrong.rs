@@ -1,6 +1,6 @@
-//! Each broken rule breaks the guarantee that it is there for.
+//! Checks that breaking each rule violates the guarantee that the rule protects.
 
-use super::{A, B, dot, due, link, run, shown, told};
+use super::{A, B, dot, due, link, narration, run, shown};
 use crate::patterns::testing::{breaks, holds};
 use crate::patterns::version_vector::guarantees::{COUNTED, KEEPS, LAWS, SAME, STOCK};
 use crate::patterns::version_vector::message::Shows;
@@ -17,7 +17,7 @@ fn stocks_that_are_added_up_hold_the_opening_stock_twice() {
     assert_eq!(breaks(&trace, STOCK), broken::stock(A, &Shows::One(165), &due(65)));
     let both = Vector::new(3, VectorClock::from(&[2, 1][..]));
     let says = story::stock(B, &[130, 60], Resolves::AddsStocks, &shows, 100, &both);
-    assert_eq!(told(&trace, "stock"), says);
+    assert_eq!(narration(&trace, "stock"), says);
     holds(&trace, KEEPS);
     for scheme in ["version-vector", "dotted"] {
         breaks(&run(&format!("mistake=sum-stocks&scheme={scheme}")), COUNTED);
@@ -48,13 +48,13 @@ fn sums_of_vectors_find_no_conflict() {
     assert_eq!(breaks(&trace, KEEPS), broken::keeps(B, dot("B.1")));
     breaks(&trace, LAWS);
     assert_eq!(shown(&trace), ["105"; 3]);
-    // Dots need no comparison of vectors.
+    // The dotted scheme does not compare vectors, so this mistake has no effect on it.
     let dotted = run("mistake=compare-by-sum&scheme=dotted");
     holds(&dotted, KEEPS);
 }
 
-/// Without the rule a delivery that is asked for once counts as often as its message arrives. What
-/// is right is what people asked for, not what warehouses made of it.
+/// Without deduplication, a delivery is counted every time its message arrives. The correct stock
+/// is based on the requests that users made, not on the writes that warehouses stored.
 #[test]
 fn a_request_counts_once_however_often_it_arrives() {
     let query = "scheme=dotted&warehouses=2&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20";

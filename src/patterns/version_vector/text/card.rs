@@ -1,4 +1,4 @@
-//! Names of rows on cards, and what stands in them.
+//! Labels and values of the rows on cards.
 
 use super::VERSION;
 use crate::patterns::kit::words::many;
@@ -26,7 +26,7 @@ pub const NOTHING_YET: &str = "nothing, until a person decides";
 pub const UNREAD: &str = "not read";
 pub const OPENING: &str = "opening";
 
-/// What the entry of a vector says.
+/// Describes an entry of a vector.
 pub fn entry(who: NodeId, count: u64) -> String {
     format!("{} made at {} counted here", many(count, "write"), warehouse(who))
 }
@@ -43,7 +43,7 @@ pub fn stock(shows: &Shows, among: usize) -> String {
     }
 }
 
-/// One line for the stage, which has room for some 18 characters.
+/// Returns the card's summary line for the stage, which has room for about 18 characters.
 pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
     match (missing, shows) {
         ([only], _) => format!("{shows}, without {}", dotted(*only)),
@@ -54,7 +54,7 @@ pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
     }
 }
 
-/// "130 | 60": the stocks that a person may choose from.
+/// Formats the candidate stocks of unresolved siblings, such as "130 | 60".
 pub fn stocks(stocks: &[i64]) -> String {
     match stocks.len() {
         0..=3 => stocks.iter().copied().map(number).collect::<Vec<String>>().join(" | "),
@@ -62,14 +62,14 @@ pub fn stocks(stocks: &[i64]) -> String {
     }
 }
 
-/// "A.1 +20, B.1 −40".
+/// Formats movements with their dots, such as "A.1 +20, B.1 −40".
 pub fn movements(all: &SortedMap<Dot, i64>) -> String {
     let one = |(dot, delta): (&Dot, &i64)| format!("{} {}", dotted(*dot), signed(*delta));
     let all: Vec<String> = all.iter().map(one).collect();
     if all.is_empty() { NONE.to_string() } else { all.join(", ") }
 }
 
-/// Commands and forms find a version by this name.
+/// Returns the label of a version's row. Commands and forms look versions up by this label.
 pub fn version_name(dot: Dot) -> String {
     format!("{VERSION} {}", dotted(dot))
 }
@@ -77,13 +77,13 @@ pub fn version_name(dot: Dot) -> String {
 pub fn version(version: &Version, tag: Option<&Tag>) -> String {
     let (stock, by) = (number(version.value.stock), version.by);
     match tag {
-        // The name of the row says it.
+        // The row's label already shows the dot.
         Some(Tag::Dot(_)) | None => format!("{stock}, by {by}"),
         Some(tag) => format!("{stock}, by {by}, at {tag}"),
     }
 }
 
-/// A version beside others, on the lane of its warehouse.
+/// Returns the label of one sibling on its warehouse's lane in the diagram.
 pub fn strand(version: &Version, tag: Option<&Tag>) -> String {
     let (stock, by, name) = (number(version.value.stock), version.by, dotted(version.dot));
     match tag {

@@ -1,4 +1,4 @@
-//! What happens in a run, in words: messages, commands, announcements, and flags on the diagram.
+//! Wording for the events of a run: messages, commands, notes and diagram flags.
 
 use super::card::stocks;
 use super::{at, few, items, letters, moved, shipment, tagged, warehouses};
@@ -12,7 +12,7 @@ use crate::patterns::version_vector::version::{
 };
 use std::fmt;
 
-/// What `who` does when it is asked for this.
+/// Describes `who` carrying out `command`.
 pub fn asked(who: Writer, command: &Command) -> String {
     match command {
         Command::Receive(items) => format!("{who} {}.", moved(*items)),
@@ -47,7 +47,8 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// `own ∥ [2, 0, 0]`, of longer vectors only the verdict; nothing when nothing was new.
+/// Returns the diagram flag for a comparison, such as `own ∥ [2, 0, 0]`. Longer vectors get only
+/// the verdict, and a record with nothing new gets no flag.
 fn compared(comparison: &Comparison) -> Option<String> {
     const SHORT: usize = 10;
     let Comparison { found, by, theirs, .. } = comparison;
@@ -64,15 +65,15 @@ fn compared(comparison: &Comparison) -> Option<String> {
     }
 }
 
-// Messages and announcements.
+// Messages and notes.
 
-/// "130 at [2, 0, 0]"; of several versions the stocks come first, as few words have room on the
-/// stage: "130 | 60 at [2, 1, 0]".
-fn told(record: &Record) -> String {
+/// Formats a record, such as "130 at [2, 0, 0]". For siblings, the stocks come first because the
+/// stage shows only a few words: "130 | 60 at [2, 1, 0]".
+fn describe_record(record: &Record) -> String {
     match record.versions().as_slice() {
         [] => "opening stock".to_string(),
         [version] => {
-            // A time says nothing that would be the same in every run; the write's name does.
+            // Use the dot rather than the timestamp, which would differ between runs.
             let tag = match record.kind {
                 Kind::Newest(_) => dotted(version.dot),
                 Kind::Vectors(_) | Kind::Dotted(_) => tagged(record.tag(version.dot).as_ref()),
@@ -89,8 +90,8 @@ fn told(record: &Record) -> String {
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Message::Sync { record, .. } => write!(f, "RECORD {}", told(record)),
-            Message::Back { record, .. } => write!(f, "MERGED {}", told(record)),
+            Message::Sync { record, .. } => write!(f, "RECORD {}", describe_record(record)),
+            Message::Back { record, .. } => write!(f, "MERGED {}", describe_record(record)),
             Message::Have { .. } => f.write_str("ACK"),
             Message::Look { .. } => f.write_str("LOOK"),
             Message::Stock { versions, .. } if versions.is_empty() => {
@@ -178,7 +179,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// What a comparison showed, without a full stop.
+/// Describes the result of a comparison, without a final period.
 fn found(comparison: &Comparison) -> String {
     let Comparison { found, by, mine, theirs, came, had, .. } = comparison;
     let (mine, theirs) = (tagged(mine.as_ref()), tagged(theirs.as_ref()));

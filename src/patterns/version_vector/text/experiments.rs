@@ -1,9 +1,9 @@
-//! What can be tried, proved and measured, in words.
+//! Wording for the experiments, model checks, metrics and sweeps.
 
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, phrase};
 
-// Experiments: a title, and what to look at.
+// Experiments: titles and what to watch for.
 
 pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -187,7 +187,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase("movements-once", "Broken rules", "Each run leaves out one rule of the algorithm."),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("keeps", "No write is lost unread, with a loss and a repeat", ""),
@@ -210,14 +210,14 @@ pub const CHECKS: &[Phrase] = &[
     phrase("by-entry", "Broken rule: vectors compared by their sums lose a write", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check with the given id.
 pub const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: export names and labels.
 pub const FIGURES: &[(&str, &str)] = &[
     ("converge_ms", "From the last write to equal records, ms"),
     ("movements", "Movements confirmed"),
@@ -238,7 +238,7 @@ pub const FIGURES: &[(&str, &str)] = &[
 pub const ONE_TIME: &str = "one time and one writer";
 pub const ONE_ENTRY_EACH: &str = "an entry of 12 bytes for each warehouse";
 
-/// What is measured over many seeds, each with what to look at.
+/// The sweeps: titles and what to watch for.
 pub const SWEEPS: &[Phrase] = &[
     phrase(
         "vectors",

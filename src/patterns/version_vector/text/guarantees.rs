@@ -1,8 +1,8 @@
-//! What is guaranteed, when it is not, why it is broken, and which lines it takes, in words.
+//! Wording for the guarantees, their preconditions, their violations and the rules they rely on.
 
 use crate::lesson::{Phrase, phrase};
 
-// Guarantees: the rule, and more about it.
+// Guarantees: titles and explanations.
 
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -65,7 +65,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' names in exports, unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("keeps", "No acknowledged write vanishes unless somebody who had read it wrote"),
     ("true_conflicts", "No version stands beside one whose writer had read it"),
@@ -79,7 +79,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("stock", "In the end the stock is opening + receipts − shipments"),
 ];
 
-/// Why something is not guaranteed under these settings.
+/// Reasons why a guarantee does not apply under some settings.
 pub mod unless {
     pub const PRUNED: &str = "a vector that drops entries no longer tells all that was heard of";
     pub const LATER_WINS: &str = "of two versions only the one with the later time is kept";
@@ -101,7 +101,7 @@ a count is stored as a difference, and its warehouse had not heard of an earlier
     pub const CUT_OFF: &str = "a warehouse is down or cut off, and its movements with it";
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub mod broken {
     use crate::patterns::version_vector::counts::Due;
     use crate::patterns::version_vector::message::Shows;
@@ -110,8 +110,8 @@ pub mod broken {
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
-    /// "A.2 and B.1 at [2, 1, 0]".
-    fn told(record: &Record) -> String {
+    /// Formats a record's dots and vector, such as "A.2 and B.1 at [2, 1, 0]".
+    fn describe_record(record: &Record) -> String {
         format!("{}{}", dots(&record.dots()), at(&record.context()))
     }
 
@@ -135,7 +135,7 @@ pub mod broken {
         format!("the vector of {} went back from {before} to {after}", warehouse(who))
     }
 
-    /// A warehouse and what it shows.
+    /// A warehouse and the stock that it shows.
     pub type Says<'s> = (NodeId, &'s Shows);
 
     pub fn same(held: &[Dot], (a, mine): Says<'_>, (b, theirs): Says<'_>) -> String {
@@ -168,7 +168,7 @@ pub mod broken {
 
     pub fn converged((a, mine): (NodeId, &Record), (b, theirs): (NodeId, &Record)) -> String {
         let (a, b) = (warehouse(a), warehouse(b));
-        match (told(mine), told(theirs)) {
+        match (describe_record(mine), describe_record(theirs)) {
             (mine, theirs) if mine == theirs => {
                 format!("{a} and {b} both hold {mine}, but the two records differ")
             }
@@ -181,23 +181,32 @@ pub mod broken {
         format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 
-    /// Two records that are synced in both orders.
+    /// Describes a violation of commutativity.
     pub fn order([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
         format!(
             "{} synced with {} gives {}, but the other way round it gives {}",
-            told(a),
-            told(b),
-            told(ab),
-            told(ba)
+            describe_record(a),
+            describe_record(b),
+            describe_record(ab),
+            describe_record(ba)
         )
     }
 
     pub fn repeated([a, b]: [&Record; 2]) -> String {
-        format!("{} and {} give something else when they are synced once more", told(a), told(b))
+        format!(
+            "{} and {} give something else when they are synced once more",
+            describe_record(a),
+            describe_record(b)
+        )
     }
 
     pub fn grouped([a, b, c]: [&Record; 3]) -> String {
-        format!("it matters which of {}; {}; {} are synced first", told(a), told(b), told(c))
+        format!(
+            "it matters which of {}; {}; {} are synced first",
+            describe_record(a),
+            describe_record(b),
+            describe_record(c)
+        )
     }
 }
 

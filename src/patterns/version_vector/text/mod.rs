@@ -1,10 +1,10 @@
-//! Every sentence of this pattern that a learner reads.
+//! Text that this pattern shows to learners.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
+//! a run is a function of the run's facts. Nothing here decides when a text is shown.
 //!
-//! A *write* makes a new version of the record; a *movement* is a write by which items came in or
-//! went out. Whoever wrote a version is its author.
+//! A *write* creates a new version of the record. A *movement* is a write that records a delivery
+//! or a shipment. The writer of a version is called its *author*.
 
 pub mod card;
 mod events;
@@ -56,7 +56,7 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     bad(11, "Vectors cannot stop two warehouses from selling the last item"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: labels and descriptions.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("warehouses", "Warehouses", "How many warehouses keep a record of the item's stock"),
@@ -102,7 +102,7 @@ pub const MISTAKE: &[(&str, &str)] = &[
     ("compare-by-sum", "vectors are compared by their sums"),
 ];
 
-// What people may ask for.
+// Commands.
 
 pub const ITEMS: &str = "items";
 pub const WAREHOUSE: &str = "warehouse";
@@ -126,24 +126,24 @@ pub fn no_command(verb: &str) -> String {
 
 // Amounts and names.
 
-/// "1 item", "−2 items".
+/// Formats an item count, such as "1 item" or "−2 items".
 fn items(count: i64) -> String {
     let sign = if count < 0 { "−" } else { "" };
     format!("{sign}{}", many(count.unsigned_abs(), "item"))
 }
 
-/// "receives 20 items", "ships 40 items".
+/// Describes a movement, such as "receives 20 items" or "ships 40 items".
 fn moved(delta: i64) -> String {
     let what = if delta < 0 { "ships" } else { "receives" };
     format!("{what} {}", many(delta.unsigned_abs(), "item"))
 }
 
-/// "a shipment of 40 items".
+/// Describes a shipment, such as "a shipment of 40 items".
 fn shipment(asked: i64) -> String {
     format!("a shipment of {}", items(asked))
 }
 
-/// "the movements make 90", "the latest count found 77".
+/// States the correct stock, such as "the movements make 90" or "the latest count found 77".
 fn right_stock(due: &Due) -> String {
     let stock = number(due.stock);
     match due.count {
@@ -155,7 +155,7 @@ fn right_stock(due: &Due) -> String {
     }
 }
 
-/// Returns a further sentence, with its leading full stop, if a count explains the wrong stock.
+/// Returns an extra sentence, with a leading period, if a stock count explains the wrong stock.
 fn counted_twice(due: &Due, shows: &Shows) -> String {
     let Some((count, _)) = due.count.filter(|_| due.is_explained(shows)) else {
         return String::new();
@@ -171,12 +171,12 @@ fn counted_twice(due: &Due, shows: &Shows) -> String {
     )
 }
 
-/// "A.2 and B.1"; of many versions only how many.
+/// Lists up to three versions, such as "A.2 and B.1". For more, returns only their number.
 fn few(all: &[Dot]) -> String {
     if all.len() > 3 { versions(all.len()) } else { dots(all) }
 }
 
-/// " at [2, 1, 0]"; nothing where times decide.
+/// Returns a suffix such as " at [2, 1, 0]", or an empty string under last-writer-wins.
 fn at(vector: &Vector) -> String {
     if vector.warehouses == 0 { String::new() } else { format!(" at {vector}") }
 }
@@ -185,7 +185,7 @@ fn tagged(tag: Option<&Tag>) -> String {
     tag.map_or_else(|| "the opening stock".to_string(), Tag::to_string)
 }
 
-/// "Warehouses B and C".
+/// Lists warehouses by name, such as "Warehouses B and C".
 fn warehouses(ids: &[NodeId]) -> String {
     match ids {
         [only] => warehouse(*only),
@@ -193,13 +193,13 @@ fn warehouses(ids: &[NodeId]) -> String {
     }
 }
 
-/// "A and B".
+/// Lists warehouses by letter, such as "A and B".
 fn letters(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<String>>())
 }
 
 impl fmt::Display for Shows {
-    /// "90", "60 or 130". A stock that several versions have is named once.
+    /// Formats as "90" or "60 or 130". A stock that several versions share is listed once.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Shows::One(stock) => f.write_str(&number(*stock)),

@@ -1,4 +1,4 @@
-//! The story in words: its parts and its questions.
+//! Wording for the story's parts and questions.
 
 use super::{
     at, counted_twice, few, items, letters, moved, right_stock, shipment, tagged, warehouses,
@@ -15,8 +15,8 @@ use crate::patterns::version_vector::version::{
 use crate::patterns::version_vector::{Scheme, VersionVectors};
 use crate::sim::{Dot, NodeId, Span};
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: a title, and a hint on how to trigger the part. A part without a hint is listed only
+// in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("record", "Every warehouse has the same record", ""),
@@ -81,16 +81,17 @@ pub const PARTS: &[Phrase] = &[
     phrase("false-conflict", "A false conflict", ""),
 ];
 
-/// "+20, +10 and −40"; of many movements only how many.
-fn sums(movements: &[i64]) -> String {
+/// Lists up to six movements, such as "+20, +10 and −40". For more, returns only their number.
+fn list_movements(movements: &[i64]) -> String {
     match movements.len() {
         0..=6 => listed(&movements.iter().copied().map(signed).collect::<Vec<String>>()),
         more => format!("{more} in all"),
     }
 }
 
-/// "130 at [2, 0, 0] and 60 at [0, 1, 0]"; of many versions only how many.
-fn sides(record: &Record) -> String {
+/// Lists up to three versions, such as "130 at [2, 0, 0] and 60 at [0, 1, 0]". For more, returns
+/// their number and the record's vector.
+fn list_versions(record: &Record) -> String {
     let all = record.versions();
     let one = |version: &&Version| {
         let stock = number(version.value.stock);
@@ -148,18 +149,19 @@ pub fn write(at: NodeId, booking: &Booking, delta: i64) -> String {
     )
 }
 
-/// Why a write replaces the one that its author had read.
+/// The reason why a write replaces the version that its author had read.
 #[derive(Copy, Clone, Debug)]
 pub enum Builds<'v> {
-    /// This is its vector, and it includes that of the other.
+    /// The write has this vector, which covers the older version's vector.
     Vector(&'v Vector),
-    /// It says what was read.
+    /// The write's causal context covers the older version.
     ItsWord,
-    /// Its time is later.
+    /// The write has a later timestamp.
     Time,
 }
 
-/// `still` is the movement of the old write, if the new version includes it.
+/// Describes a write that replaces an older one. `still` is the older write's movement, if the new
+/// version includes it.
 pub fn builds_on(
     by: Writer,
     (old, new): (Dot, Dot),
@@ -199,10 +201,10 @@ pub fn apart((a, mine): (NodeId, &Held), (b, theirs): (NodeId, &Held)) -> String
 }
 
 pub fn sends(who: NodeId, to: &[NodeId], record: &Record) -> String {
-    format!("{} sends its record to {}: {}.", warehouse(who), warehouses(to), sides(record))
+    format!("{} sends its record to {}: {}.", warehouse(who), warehouses(to), list_versions(record))
 }
 
-/// `record` is what `who` has afterwards.
+/// Describes a detected conflict. `record` is the record of `who` after the merge.
 pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String {
     let Comparison { mine, theirs, held, .. } = comparison;
     let (who, mine, theirs) = (warehouse(who), tagged(mine.as_ref()), tagged(theirs.as_ref()));
@@ -214,24 +216,24 @@ pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String
     format!(
         "{theirs} arrives at {who}, which has {mine}. Each counts a write that the other lacks, so \
          neither is newer: this is a conflict. It {stays}: {}.",
-        sides(record)
+        list_versions(record)
     )
 }
 
-/// How the stock of versions in conflict is found.
+/// The way in which conflicting versions are resolved into a stock.
 #[derive(Clone, Debug)]
 pub enum Resolves {
-    /// By these movements, each once.
+    /// Apply each of these movements once.
     Merges(Vec<i64>),
-    /// By the first warehouse.
+    /// Take the version of the highest-priority warehouse.
     ByPriority,
-    /// By the highest stock.
+    /// Take the highest stock.
     TakesHighest,
-    /// By a person, later.
+    /// Wait for manual resolution.
     Waits,
-    /// By adding the stocks; a rule is broken.
+    /// Sum the stocks. This requires a broken rule.
     AddsStocks,
-    /// By preferring what the warehouse wrote itself; a rule is broken.
+    /// Prefer the warehouse's own version. This requires a broken rule.
     PrefersItsOwn,
 }
 
@@ -255,7 +257,7 @@ pub fn stock(
         Resolves::Merges(movements) => format!(
             "Adding {all} would count the opening stock more than once. Instead {who} starts from \
              {opening} and applies every movement once: {}. That makes {shows}, at {vector}.",
-            sums(&movements)
+            list_movements(&movements)
         ),
         Resolves::ByPriority => format!(
             "{who} has {all} to choose from. It shows {shows}, because the version of the first \
@@ -280,18 +282,19 @@ pub fn stock(
     }
 }
 
-/// Why a write is gone that no author of what is left had read.
+/// The cause of a lost update: a write that is gone, although no surviving version's author read
+/// it.
 #[derive(Copy, Clone, Debug)]
 pub enum Loses {
-    /// What is left has a later time.
+    /// The surviving version has a later timestamp.
     LaterTime,
-    /// A write replaced everything; a rule is broken.
+    /// A write replaced all versions. This requires a broken rule.
     ReplacedAll,
-    /// The sum of its vector is not larger; a rule is broken.
+    /// The sum of the lost write's vector was not larger. This requires a broken rule.
     SmallerSum,
-    /// What is left counts higher in the entry of the same warehouse.
+    /// A surviving version has a higher count in the same warehouse's entry.
     SameEntry,
-    /// None of these: a vector that is left only seems to include it.
+    /// None of the above: a surviving vector only appears to include the lost write.
     SeemsIncluded,
 }
 
@@ -335,13 +338,13 @@ pub fn wrong_stock(
         "The record of {} includes every movement: {}. With the opening stock of {} that makes {}, \
          but the warehouse shows {shows}.",
         warehouse(who),
-        sums(movements),
+        list_movements(movements),
         number(opening),
         number(due.stock)
     )
 }
 
-/// What a person decided; `None` for a movement, which is no decision.
+/// Describes a manual resolution or a stock count. Returns `None` for a movement.
 pub fn by_hand(who: NodeId, booking: &Booking) -> Option<String> {
     let Booking { what, dot, gone, held, tag, .. } = booking;
     let how = match what {
@@ -400,8 +403,8 @@ pub fn known(who: NodeId, comparison: &Comparison) -> String {
     format!("{} already knows every write in this record, {then}.", warehouse(who))
 }
 
-/// `is_one` tells whether all show the same stock, and `due` what the movements make, unless some
-/// were given up.
+/// Describes converged records. `is_one` says whether all warehouses show the same stock. `due` is
+/// the correct stock, or `None` if a user has discarded siblings.
 pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<&Due>) -> String {
     let all = match warehouses {
         2 => "Both warehouses".to_string(),
@@ -422,7 +425,8 @@ pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<&Due>) -> S
     format!("{all} now hold {}{}{stock}.", few(&held.dots), at(&held.vector))
 }
 
-/// `has_read` tells whether the author had read everything that is replaced.
+/// Describes a write that replaces several siblings. `has_read` says whether its author had read
+/// all of them.
 pub fn replaces_all(booking: &Booking, has_read: bool) -> String {
     let Booking { by, gone, dot, held, read, .. } = booking;
     let all = if gone.len() == 2 { "both" } else { "them all" };
@@ -455,14 +459,14 @@ pub fn beside(dot: Dot, others: &[Dot]) -> String {
     )
 }
 
-/// What became of a write that does not say what was read.
+/// The outcome of a blind write.
 #[derive(Copy, Clone, Debug)]
 pub enum Became<'d> {
-    /// A version beside these, as it should.
+    /// It became a sibling of these versions, which is correct.
     OneMore(&'d [Dot]),
-    /// Nothing: it was dropped at once.
+    /// It was discarded immediately.
     Dropped,
-    /// A version in the place of these.
+    /// It replaced these versions.
     Replacing(&'d [Dot]),
 }
 
@@ -484,7 +488,7 @@ pub fn blind(who: NodeId, dot: Dot, became: Became<'_>) -> String {
     )
 }
 
-/// `says` tells whether its writes will say what it has read.
+/// Describes a clerk's read. `says` is whether the clerk's writes will carry the causal context.
 pub fn clerk_reads(who: Writer, from: NodeId, held: &Held, says: bool) -> String {
     let (shows, vector) = (&held.shows, at(&held.vector));
     let then = match (says, shows) {
@@ -505,7 +509,7 @@ pub const SPLIT: &str = "\
 Some nodes cannot reach each other. A running warehouse can still record movements, because a \
 write needs no other warehouse.";
 
-/// `period` is the time between periodic syncs, if there are any.
+/// Describes a restart. `period` is the interval between periodic syncs, if they are enabled.
 pub fn restart(who: NodeId, shows: &Shows, period: Option<Span>) -> String {
     let forgotten = period.map_or("", |_| {
         " It has forgotten which warehouses have this record, so it has to send it to them again."
@@ -525,7 +529,8 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
     )
 }
 
-/// `has_looked` tells whether every warehouse saw in its own record what it shipped.
+/// Describes overselling. `has_looked` says whether every warehouse checked each shipment against
+/// its own record.
 pub fn oversold(who: NodeId, shows: &Shows, has_looked: bool) -> String {
     let looked = match has_looked {
         true => {
@@ -547,7 +552,7 @@ pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
     )
 }
 
-/// `is_pruned` tells whether dropped entries are the only possible cause.
+/// Describes a false conflict. `is_pruned` says whether pruning is the only possible cause.
 pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> String {
     let why = if is_pruned { ", and the entry that proved it was pruned" } else { "" };
     let (old, new) = (dotted(old), dotted(new));
@@ -558,7 +563,7 @@ pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> Strin
     )
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters, because `story.rs` identifies answers by index.
 
 pub const WHAT_WILL_IT_FIND: Asked = (
     "What will a warehouse find when two such records meet?",

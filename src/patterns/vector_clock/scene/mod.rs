@@ -64,7 +64,7 @@ struct Set<'s> {
     clicks: Vec<Click<'s>>,
 }
 
-/// How a server's count compares with the likes that users gave.
+/// The accuracy of a server's count, relative to the likes that users gave.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Accuracy {
     /// The server is down or has not seen every like yet.

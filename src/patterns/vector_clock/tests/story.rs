@@ -109,7 +109,7 @@ fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     let narrated = |query: &str| {
         let trace = run(query);
         let part = trace.beats.iter().find(|part| part.name == "clock" && part.at.is_some());
-        part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not told"))
+        part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not narrated"))
     };
     let text = narrated("");
     for vector in ["[1, 0]", "[0, 1]", "[2, 0]", "[2, 2]"] {

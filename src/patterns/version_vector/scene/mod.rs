@@ -85,7 +85,7 @@ struct Stock<'s> {
     write: Option<&'s Booking>,
 }
 
-/// How a record compares with the true stock.
+/// The accuracy of a record, relative to the true stock.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Accuracy {
     /// Writes are still spreading, or siblings are unresolved.

@@ -81,7 +81,7 @@ fn events(trace: &Trace, fact: &str) -> Vec<u32> {
 #[track_caller]
 fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
     let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
-    &part.unwrap_or_else(|| panic!("“{id}” is not told")).text
+    &part.unwrap_or_else(|| panic!("“{id}” is not narrated")).text
 }
 
 /// Returns the writes that were stored in the run.

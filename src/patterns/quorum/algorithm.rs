@@ -1,4 +1,4 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! The pseudocode shown beside the run, and the rules: lines that can be switched off.
 
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::text;
@@ -105,7 +105,7 @@ const NO_ANTI_ENTROPY: &str = "
 periodically:                               # +compare
   if antiEntropy: sync with a clinic        # compare";
 
-/// The listing under these settings.
+/// Returns the pseudocode for these settings.
 pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
     let mut code = Pseudocode::read(LISTING, &RULES, switched_off(quorum));
     code.add_after(Line::CountOnce, &hinted_handoff(quorum));
@@ -113,7 +113,7 @@ pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
         code.replace(Line::NewVersion, SIBLING_VERSION);
         code.reword(Line::NewestCopy, "newest = all that none replaces");
         code.replace_handler(Line::OnCopy, ON_SIBLINGS);
-    } else if !quorum.goes_by_times() {
+    } else if !quorum.uses_timestamps() {
         code.reword(Line::NewVersion, "v = highest number I know + 1");
     }
     if quorum.contact == Contact::Quorum {
@@ -145,7 +145,7 @@ fn hinted_handoff(quorum: &Quorum) -> String {
     )
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are disabled, whether by `off`, by a mistake or by another setting.
 pub(super) fn switched_off(quorum: &Quorum) -> Lines {
     let mistake = match quorum.mistake {
         Mistake::None => Lines::NONE,
@@ -165,10 +165,10 @@ pub(super) fn switched_off(quorum: &Quorum) -> Lines {
         .with(unless(quorum.anti_entropy.is_some(), Line::Compare))
 }
 
-/// The words of `off` in links.
+/// The values that the `off` parameter accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
-/// Clinic C has missed a write, and its own copy is the first to answer a read.
+/// A run in which Clinic C misses a write, and its own stale copy is the first reply to a read.
 const LATE: &str = "n=3&latency=constant&skip=all&do=0.hold.A-C.1~0.delay.A-C.2.20ms~\
                     0.delay.B-C.1.15ms~5ms.write.A.latex~30ms.read.C";
 

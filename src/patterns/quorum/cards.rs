@@ -1,7 +1,7 @@
-//! What the stage and the inspector show of a clinic.
+//! A clinic's state as shown on the stage and in the inspector.
 
 use super::coordinator::{Op, Phase};
-use super::guarantees::owed;
+use super::guarantees::required_versions;
 use super::record::{Copy, Version, letter};
 use super::replica::Clinic;
 use super::text::{self, card as words};
@@ -9,13 +9,13 @@ use super::{Line, Quorum};
 use crate::lesson::{Card, Durability, Look, Outline, Row, Tone};
 use crate::sim::{NodeId, Status, World};
 
-/// Whether a confirmed write is missing from this copy.
+/// Whether this node's copy lacks a confirmed write.
 fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {
     let mine = &world.node(node).copy;
-    owed(quorum, world).any(|version| !mine.covers(version, quorum.conflict))
+    required_versions(quorum, world).any(|version| !mine.covers(version, quorum.conflict))
 }
 
-/// A clinic's version; stale when a confirmed write is missing from it.
+/// Returns a clinic's version, marked as stale if it lacks a confirmed write.
 pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (String, Tone) {
     let clinic = world.node(node);
     if !quorum.is_replica(node) {
@@ -40,7 +40,7 @@ fn waits(quorum: &Quorum, op: &Op) -> Option<String> {
     }
 }
 
-/// A clinic for the inspector.
+/// Returns a clinic's state for the inspector.
 pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card {
     let slot = world.slot(node);
     let clinic: &Clinic = &slot.node;
@@ -62,7 +62,7 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         if let Some(time) = clinic.copy.newest().time {
             rows.push(Row::durable(words::WRITTEN_AT, time));
         }
-        if !quorum.keeps(Line::SaveFirst) {
+        if !quorum.is_enabled(Line::SaveFirst) {
             rows.iter_mut().for_each(|row| row.keep = Durability::Volatile);
         }
         rows.push(Row::durable(words::LAST_GIVEN, clinic.issued));
@@ -81,14 +81,15 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         rows.push(Row::volatile(&words::hint(*owner), copy).tone(Tone::Warn));
     }
     if slot.status == Status::Down {
-        // What a crash lost is gone; only the disk is left.
+        // Only durable state survives a crash.
         rows.retain(|row| row.keep == Durability::Durable);
     }
     let picture = replica.then(|| words::picture(&clinic.copy));
     Card { line, tone, rows, picture, ..Card::default() }
 }
 
-/// The groups whose overlap is the proof: who has the last write, and who answered the last read.
+/// Returns the two groups whose overlap makes a read fresh: the clinics that have the last write,
+/// and those that replied to the last read.
 pub(super) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
     let history = world.history();
     let has = |version: Version| {
@@ -98,10 +99,11 @@ pub(super) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
         quorum.replicas().filter(holds).collect()
     };
     let wrote: Vec<NodeId> = history.last_write().map(has).unwrap_or_default();
-    // Once one of them has another copy, the two groups no longer show what the read has seen.
-    let is_as_told = |(id, copy): &(NodeId, Copy)| world.node(*id).copy == *copy;
-    let told = Some(history.answers()).filter(|all| all.iter().all(is_as_told));
-    let read: Vec<NodeId> = told.into_iter().flatten().map(|(id, _)| *id).collect();
+    // Hide the read group once a member's copy changes: the groups would no longer show what the
+    // read saw.
+    let is_unchanged = |(id, copy): &(NodeId, Copy)| world.node(*id).copy == *copy;
+    let replies = Some(history.answers()).filter(|all| all.iter().all(is_unchanged));
+    let read: Vec<NodeId> = replies.into_iter().flatten().map(|(id, _)| *id).collect();
     let both = [
         Outline { words: words::have_the_write(wrote.len()), nodes: wrote, look: Look::Request },
         Outline { words: words::answered(read.len()), nodes: read, look: Look::Answer },

@@ -1,4 +1,5 @@
-//! What a coordinator does: ask all, count the distinct, answer, and mend what it finds.
+//! The coordinator role: sends a request to the replicas, counts distinct replies, answers the
+//! client, and repairs stale copies.
 
 use super::algorithm::Line;
 use super::message::{Ask, Message, Note, Timer};
@@ -8,74 +9,77 @@ use super::{Conflict, Contact, Handoff, Latency, Quorum};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, OpId};
 
-/// Answered requests whose late answers a coordinator still listens to.
-const REMEMBERED: usize = 8;
+/// Number of completed operations that a coordinator keeps in order to handle late replies.
+const MAX_COMPLETED_OPS: usize = 8;
 
-/// What an operation is waiting for.
+/// The phase of an operation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// Answers to a question.
+    /// Waiting for read replies.
     Query,
-    /// Acknowledgements of a copy.
+    /// Waiting for write acknowledgments.
     Update,
-    /// Nothing; late answers may still be of use.
+    /// Finished. Late replies may still be useful.
     Over,
 }
 
-/// An operation at its coordinator.
+/// The coordinator's state for one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
     /// Read or write.
     pub ask: Ask,
-    /// What it waits for.
+    /// The current phase.
     pub phase: Phase,
-    /// What shall be written.
+    /// The value to write.
     pub value: String,
-    /// Who is asked.
+    /// The replicas contacted in the current phase.
     pub asked: SortedSet<NodeId>,
-    /// Who answered the question, and what.
+    /// The read replies, by sender.
     pub heard: SortedMap<NodeId, Copy>,
-    /// The newest of the answers that made R.
+    /// The newest copy among the replies that formed the read quorum.
     pub newest: Option<Copy>,
-    /// What is being written.
+    /// The copy being written.
     pub copy: Option<Copy>,
-    /// For whom an acknowledgement has come.
+    /// The replicas whose copy has been acknowledged.
     pub acks: SortedSet<NodeId>,
-    /// What the coordinator counts, which is the same unless it makes a mistake.
+    /// The reply count for this phase. Equals the number of distinct senders unless a mistake
+    /// counts duplicates.
     pub counted: u16,
-    /// Who answered first; only a mistake asks.
+    /// The first replica to reply. Only the `FirstReply` mistake uses it.
     pub first: Option<NodeId>,
-    /// Who is near (WAN).
+    /// The nearby replica, under the WAN latency model.
     pub near: Option<NodeId>,
 }
 
 impl Op {
-    /// Who has answered the question, and what.
+    /// Returns the read replies with their senders.
     fn answers(&self) -> Vec<(NodeId, Copy)> {
         self.heard.iter().map(|(node, copy)| (*node, copy.clone())).collect()
     }
 }
 
 impl Quorum {
-    /// The number under which a new operation is known.
-    fn number(clinic: &mut Clinic, me: NodeId) -> OpId {
+    /// Allocates the id of a new operation.
+    fn next_op_id(clinic: &mut Clinic, me: NodeId) -> OpId {
         clinic.numbered += 1;
-        // Forget the oldest answered operations; nobody waits for them.
+        // Evict the oldest completed operations: no client is waiting for them.
         let over: Vec<u32> = clinic
             .ops
             .iter()
             .filter(|(_, op)| op.phase == Phase::Over)
             .map(|(number, _)| *number)
             .collect();
-        for number in over.iter().take(over.len().saturating_sub(REMEMBERED)) {
+        for number in over.iter().take(over.len().saturating_sub(MAX_COMPLETED_OPS)) {
             clinic.ops.remove(number);
         }
         OpId { at: me, number: clinic.numbered }
     }
 
-    /// A new version of the record that says `value`, written with knowledge of `base`. Without
-    /// asking anybody it is newer than everything that was confirmed before, as long as clocks are
-    /// right; and whatever they show, it is newer than what its writer has or wrote before.
+    /// Creates a version of the record that holds `value` and supersedes `base`.
+    ///
+    /// If clocks are accurate, the version is newer than every write confirmed earlier, without a
+    /// query to other replicas. Regardless of clocks, it is newer than any version that this
+    /// coordinator holds or has issued.
     fn new_version(
         &self,
         clinic: &mut Clinic,
@@ -87,8 +91,8 @@ impl Quorum {
         let remembers = io.line(Line::NumberOnce);
         let known = if remembers { (clinic.issued, clinic.stamped) } else { (0, None) };
         let counter = base.newest().counter.max(known.0) + 1;
-        let by_times = self.goes_by_times();
-        let time = by_times.then(|| known.1.max(base.newest().time).max(Some(io.now())));
+        let has_time = self.uses_timestamps();
+        let time = has_time.then(|| known.1.max(base.newest().time).max(Some(io.now())));
         let time = time.flatten();
         if remembers {
             (clinic.issued, clinic.stamped) = (counter, time);
@@ -102,23 +106,23 @@ impl Quorum {
     }
 
     pub(super) fn begin_read(&self, clinic: &mut Clinic, io: &mut Context<'_, Self>) {
-        let id = Quorum::number(clinic, io.me());
+        let id = Quorum::next_op_id(clinic, io.me());
         io.line(Line::OnRead);
         io.line(Line::SendRead);
         io.note(Note::Reading { op: id, needs: self.answers_needed() });
         self.query(clinic, id, Ask::Read, String::new(), io);
     }
 
-    /// With `write_back` a write first asks R clinics for the newest version, so that its own is
-    /// newer than every write confirmed before (Lynch and Shvartsman 1997). Otherwise it goes by
-    /// the coordinator's clock, as in Cassandra, and takes one round trip.
+    /// Starts a write. With `write_back`, it first queries R clinics for the newest version, so
+    /// that the new version is newer than every write confirmed earlier (Lynch and Shvartsman
+    /// 1997). Otherwise it uses the coordinator's clock, as in Cassandra, and takes one round trip.
     pub(super) fn begin_write(
         &self,
         clinic: &mut Clinic,
         value: String,
         io: &mut Context<'_, Self>,
     ) {
-        let id = Quorum::number(clinic, io.me());
+        let id = Quorum::next_op_id(clinic, io.me());
         io.line(Line::OnWrite);
         if io.line(Line::AskFirst) {
             io.note(Note::Asking { op: id, value: value.clone(), needs: self.r });
@@ -131,23 +135,23 @@ impl Quorum {
         self.await_answers(clinic, id, op, io);
     }
 
-    /// Keeps an operation until enough have answered, or its time is up.
+    /// Stores an operation until it reaches a quorum or times out.
     fn await_answers(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
         let waits = op.phase != Phase::Over;
         clinic.ops.insert(id.number, op);
-        if waits && self.keeps(Line::GiveUp) {
+        if waits && self.is_enabled(Line::GiveUp) {
             io.arm(Timer::Deadline(id.number), self.timeout);
         }
     }
 
-    /// How many answers a question waits for.
+    /// Number of replies that the query phase waits for.
     pub(super) fn answers_needed(&self) -> u16 {
-        if self.keeps(Line::WaitForR) { self.r } else { 1 }
+        if self.is_enabled(Line::WaitForR) { self.r } else { 1 }
     }
 
-    /// How many acknowledgements a write waits for.
+    /// Number of acknowledgments that a write waits for.
     pub(super) fn acks_needed(&self) -> u16 {
-        if self.keeps(Line::WaitForW) { self.w } else { 0 }
+        if self.is_enabled(Line::WaitForW) { self.w } else { 0 }
     }
 
     fn new_op(&self, ask: Ask, value: String, io: &mut Context<'_, Self>) -> Op {
@@ -167,16 +171,17 @@ impl Quorum {
         }
     }
 
-    /// Who to ask when `needs` answers are needed: all, unless only a quorum is contacted.
-    fn choose(&self, needs: u16, io: &mut Context<'_, Self>) -> SortedSet<NodeId> {
+    /// Returns the replicas to contact: all of them, or `needs` random ones if only a quorum is
+    /// contacted.
+    fn choose_replicas(&self, needs: u16, io: &mut Context<'_, Self>) -> SortedSet<NodeId> {
         let mut left: Vec<NodeId> = self.replicas().collect();
         if self.contact == Contact::All {
             return left.into_iter().collect();
         }
         let mut chosen = SortedSet::new();
         for _ in 0..needs {
-            let lot = io.roll(left.len() as u32);
-            chosen.insert(left.swap_remove(lot as usize));
+            let index = io.roll(left.len() as u32);
+            chosen.insert(left.swap_remove(index as usize));
         }
         chosen
     }
@@ -190,14 +195,14 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let mut op = self.new_op(ask, value, io);
-        op.asked = self.choose(self.r, io);
+        op.asked = self.choose_replicas(self.r, io);
         for to in &op.asked {
             io.send(*to, Message::Read { op: id, near: op.near == Some(*to) });
         }
         self.await_answers(clinic, id, op, io);
     }
 
-    /// Gives a write its version and sends it out.
+    /// Assigns a version to a write and sends it to the replicas.
     fn write(
         &self,
         clinic: &mut Clinic,
@@ -219,7 +224,7 @@ impl Quorum {
 
     fn update(&self, id: OpId, op: &mut Op, copy: Copy, io: &mut Context<'_, Self>) {
         op.phase = Phase::Update;
-        op.asked = self.choose(self.w, io);
+        op.asked = self.choose_replicas(self.w, io);
         for to in &op.asked {
             let near = op.near == Some(*to);
             io.send(*to, Message::Write { op: id, copy: copy.clone(), near });
@@ -230,8 +235,8 @@ impl Quorum {
         }
     }
 
-    /// A clinic has answered a question.
-    pub(super) fn answered(
+    /// Handles a reply in the query phase, or a late one after it.
+    pub(super) fn on_read_reply(
         &self,
         clinic: &mut Clinic,
         id: OpId,
@@ -240,23 +245,23 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let Some(mut op) = clinic.ops.remove(&id.number) else { return };
-        let again = op.heard.insert(from, copy).is_some();
+        let is_duplicate = op.heard.insert(from, copy).is_some();
         op.first.get_or_insert(from);
         let once = io.line(Line::CountOnce);
-        if op.phase == Phase::Query && (!again || !once) {
+        if op.phase == Phase::Query && (!is_duplicate || !once) {
             op.counted += 1;
             io.line(if op.ask == Ask::Read { Line::WaitForR } else { Line::AskFirst });
             if op.counted >= self.answers_needed() {
-                self.heard_enough(clinic, id, &mut op, from, io);
+                self.on_read_quorum(clinic, id, &mut op, from, io);
             }
-        } else if op.phase == Phase::Over && op.ask == Ask::Read && !again {
+        } else if op.phase == Phase::Over && op.ask == Ask::Read && !is_duplicate {
             self.repair(&op, Some(from), io);
         }
-        self.file(clinic, id, op, io);
+        self.keep_or_drop(clinic, id, op, io);
     }
 
-    /// R different clinics have answered.
-    fn heard_enough(
+    /// Ends the query phase, once R distinct clinics have replied.
+    fn on_read_quorum(
         &self,
         clinic: &mut Clinic,
         id: OpId,
@@ -267,7 +272,7 @@ impl Quorum {
         let newest = self.newest(op);
         let reads = op.ask == Ask::Read;
         let shows_newest =
-            if reads { io.line(Line::NewestCopy) } else { self.keeps(Line::NewestCopy) };
+            if reads { io.line(Line::NewestCopy) } else { self.is_enabled(Line::NewestCopy) };
         let copy = match op.first.filter(|_| !shows_newest) {
             Some(first) => op.heard[&first].clone(),
             None => newest.clone(),
@@ -291,7 +296,7 @@ impl Quorum {
         }
     }
 
-    /// Everything that was heard, merged.
+    /// Returns the merge of all read replies.
     fn newest(&self, op: &Op) -> Copy {
         let mut newest = Copy::default();
         for copy in op.heard.values() {
@@ -300,11 +305,12 @@ impl Quorum {
         newest
     }
 
-    /// Read repair: sends the newest to everybody who answered with less. For an answer that
-    /// came `late`, only to its sender, or to all others if it was the newest itself.
+    /// Read repair: sends the newest copy to every replica that replied with an older one. After a
+    /// `late` reply, repairs only its sender, or all other replicas if the late reply was the
+    /// newest.
     fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
         let newest = self.newest(op);
-        let news = late.is_some_and(|late| {
+        let late_is_newest = late.is_some_and(|late| {
             let mut others = Copy::default();
             for (_, copy) in op.heard.iter().filter(|(from, _)| **from != late) {
                 others.merge(copy, self.conflict);
@@ -312,7 +318,7 @@ impl Quorum {
             others != newest
         });
         for (owner, had) in &op.heard {
-            let concerned = news || late.is_none_or(|late| late == *owner);
+            let concerned = late_is_newest || late.is_none_or(|late| late == *owner);
             if concerned && *had != newest && io.line(Line::ReadRepair) {
                 let (had, owner) = (had.clone(), *owner);
                 io.note(Note::Stale { owner, had, newest: newest.clone() });
@@ -321,8 +327,9 @@ impl Quorum {
         }
     }
 
-    /// A copy is kept for `owner`: by itself or, in a sloppy quorum, by a stand-in.
-    pub(super) fn acknowledged(
+    /// Handles an acknowledgment for `owner`'s copy. The sender, `last`, is the owner or, in a
+    /// sloppy quorum, a fallback node.
+    pub(super) fn on_ack(
         &self,
         clinic: &mut Clinic,
         id: OpId,
@@ -340,10 +347,10 @@ impl Quorum {
                 self.confirm(id, &mut op, last, io);
             }
         }
-        self.file(clinic, id, op, io);
+        self.keep_or_drop(clinic, id, op, io);
     }
 
-    /// W different clinics have acknowledged.
+    /// Completes the operation, once W distinct clinics have acknowledged.
     fn confirm(&self, id: OpId, op: &mut Op, last: NodeId, io: &mut Context<'_, Self>) {
         let copy = op.copy.clone().expect("an update writes something");
         op.phase = Phase::Over;
@@ -362,8 +369,9 @@ impl Quorum {
         }
     }
 
-    /// Keeps an operation for late answers, or lets it go when everybody has answered.
-    fn file(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
+    /// Keeps an operation for further replies, or drops it once it is complete and every contacted
+    /// replica has replied.
+    fn keep_or_drop(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
         let heard = |node: &NodeId| match op.copy {
             Some(_) => op.acks.contains(node),
             None => op.heard.contains_key(node),
@@ -387,7 +395,7 @@ impl Quorum {
         io.note(Note::Refused { op: id, ask, had, needs, sent });
     }
 
-    /// Hints for those who have not acknowledged.
+    /// Hinted handoff: creates a hint for each replica that has not acknowledged.
     pub(super) fn hand_off(&self, clinic: &mut Clinic, number: u32, io: &mut Context<'_, Self>) {
         let Some(op) = clinic.ops.get(&number) else { return };
         let Some(copy) = op.copy.clone() else { return };

@@ -1,4 +1,4 @@
-//! What a quorum store guarantees and under which settings, and what the checker proves of it.
+//! The guarantees of a quorum store, the settings under which they hold, and their model checks.
 
 use super::record::{Copy, Version};
 use super::text::{broken, check, unless};
@@ -9,19 +9,19 @@ use crate::patterns::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, Status, World};
 
-/// The guarantee that R + W > N is about.
+/// A read returns the latest confirmed write. This is the purpose of R + W > N.
 pub const FRESH: &str = "fresh";
-/// Its little sister: a read is no worse than its answers.
+/// A weaker form of freshness: a read returns the newest of the replies that it received.
 pub const NEWEST: &str = "newest";
-/// What a confirmation means.
+/// A confirmed write is stored on at least W replicas.
 pub const DURABLE: &str = "durable";
-/// What only write-back gives.
+/// The store is linearizable. Requires write-back.
 pub const LINEARIZABLE: &str = "linearizable";
-/// What repair and anti-entropy give.
+/// Replicas eventually converge, through read repair and anti-entropy.
 pub const CONVERGED: &str = "converged";
-/// Every doctor hears something in the end.
+/// Every request eventually gets a result or an error.
 pub const ANSWERED: &str = "answered";
-/// Something good happens.
+/// At least one write is confirmed.
 pub const PROGRESS: &str = "progress";
 
 pub(super) fn all() -> Vec<Property<Quorum>> {
@@ -31,9 +31,9 @@ pub(super) fn all() -> Vec<Property<Quorum>> {
         guarantee(DURABLE, Always, durable).given(no_hints_counted),
         guarantee(LINEARIZABLE, Always, linearizable)
             .of_history()
-            .given(written_back)
+            .given(has_write_back)
             .within(|_, world| world.history().judged()),
-        guarantee(CONVERGED, Finally, converged).given(compared),
+        guarantee(CONVERGED, Finally, converged).given(has_anti_entropy),
         guarantee(ANSWERED, Finally, answered),
         guarantee(PROGRESS, Sometimes, progress).of_history(),
     ]
@@ -54,7 +54,7 @@ fn no_hints_counted(quorum: &Quorum) -> Result<(), String> {
     }
 }
 
-fn written_back(quorum: &Quorum) -> Result<(), String> {
+fn has_write_back(quorum: &Quorum) -> Result<(), String> {
     quorums_meet(quorum)?;
     match (quorum.conflict, quorum.write_back) {
         (Conflict::Siblings, _) => Err(unless::SIBLINGS.to_string()),
@@ -63,11 +63,12 @@ fn written_back(quorum: &Quorum) -> Result<(), String> {
     }
 }
 
-fn compared(quorum: &Quorum) -> Result<(), String> {
+fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NOT_COMPARED.to_string())
 }
 
-/// Only clocks say which of two writes is the later where no clinic is asked before a write.
+/// Attributes a stale read to clock skew: without a query before each write, only clocks order two
+/// writes.
 pub(super) fn excuse(world: &World<Quorum>, guarantee: &str) -> Option<String> {
     let who = world.history().skewed().filter(|_| guarantee == FRESH)?;
     Some(unless::clocks_are_right(who))
@@ -93,9 +94,12 @@ fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     Err(broken::newest((op.at, entry.began_at), copy, newest))
 }
 
-/// The confirmed versions that a copy must hold. Under last-writer-wins the highest speaks for
-/// all: whoever covers it covers the others.
-pub(super) fn owed(quorum: &Quorum, world: &World<Quorum>) -> impl Iterator<Item = Version> {
+/// Returns the confirmed versions that a copy must cover. Under last-writer-wins only the highest
+/// is needed, since a copy that covers it covers all others.
+pub(super) fn required_versions(
+    quorum: &Quorum,
+    world: &World<Quorum>,
+) -> impl Iterator<Item = Version> {
     let history = world.history();
     let (highest, all) = match quorum.conflict {
         Conflict::LastWriterWins => (history.highest(), &[][..]),
@@ -105,7 +109,7 @@ pub(super) fn owed(quorum: &Quorum, world: &World<Quorum>) -> impl Iterator<Item
 }
 
 fn durable(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
-    for version in owed(quorum, world) {
+    for version in required_versions(quorum, world) {
         let holds = |id: &NodeId| world.node(*id).copy.covers(version, quorum.conflict);
         let holders = quorum.replicas().filter(holds).take(quorum.w.into()).count();
         if holders < usize::from(quorum.w) {
@@ -131,7 +135,7 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
 
 fn answered(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let waiting = world.history().entries().find(|(op, entry)| {
-        // A coordinator that crashed has forgotten what it was asked.
+        // A coordinator that crashed has lost its pending operations.
         let slot = world.slot(op.at);
         let knows = slot.status == Status::Up && slot.node.ops.contains_key(&op.number);
         entry.ended.is_none() && knows
@@ -150,7 +154,8 @@ fn progress(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     }
 }
 
-/// What is tried in every order, and the shortest runs that break what is not promised.
+/// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
+/// not guaranteed.
 pub(super) const CHECKS: &[Check] = &[
     holds(
         check("fresh-in-every-order"),

@@ -1,4 +1,4 @@
-//! What doctors asked and what they were told, in order: the material of the guarantees.
+//! The ordered history of client requests and results, against which the guarantees are checked.
 
 use super::message::{Ask, Note};
 use super::record::{Copy, OPENING, Version};
@@ -11,14 +11,14 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
-/// How an operation ended.
+/// The outcome of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Ended {
     /// The write was confirmed.
     Saved,
-    /// The read was answered with this; the newest among its answers was that.
+    /// The read returned `copy`; `newest` is the newest copy among its replies.
     Answered { copy: Copy, newest: Copy },
-    /// It was given up. A write may have taken effect all the same.
+    /// The operation timed out. A write may still have taken effect.
     Refused,
 }
 
@@ -27,41 +27,43 @@ pub enum Ended {
 pub struct Entry {
     /// Read or write.
     pub ask: Ask,
-    /// For a write, what.
+    /// The value, if this is a write.
     pub value: String,
-    /// For a write that has left, its version.
+    /// The version, if this is a write that has been sent.
     pub version: Option<Version>,
-    /// Its place in the order of all beginnings and endings.
+    /// The logical time of the invocation: its position among all invocations and completions.
     pub began: u32,
-    /// When it began.
+    /// The simulated time of the invocation.
     pub began_at: Time,
-    /// Its ending: place, time, how.
+    /// The completion: logical time, simulated time and outcome.
     pub ended: Option<(u32, Time, Ended)>,
 }
 
-/// Every operation.
+/// The history of all operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     entries: SortedMap<OpId, Rc<Entry>>,
-    /// Confirmed writes in the order of confirmation: version and place.
+    /// Version and logical time of each confirmed write, in order of confirmation.
     saved: Vec<(Version, u32)>,
-    /// Those writes themselves, in the same order: every read looks at all of them.
+    /// The entries of the writes in `saved`, in the same order. Cached because every read scans
+    /// them all.
     writers: Vec<Rc<Entry>>,
-    /// The first write that was given another time than the true one: by whom.
+    /// The coordinator of the first write whose timestamp differed from true time.
     skewed: Option<NodeId>,
-    /// The highest of them.
+    /// The highest confirmed version.
     highest: Option<Version>,
-    /// The operation that has just ended, if the latest announcement was an ending.
+    /// The operation that just ended, if the latest note was a completion.
     ended: Option<OpId>,
-    /// Who answered the read that ended last, and what, until the next request begins.
+    /// The replies to the most recently completed read. Cleared when the next request begins.
     answers: Shown<Vec<(NodeId, Copy)>>,
     clock: u32,
 }
 
-/// An operation as the judge knows it: versions are numbers.
-type Judged = Operation<RegisterCall<u32>, Option<u32>>;
-/// The number that stands for the record as it was at the start.
-const OPENING_NAME: u32 = 0;
+/// An operation in the form that the linearizability checker takes, with versions mapped to
+/// integers.
+type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
+/// The integer that represents the initial record.
+const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
@@ -90,7 +92,8 @@ impl History {
         }
     }
 
-    /// A write with `write_back` is announced twice: as a question and as a version.
+    /// Records an invocation. Keeps an existing entry, because a write with `write_back` is
+    /// announced twice: for its query and for its version.
     fn begin(&mut self, op: OpId, now: Time, ask: Ask, value: &str) {
         self.clock += 1;
         self.ended = None;
@@ -121,25 +124,26 @@ impl History {
         }
     }
 
-    /// Every operation, by name.
+    /// Returns all operations, ordered by id.
     pub fn entries(&self) -> impl Iterator<Item = (OpId, &Entry)> {
         self.entries.iter().map(|(id, entry)| (*id, &**entry))
     }
 
-    /// The version of the write that was asked for last, once it is confirmed.
+    /// Returns the version of the most recently started write, if it is confirmed.
     pub(super) fn last_write(&self) -> Option<Version> {
         let writes = self.entries.values().filter(|entry| entry.ask == Ask::Write);
         let last = writes.max_by_key(|entry| entry.began)?;
         last.version.filter(|_| matches!(last.ended, Some((_, _, Ended::Saved))))
     }
 
-    /// Who answered the read that ended last, and what, if nothing has been asked for since.
+    /// Returns the replies to the most recently completed read, unless another request has begun
+    /// since.
     pub(super) fn answers(&self) -> &[(NodeId, Copy)] {
         &self.answers.0
     }
 
-    /// Answered reads, in the order in which they began: name, entry, what was returned, and the
-    /// newest among the answers.
+    /// Returns the completed reads in order of invocation: id, entry, returned copy, and newest
+    /// copy among the replies.
     pub fn reads(&self) -> Vec<(OpId, &Entry, &Copy, &Copy)> {
         let mut reads: Vec<_> = self
             .entries()
@@ -152,7 +156,7 @@ impl History {
         reads
     }
 
-    /// Confirmed writes, in the order in which they were confirmed: version and place.
+    /// Returns the version and logical time of each confirmed write, in order of confirmation.
     pub fn saved(&self) -> &[(Version, u32)] {
         &self.saved
     }
@@ -162,8 +166,9 @@ impl History {
         self.highest
     }
 
-    /// The read that has just been answered: name, entry, what was returned, and the newest among
-    /// the answers. Properties look at this one alone; earlier ones were looked at in their time.
+    /// Returns the read that just completed: id, entry, returned copy, and newest copy among the
+    /// replies. Properties check only this read, because earlier reads were checked when they
+    /// completed.
     pub fn last_read(&self) -> Option<(OpId, &Entry, &Copy, &Copy)> {
         let op = self.ended?;
         let entry = &self.entries[&op];
@@ -173,18 +178,20 @@ impl History {
         }
     }
 
-    /// The versions confirmed before `place`.
+    /// Returns the versions confirmed before the logical time `place`.
     pub fn saved_before(&self, place: u32) -> impl Iterator<Item = Version> {
         let saved = self.saved.iter();
         saved.take_while(move |(_, saved)| *saved < place).map(|(version, _)| *version)
     }
 
-    /// The first clinic that wrote by a clock that was wrong, or that followed a wrong one.
+    /// Returns the first clinic that issued a skewed timestamp, from its own clock or by following
+    /// an earlier skewed one.
     pub fn skewed(&self) -> Option<NodeId> {
         self.skewed
     }
 
-    /// The write that was given this version; mostly it is one of the last that were confirmed.
+    /// Returns the write with this version. Searches recently confirmed writes first, as the
+    /// likeliest match.
     pub fn write_of(&self, version: Version) -> Option<&Entry> {
         let is_it = |entry: &&Entry| entry.version == Some(version);
         let known = self.confirmed().rev().find(is_it);
@@ -196,9 +203,9 @@ impl History {
         self.writers.iter().map(|entry| &**entry)
     }
 
-    /// The versions that a read which began at `place` has missed when it returned `copy`: writes
-    /// that were confirmed before it began, and that came after the one it returned. Which write
-    /// came after which is told by true time, and by their versions only if they overlap.
+    /// Returns the versions missed by a read that began at logical time `place` and returned
+    /// `copy`: writes that were confirmed before the read began and are later than the returned
+    /// write. Writes are ordered by real time, and by version only if they are concurrent.
     pub fn missed(&self, copy: &Copy, place: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
             Conflict::LastWriterWins => self.write_of(copy.newest()),
@@ -214,41 +221,42 @@ impl History {
         self.confirmed().take(before).filter(later).filter_map(|write| write.version).collect()
     }
 
-    /// Whether some order of all operations explains what was seen; if not, the smallest set of
-    /// operations that has none, in words. What could not be judged counts as explained here, and
-    /// [`judged`](History::judged) says so.
+    /// Checks that the history is linearizable. The error describes the smallest set of operations
+    /// that has no valid order. A history that cannot be checked passes here, and
+    /// [`judged`](History::judged) reports that case.
     pub fn linearizable(&self) -> Result<(), String> {
-        // A beginning cannot break what held before it, and a long history has been judged while
-        // it was short.
+        // An invocation cannot break linearizability, and the prefix of a long history was checked
+        // while it was short.
         if self.ended.is_none() || self.entries.len() > JUDGED {
             return Ok(());
         }
         let (entries, ops) = self.operations();
-        let set = unexplained(&Register { start: OPENING_NAME }, &ops);
+        let set = unexplained(&Register { start: INITIAL_VALUE_ID }, &ops);
         let words: Vec<String> = set.iter().map(|at| entries[*at].words()).collect();
         if words.is_empty() { Ok(()) } else { Err(no_order(&words)) }
     }
 
-    /// Whether the whole history could be judged; if not, which bound was reached.
+    /// Whether the whole history could be checked. The error names the limit that was reached.
     pub fn judged(&self) -> Result<(), String> {
         match self.entries.len() {
             count if count <= SHORT => Ok(()),
             count if count > JUDGED => Err(too_long(JUDGED)),
-            _ => judged(&Register { start: OPENING_NAME }, &self.operations().1),
+            _ => judged(&Register { start: INITIAL_VALUE_ID }, &self.operations().1),
         }
     }
 
-    /// What the judge is given: the operations that say something, in order of their beginnings.
-    fn operations(&self) -> (Vec<&Entry>, Vec<Judged>) {
+    /// Returns the checker's input: the operations that constrain the order, sorted by invocation.
+    fn operations(&self) -> (Vec<&Entry>, Vec<RegisterOp>) {
         let mut entries: Vec<&Entry> = self.entries.values().map(|entry| &**entry).collect();
         sort_by_key(&mut entries, |entry| entry.began);
         entries.retain(|entry| match (&entry.ended, entry.ask) {
-            // A read that was not answered and a write that never left say nothing.
+            // An unanswered read and a write that was never sent constrain nothing.
             (None | Some((_, _, Ended::Refused)), Ask::Read) => false,
             (Some((_, _, Ended::Refused)), Ask::Write) => entry.version.is_some(),
             _ => true,
         });
-        // Values may repeat; what a read saw is a set of versions. Numbers are quick to compare.
+        // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
+        // integers, which compare quickly.
         let mut names = vec![vec![OPENING.name()]];
         let mut name = |versions: Vec<(u32, u16)>| {
             let known = names.iter().position(|name| *name == versions);
@@ -263,8 +271,8 @@ impl History {
 }
 
 impl Entry {
-    /// Whether this write had been confirmed when `other` began. What happens in one microsecond
-    /// happens at once: no clock can tell it apart.
+    /// Whether this write was confirmed before `other` began. Events in the same microsecond are
+    /// concurrent, because no clock can order them.
     pub fn precedes(&self, other: &Entry) -> bool {
         match &self.ended {
             Some((place, at, Ended::Saved)) => *place < other.began && *at != other.began_at,
@@ -272,10 +280,10 @@ impl Entry {
         }
     }
 
-    fn operation(&self, name: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> Judged {
+    fn operation(&self, name: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
         let call = match (self.ask, self.version) {
             (Ask::Write, Some(version)) => RegisterCall::Write(name(vec![version.name()])),
-            // A write that has not left yet has no version, and nobody has read it.
+            // A write that has not been sent has no version, so no read can have seen it.
             (Ask::Write, None) => RegisterCall::Write(u32::MAX),
             (Ask::Read, _) => RegisterCall::Read,
         };
@@ -299,7 +307,7 @@ impl Entry {
         text::broken::operation(saw, self.version, self.began_at, to)
     }
 
-    /// How long it took, when it ended well.
+    /// Returns the latency, if the operation succeeded.
     pub fn latency(&self) -> Option<Span> {
         match &self.ended {
             Some((_, at, Ended::Saved | Ended::Answered { .. })) => Some(at.since(self.began_at)),

@@ -1,4 +1,4 @@
-//! How long messages take: around a mean, or as measured by others.
+//! Message latency distributions: synthetic ones around a mean, and fits to published measurements.
 
 use super::text::LATENCY;
 use crate::lesson::choice;
@@ -17,8 +17,9 @@ choice! {
     }
 }
 
-/// The legs W, A, R, S for a clinic that is far, then the same for one that is near. The fits are
-/// those of PBS (2012), table 3, with rates per millisecond turned into means.
+/// Returns the delays of the legs W, A, R, S for a distant clinic, followed by the same four for a
+/// nearby one. The fits are from PBS (2012), table 3, with rates per millisecond converted to
+/// means.
 pub(super) fn legs(latency: Latency, delay: Span) -> Vec<Delay> {
     let mix = |share, least, alpha, mean| {
         let pareto = Delay::Pareto { least: Span(least), alpha };

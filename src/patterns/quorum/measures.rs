@@ -1,11 +1,13 @@
-//! What is measured: the figures of a run, what theory expects of them, and both over many seeds.
+//! The metrics of a run, their theoretical predictions, and sweeps that compare both over many
+//! seeds.
 //!
-//! Theory speaks of the probe: one write, and a read so long after it was confirmed.
+//! The predictions apply to the probe workload: one write, then a read at a fixed delay after its
+//! confirmation.
 //!
-//! Two models, neither of which runs the protocol: the closed form for quorums that are contacted
-//! at random, and the WARS model of PBS (Bailis and others 2012) for quorums that everybody is
-//! asked to join: a read is fresh when one of the first R answers left after the write came there,
-//! w_t + t + R_i ≥ W_i.
+//! There are two models, and neither runs the protocol. A closed form covers quorums chosen at
+//! random. The WARS model of PBS (Bailis and others 2012) covers requests sent to all replicas: a
+//! read is fresh if one of its first R replies left a replica after the write arrived there, w_t +
+//! t + R_i ≥ W_i.
 
 use super::history::Ended;
 use super::message::Ask;
@@ -16,7 +18,7 @@ use crate::sim::Span;
 use crate::sim::random::{Random, Tag, below};
 use crate::sim::sorted::{sort_by_key, sort_numbers};
 
-/// Figures of a run. Latencies are of the first write and the first read that ended well.
+/// Returns the metrics of a run. Latencies are those of the first successful write and read.
 pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     let history = run.world.history();
     let latency = |ask| {
@@ -47,21 +49,22 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
         count(history.saved().len()),
         count(failed.count()),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// The chance that R clinics, chosen at random, miss W clinics chosen at random: C(N−W,R) / C(N,R).
+/// Returns the probability that R random clinics are disjoint from W random clinics: C(N−W,R) /
+/// C(N,R).
 pub fn miss(n: u16, r: u16, w: u16) -> f64 {
     (0..r)
         .map(|k| (f64::from(n) - f64::from(w) - f64::from(k)).max(0.0) / f64::from(n - k))
         .product()
 }
 
-/// What WARS expects of one write and one read.
+/// The WARS model's prediction for one write and one read.
 #[derive(Clone, Debug)]
 pub struct Wars {
-    /// The share of fresh reads.
+    /// The fraction of reads that are fresh.
     pub fresh: f64,
     /// Latencies of reads in ms, sorted.
     pub reads_ms: Vec<f64>,
@@ -69,28 +72,30 @@ pub struct Wars {
     pub writes_ms: Vec<f64>,
 }
 
-/// What becomes of a request to one clinic: when it came there and when its answer was back, in
-/// microseconds after it left.
+/// The timing of a request to one clinic, in microseconds after it was sent.
 #[derive(Copy, Clone, Default)]
-struct Trip {
-    there: u64,
-    back: u64,
+struct RoundTrip {
+    /// When the request reaches the clinic.
+    arrival: u64,
+    /// When the reply reaches the coordinator.
+    reply: u64,
 }
 
-/// When the last of the first `count` answers is back.
-fn complete(trips: &[Trip], count: u16) -> u64 {
-    let counted = |at: usize| u64::from(is_among_first(trips, at, count)) * trips[at].back;
+/// Returns the time at which the first `count` replies have all arrived.
+fn quorum_time(trips: &[RoundTrip], count: u16) -> u64 {
+    let counted = |at: usize| u64::from(is_among_first(trips, at, count)) * trips[at].reply;
     (0..trips.len()).map(counted).fold(0, u64::max)
 }
 
-/// Whether the answer at this place is one of the first `count`; of those that are back at once the
-/// one with the lower place comes first. Without branches, because no processor foresees chance.
-fn is_among_first(trips: &[Trip], at: usize, count: u16) -> bool {
-    let earlier = |(other, it): (usize, &Trip)| it.back < trips[at].back + u64::from(other < at);
+/// Whether the reply at index `at` is among the first `count`; ties go to the lower index.
+/// Branchless, because branches on random data are unpredictable.
+fn is_among_first(trips: &[RoundTrip], at: usize, count: u16) -> bool {
+    let earlier =
+        |(other, it): (usize, &RoundTrip)| it.reply < trips[at].reply + u64::from(other < at);
     trips.iter().enumerate().map(earlier).map(u16::from).sum::<u16>() < count
 }
 
-/// Draws `runs` writes and reads from the delays of the pattern, by the WARS model.
+/// Samples `runs` write-read pairs from the pattern's delay distributions, using the WARS model.
 pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
     let (mut reads, mut writes) = (Vec::new(), Vec::new());
     let fresh = draw(quorum, after, runs, |read, write| {
@@ -104,10 +109,10 @@ pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
     Wars { fresh, reads_ms: sorted(reads), writes_ms: sorted(writes) }
 }
 
-/// What the same draws come to on average.
+/// The means of the WARS samples.
 #[derive(Copy, Clone, Debug)]
 pub struct Means {
-    /// The share of fresh reads.
+    /// The fraction of reads that are fresh.
     pub fresh: f64,
     /// The latency of a read in ms.
     pub read_ms: f64,
@@ -115,7 +120,7 @@ pub struct Means {
     pub write_ms: f64,
 }
 
-/// The means of [`wars`], for which nothing has to be kept or sorted.
+/// Returns the means of [`wars`] without storing or sorting the samples.
 pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
     let (mut reads, mut writes) = (0, 0);
     let fresh = draw(quorum, after, runs, |read, write| {
@@ -126,12 +131,13 @@ pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
     Means { fresh, read_ms: mean(reads), write_ms: mean(writes) }
 }
 
-/// The share of fresh reads; `each` gets the microseconds of every read and of its write.
+/// Returns the fraction of fresh reads. Calls `each` with the read and write latency of every
+/// sample, in microseconds.
 fn draw(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
     let (network, near) = (quorum.network(), quorum.latency == Latency::Wan);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
-    let mut ask = |first: usize, trips: &mut [Trip]| {
+    let mut ask = |first: usize, trips: &mut [RoundTrip]| {
         let close = below(&mut rng, quorum.n.into()) as usize;
         if let [every] = &*network.legs {
             every.fill(spans.as_flattened_mut(), &mut rng);
@@ -141,31 +147,31 @@ fn draw(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64))
                 *spans = [leg, leg + 1].map(|leg| network.leg(leg).draw(&mut rng));
             }
         }
-        for (trip, [there, back]) in trips.iter_mut().zip(&spans) {
-            *trip = Trip { there: there.0, back: there.0 + back.0 };
+        for (trip, [arrival, reply]) in trips.iter_mut().zip(&spans) {
+            *trip = RoundTrip { arrival: arrival.0, reply: arrival.0 + reply.0 };
         }
     };
     let mut fresh = 0_u32;
-    let mut write = vec![Trip::default(); quorum.n.into()];
+    let mut write = vec![RoundTrip::default(); quorum.n.into()];
     let mut read = write.clone();
     for _ in 0..runs {
         ask(0, &mut write);
         ask(2, &mut read);
-        let saved = complete(&write, quorum.w);
+        let saved = quorum_time(&write, quorum.w);
         let mut is_fresh = false;
         for (at, trip) in read.iter().enumerate() {
-            let has_it = saved + after.0 + trip.there >= write[at].there;
+            let has_it = saved + after.0 + trip.arrival >= write[at].arrival;
             is_fresh |= has_it & is_among_first(&read, at, quorum.r);
         }
         fresh += u32::from(is_fresh);
-        each(complete(&read, quorum.r), saved);
+        each(quorum_time(&read, quorum.r), saved);
     }
     f64::from(fresh) / f64::from(runs)
 }
 
 const RUNS: u32 = 5_000;
 
-/// What to expect of the metrics of this pattern; nothing where neither model applies.
+/// Returns the predicted metrics, or none if neither model applies.
 pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
     let (Workload::Probe, 1, after) = (quorum.workload, quorum.writes, quorum.after) else {
         return Vec::new();
@@ -198,7 +204,7 @@ pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
 
 const SIZES: &[&str] = &["1", "2", "3", "4", "5"];
 
-/// What is measured over many seeds: what quorums cost, and how fresh what they read is.
+/// Sweeps over many seeds: the latency of quorums, and the freshness of their reads.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "latency",

@@ -1,4 +1,4 @@
-//! What clinics say to each other, ask of themselves, and announce; `text.rs` has the words.
+//! The messages, timers, commands and notes of a clinic. Their wording is in `text.rs`.
 
 use super::record::{Copy, Version};
 use crate::sim::{NodeId, OpId};
@@ -6,40 +6,41 @@ use crate::sim::{NodeId, OpId};
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Keep this copy, and say so.
+    /// Asks a replica to store this copy and acknowledge it.
     Write { op: OpId, copy: Copy, near: bool },
-    /// Keep this copy for `owner`, who does not answer, and say so.
+    /// Asks a fallback node to hold this copy for the unresponsive `owner` and acknowledge it.
     Hint { op: OpId, copy: Copy, owner: NodeId },
-    /// Kept; for a hint, `owner` is whom it is kept for.
+    /// Acknowledges a write. For a hint, `owner` is the replica for which it is held.
     Ack { op: OpId, version: Version, owner: NodeId, near: bool },
-    /// What do you have?
+    /// Requests a replica's copy.
     Read { op: OpId, near: bool },
-    /// This.
+    /// The reply to a read, with the replica's copy.
     Has { op: OpId, copy: Copy, near: bool },
-    /// Your copy is old; here is a newer one.
+    /// Read repair: a newer copy for a stale replica.
     Repair { copy: Copy },
-    /// This was written while you did not answer.
+    /// Delivers a hint: a write that the replica missed while it was unresponsive.
     Replay { copy: Copy },
-    /// Thank you; forget the hint, if you still have exactly this.
+    /// Acknowledges a delivered hint. The holder drops the hint if it still has exactly this
+    /// version.
     Replayed { version: Version },
-    /// Anti-entropy: this is what I have.
+    /// Anti-entropy: the sender's copy.
     Sync { copy: Copy, answer: bool },
 }
 
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// An operation has waited long enough.
+    /// The operation's timeout.
     Deadline(u32),
-    /// Who has not acknowledged by now gets a hint instead.
+    /// Creates hints for the replicas that have not acknowledged yet.
     Handoff(u32),
-    /// Try to replay hints.
+    /// Retries the delivery of hints.
     Replay,
-    /// Compare copies with somebody.
+    /// Starts an anti-entropy exchange with a random replica.
     AntiEntropy,
 }
 
-/// What a doctor asks of a clinic.
+/// A doctor's request to a clinic.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     /// Write this allergy into the record.
@@ -51,40 +52,40 @@ pub enum Command {
 /// Whether an operation reads or writes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Ask {
-    /// It reads.
+    /// A read.
     Read,
-    /// It writes.
+    /// A write.
     Write,
 }
 
-/// An announcement.
+/// An event that a clinic reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A read begins.
     Reading { op: OpId, needs: u16 },
     /// A write begins by asking for the newest version (`write_back` only).
     Asking { op: OpId, value: String, needs: u16 },
-    /// A write leaves under this version.
+    /// A write is sent with this version.
     Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
-    /// A read has heard enough and writes back before it answers.
+    /// A read has reached its quorum and writes back before it returns.
     WritingBack { op: OpId, copy: Copy, needs: u16 },
-    /// A write is confirmed, by `last`.
+    /// A write is confirmed; the acknowledgment from `last` completed the quorum.
     Saved { op: OpId, version: Version, last: NodeId, needs: u16 },
-    /// A read is answered.
+    /// A read returns.
     Answered {
         op: OpId,
         copy: Copy,
         newest: Copy,
         last: NodeId,
         needs: u16,
-        /// Who had answered by then, and what.
+        /// The replies received so far, with their senders.
         heard: Vec<(NodeId, Copy)>,
     },
-    /// An operation is given up.
+    /// An operation timed out.
     Refused { op: OpId, ask: Ask, had: u16, needs: u16, sent: bool },
     /// A stale copy was found.
     Stale { owner: NodeId, had: Copy, newest: Copy },
-    /// A hint is kept here for somebody.
+    /// This node stores a hint for `owner`.
     Hinted { owner: NodeId, version: Version },
     /// A hint has reached its owner.
     HandedOver { owner: NodeId, version: Version },

@@ -1,23 +1,23 @@
-//! Quorum reads and writes, on patient records that five clinics keep.
+//! Quorum reads and writes, illustrated by a patient record replicated at five clinics.
 //!
 //! ```text
 //!  doctor ── write ──▶ A ──WRITE──▶ A B C D E      N = 5 copies
-//!                      A ◀──ACK──── A · C          the third of W = 3 makes it "saved"
+//!                      A ◀──ACK──── A · C          the third ACK (W = 3) confirms the write
 //!  doctor ── read ───▶ D ──READ───▶ A B C D E
 //!                      D ◀──HAS──── B C ·          R = 3 answers; the newest is returned,
-//!                      D ──REPAIR─▶ E              and the stale are repaired
+//!                      D ──REPAIR─▶ E              and stale copies are repaired
 //! ```
 //!
-//! R + W > N makes every read quorum meet every write quorum (Gifford 1979). It does not make the
-//! store linearizable: a write that is not yet confirmed may be seen by one read and missed by the
-//! next, unless reads write back before they answer (Attiya, Bar-Noy, Dolev 1995).
+//! With R + W > N, every read quorum intersects every write quorum (Gifford 1979). That does not
+//! make the store linearizable: an unconfirmed write may be seen by one read and missed by the
+//! next, unless reads write back before they return (Attiya, Bar-Noy, Dolev 1995).
 //!
-//! Which of two versions is the newer is told by the clocks of their writers, as in Cassandra; with
-//! write-back by numbers, because a write then asks a read quorum first (Lynch, Shvartsman 1997).
+//! Versions are ordered by their writers' timestamps, as in Cassandra. With write-back they are
+//! ordered by counter, because a write then queries a read quorum first (Lynch, Shvartsman 1997).
 //!
-//! Left out: membership changes, a ring of many keys, and the disk: a copy is durable when its
-//! message arrives. The time that takes is part of the write leg, as in the measurements of PBS
-//! (Bailis and others 2012), and no forced write is counted.
+//! Not modeled: membership changes, a ring of many keys, and the disk. A copy is durable as soon as
+//! its message arrives. Disk time is part of the write leg, as in the PBS measurements (Bailis and
+//! others 2012), and no fsync is counted.
 
 pub mod algorithm;
 mod cards;
@@ -62,43 +62,43 @@ pub use latency::Latency;
 settings! {
     /// The pattern with its settings.
     pub struct Quorum with SETTINGS {
-        /// Clinics that keep a copy.
+        /// N, the number of replicas.
         n: u16, range(|_| (1, 9)), default(|_| Value::Number(5));
-        /// Answers a read waits for.
+        /// R, the number of replies that a read waits for.
         r: u16, range(up_to_n), default(majority);
-        /// Acknowledgements a write waits for.
+        /// W, the number of acknowledgments that a write waits for.
         w: u16, range(up_to_n), default(majority);
         /// Whether a read repairs the stale copies it finds.
         read_repair: bool, default(|_| Value::Choice(Switch::On.word()));
         /// ABD: reads write back before they answer, writes ask for the newest version first.
         write_back: bool;
-        /// What happens to writes for clinics that do not answer.
+        /// The handling of writes to unresponsive clinics.
         handoff: Handoff;
-        /// What to keep when two values meet.
+        /// The conflict resolution policy.
         conflict: Conflict;
-        /// How often a clinic compares copies with another one.
+        /// The interval between a clinic's anti-entropy exchanges.
         anti_entropy: Option<Span>, range(|_| (5_000, 60_000_000));
-        /// How many doctors there are.
+        /// Number of doctors.
         clients: u16, group(Group::More), range(|_| (1, 4)), default(|_| Value::Number(2));
-        /// The delays.
+        /// The distribution of message delays.
         latency: Latency, group(Group::Network),
             default(|_| Value::Choice(Latency::Uniform.word()));
         /// The mean one-way delay of the synthetic distributions.
         delay: Span, group(Group::Network), range(|_| (100, 1_000_000)),
             default(|_| Value::Span(Span::ms(5)));
-        /// How long a request may take.
-        timeout: Span, group(Group::More), range(|_| (1_000, 60_000_000)), default(patience);
-        /// How many clinics are asked.
+        /// The request timeout.
+        timeout: Span, group(Group::More), range(|_| (1_000, 60_000_000)), default(default_timeout);
+        /// Whether a request goes to all replicas or only to a quorum.
         contact: Contact, group(Group::More);
-        /// What the script does.
+        /// The scripted workload.
         workload: Workload, group(Group::More);
-        /// Probe: so many writes in a row.
+        /// Number of consecutive writes in the probe workload.
         writes: u32, group(Group::More), range(|_| (1, 20)), default(|_| Value::Number(1)),
             when(probes);
-        /// Probe: the read begins so long after the last write.
+        /// Delay between the last write and the read in the probe workload.
         after: Span, group(Group::More), range(|_| (0, 60_000_000)),
             default(|_| Value::Span(Span(0))), when(probes);
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately disabled rule, under its name from the first release.
         mistake: Mistake, group(Group::Mistake);
     }
     and {
@@ -115,7 +115,7 @@ fn up_to_n(values: &Values) -> (i64, i64) {
     (1, values.number("n"))
 }
 
-fn patience(values: &Values) -> Value {
+fn default_timeout(values: &Values) -> Value {
     Value::Span(match values.choice("latency") {
         Latency::Constant | Latency::Uniform | Latency::Exponential => {
             values.span("delay").times(20)
@@ -129,7 +129,7 @@ fn probes(values: &Values) -> bool {
 }
 
 choice! {
-    /// What becomes of writes for clinics that do not answer.
+    /// The handling of writes to unresponsive clinics (hinted handoff).
     pub enum Handoff with HANDOFF {
         Off = "off";
         Hints = "hints";
@@ -138,7 +138,7 @@ choice! {
 }
 
 choice! {
-    /// What to keep when two values meet.
+    /// The conflict resolution policy.
     pub enum Conflict with CONFLICT {
         LastWriterWins = "last-writer-wins";
         Siblings = "siblings";
@@ -146,7 +146,7 @@ choice! {
 }
 
 choice! {
-    /// How many clinics are asked.
+    /// Whether a request goes to all replicas or only to a quorum.
     pub enum Contact with CONTACT {
         All = "all";
         Quorum = "quorum";
@@ -154,7 +154,7 @@ choice! {
 }
 
 choice! {
-    /// What the script does.
+    /// The scripted workload.
     pub enum Workload with WORKLOAD {
         Scenario = "scenario";
         Probe = "probe";
@@ -164,7 +164,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately disabled rule. The `off` parameter can disable any rule of the algorithm.
     pub enum Mistake with MISTAKE {
         None = "none";
         CountDuplicates = "count-duplicates";
@@ -176,7 +176,7 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments: a link for each claim, in claim order, and for each broken rule.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
     WORDS.claim(
@@ -417,7 +417,8 @@ impl Lesson for Quorum {
         }
     }
 
-    /// A header of 24 bytes (from, to, kind, operation) and what is carried.
+    /// Returns the size of a message: a 24-byte header (from, to, kind, operation) plus the
+    /// payload.
     fn bytes(message: &Message) -> u64 {
         24 + match message {
             Message::Write { copy, .. }
@@ -498,7 +499,7 @@ impl Lesson for Quorum {
     }
 }
 
-/// The modules of the first version, under their old names.
+/// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -506,13 +507,13 @@ pub mod properties {
     };
 }
 
-/// What is in `quorum` itself now.
+/// The former location of the setting types, which are now in `quorum` itself.
 #[deprecated(note = "now in `quorum` itself")]
 pub mod params {
     pub use super::{Conflict, Contact, Handoff, Latency, Mistake, Workload};
 }
 
-/// What is in `replica` now.
+/// The former name of `replica`.
 #[deprecated(note = "now called `replica`")]
 pub mod protocol {
     pub use super::Quorum;
@@ -520,19 +521,19 @@ pub mod protocol {
     pub use super::replica::{Clinic, STAND_INS};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The former location of the experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
     use crate::lesson::phrase::said_of;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
-    /// The title of the one that shows what R + W ≤ N allows.
+    /// The title of the experiment that shows a stale read with R + W ≤ N.
     pub const STALE: &str = said_of("stale", super::EXPERIMENTS).title;
 }
 
-/// What is in `measures` now.
+/// The former location of the models that are now in `measures`.
 #[deprecated(note = "now in `measures`")]
 pub mod theory {
     pub use super::measures::{Wars, miss, wars};

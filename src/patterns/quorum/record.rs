@@ -1,4 +1,4 @@
-//! The patient's record: versions, values, and what a clinic keeps of them.
+//! The patient's record: versions, values, and a clinic's copy.
 
 use super::Conflict;
 pub use crate::patterns::kit::names::letter;
@@ -9,26 +9,26 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// When and where a value was written. Ordered by time, then by counter, then by clinic: the order
-/// that last-writer-wins goes by.
+/// The version of a value. Last-writer-wins orders versions by time, then by counter, then by
+/// clinic.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// What its writer's clock showed, or more if the writer knew of a later version. `None` for
-    /// the record as it was at the start, and where versions do not go by clocks.
+    /// The writer's local time, or a later time if the writer knew of a later version. `None` for
+    /// the initial record, and when versions do not use timestamps.
     pub time: Option<LocalTime>,
     /// Larger than every counter its writer knew of.
     pub counter: u32,
-    /// Which clinic coordinated the write, from 1; 0 for the record as it was at the start.
+    /// The clinic that coordinated the write, numbered from 1; 0 for the initial record.
     pub clinic: u16,
 }
 
 impl Version {
-    /// What it is called by, without its time.
+    /// Returns the counter and the clinic, which identify the version without its timestamp.
     pub(super) fn name(self) -> (u32, u16) {
         (self.counter, self.clinic)
     }
 
-    /// Whether only the clinics that wrote them tell the two apart.
+    /// Whether the two versions differ only in their clinic.
     pub fn ties(self, other: Version) -> bool {
         (self.time, self.counter) == (other.time, other.counter) && self.clinic != other.clinic
     }
@@ -57,17 +57,17 @@ impl fmt::Display for Version {
 /// A value with its version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Item {
-    /// When and where it was written.
+    /// The version of the value.
     pub version: Version,
-    /// What the record says.
+    /// The content of the record.
     pub value: String,
-    /// With siblings: every version its clinic knew of, and so replaced. The exact causal
-    /// history; stores in use compress it to a vector.
+    /// With siblings: every version that the writing clinic knew of and therefore superseded. This
+    /// is the exact causal history, which production stores compress to a version vector.
     pub past: SortedSet<Version>,
 }
 
-/// One copy of the record: one value, or with siblings one or more, in order of versions. It goes
-/// round in messages, states and histories, which all share what it says.
+/// One copy of the record: a single value or, with siblings, one or more, sorted by version. The
+/// contents are reference-counted and shared among messages, node states and histories.
 #[derive(Clone, Debug, Eq, PartialOrd, Ord)]
 pub struct Copy {
     items: Rc<[Item]>,
@@ -86,8 +86,8 @@ impl Hash for Copy {
 }
 
 thread_local! {
-    /// What every copy is at first: they all share it.
-    static FIRST: Copy = {
+    /// The initial contents, shared by all copies.
+    static INITIAL_COPY: Copy = {
         let value = OPENING_VALUE.to_string();
         Copy::of(Item { version: OPENING, value, past: SortedSet::new() })
     };
@@ -95,34 +95,34 @@ thread_local! {
 
 impl Default for Copy {
     fn default() -> Self {
-        FIRST.with(Copy::clone)
+        INITIAL_COPY.with(Copy::clone)
     }
 }
 
 impl Copy {
-    /// A copy of exactly this.
+    /// Creates a copy that holds only `item`.
     pub fn of(item: Item) -> Copy {
         Copy { items: Rc::new([item]) }
     }
 
-    /// Its values, oldest version first; never empty.
+    /// Returns the values, oldest version first. Never empty.
     pub fn items(&self) -> &[Item] {
         &self.items
     }
 
-    /// Its newest version.
+    /// Returns the newest version.
     pub fn newest(&self) -> Version {
         self.items.last().expect("never empty").version
     }
 
-    /// Everything its holder knows to have been written.
+    /// Returns every version that this copy holds or supersedes.
     pub fn known(&self) -> SortedSet<Version> {
         let versions = self.items.iter().map(|item| item.version);
         let past = self.items.iter().flat_map(|item| item.past.iter().copied());
         versions.chain(past).collect()
     }
 
-    /// Whether `version` is here, or something that replaces it.
+    /// Whether this copy holds or supersedes `version`.
     pub fn covers(&self, version: Version, conflict: Conflict) -> bool {
         match conflict {
             Conflict::LastWriterWins => self.newest() >= version,
@@ -133,7 +133,8 @@ impl Copy {
         }
     }
 
-    /// Takes in `other`; true when that changed anything. Commutative, associative, idempotent.
+    /// Merges `other` into this copy and returns whether it changed. The merge is commutative,
+    /// associative and idempotent.
     pub fn merge(&mut self, other: &Copy, conflict: Conflict) -> bool {
         match conflict {
             Conflict::LastWriterWins => {
@@ -164,14 +165,14 @@ impl Copy {
         changed
     }
 
-    /// Its values in words: "penicillin", or "latex | penicillin" for siblings.
+    /// Returns the values as text: "penicillin", or "latex | penicillin" for siblings.
     pub fn value(&self) -> String {
         let values: Vec<&str> = self.items.iter().map(|item| item.value.as_str()).collect();
         values.join(" | ")
     }
 
-    /// Its size in bytes: 6 for a version (4 for its place in the order, 2 for its clinic), 1 for a
-    /// character.
+    /// Returns the size in bytes: 6 per version (4 for its position in the order, 2 for its clinic)
+    /// and 1 per character.
     pub fn bytes(&self) -> u64 {
         let size = |item: &Item| 6 + item.value.len() + 6 * item.past.len();
         self.items.iter().map(size).sum::<usize>() as u64
@@ -179,7 +180,7 @@ impl Copy {
 }
 
 impl fmt::Display for Copy {
-    /// Its versions: "v2A", or "v2A+v2B" for siblings.
+    /// Formats the versions: "v2A", or "v2A+v2B" for siblings.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (at, item) in self.items.iter().enumerate() {
             if at > 0 {

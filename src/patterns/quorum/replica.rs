@@ -1,8 +1,8 @@
-//! A replica: a clinic that keeps a copy of the record, and what it does with what comes.
+//! The replica role: a clinic's state and its message handlers.
 //!
-//! Every clinic may also coordinate (`coordinator.rs`). The coordinator's own copy is one of the N
-//! and is asked by message like the others: a copy costs its disk wherever it is (PBS draws all N
-//! legs alike).
+//! Every clinic can also coordinate (`coordinator.rs`). The coordinator's own copy is one of the N
+//! and is contacted by message like the others, because a local copy incurs disk time too (PBS
+//! samples all N legs from the same distribution).
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Op;
@@ -15,23 +15,23 @@ use crate::sim::{
     Context, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
 };
 
-/// Stand-ins on stage with a sloppy quorum.
+/// Number of fallback nodes with a sloppy quorum.
 pub const STAND_INS: u16 = 2;
 
 /// A clinic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clinic {
-    /// Its copy of the record. Durable.
+    /// The clinic's copy of the record. Durable.
     pub copy: Copy,
-    /// The last version counter it gave out. Durable.
+    /// The last version counter issued. Durable.
     pub issued: u32,
-    /// The last time it gave a version. Durable.
+    /// The last timestamp issued. Durable.
     pub stamped: Option<LocalTime>,
-    /// How many operations it has numbered. Durable.
+    /// Number of operation ids issued. Durable.
     pub numbered: u32,
-    /// The operations it coordinates. Lost in a crash.
+    /// The operations that this clinic coordinates. Lost in a crash.
     pub ops: SortedMap<u32, Op>,
-    /// What it keeps for others. Lost in a crash.
+    /// The hints held for other replicas, by owner. Lost in a crash.
     pub hints: SortedMap<NodeId, Copy>,
 }
 
@@ -55,7 +55,7 @@ impl Protocol for Quorum {
 
     fn boot(&self, _me: NodeId, before: Option<&Clinic>) -> Clinic {
         let Some(before) = before else { return Clinic::default() };
-        let copy = match self.keeps(Line::SaveFirst) {
+        let copy = match self.is_enabled(Line::SaveFirst) {
             true => before.copy.clone(),
             false => Copy::default(),
         };
@@ -76,7 +76,7 @@ impl Protocol for Quorum {
             Input::Timer(Timer::Deadline(number)) => self.give_up(clinic, number, io),
             Input::Timer(Timer::Handoff(number)) => self.hand_off(clinic, number, io),
             Input::Timer(Timer::Replay) => self.replay(clinic, io),
-            Input::Timer(Timer::AntiEntropy) => self.compare(clinic, io),
+            Input::Timer(Timer::AntiEntropy) => self.run_anti_entropy(clinic, io),
             Input::Forced(_) => {}
         }
     }
@@ -85,11 +85,11 @@ impl Protocol for Quorum {
         history.record(now, who, note);
     }
 
-    /// Clocks say which of two versions is the newer. But a writer that has asked a read quorum
-    /// knows of every confirmed version and goes by numbers, which no clock can spoil; and siblings
-    /// go by what their writers had seen.
+    /// Timestamps order versions, with two exceptions. A writer that has queried a read quorum
+    /// knows every confirmed version and uses counters, which clock skew cannot affect. Siblings
+    /// are ordered by causal history.
     fn goes_by_clocks(&self) -> bool {
-        self.goes_by_times()
+        self.uses_timestamps()
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
@@ -125,47 +125,48 @@ impl Protocol for Quorum {
 }
 
 impl Quorum {
-    /// Whether this line of the algorithm is on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    /// Whether this line of the algorithm is enabled.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// Whether the rules are on by which a read quorum has the latest write of a write quorum.
-    pub(super) fn keeps_overlap(&self) -> bool {
+    /// Whether all rules are enabled that a read quorum needs in order to see the latest confirmed
+    /// write.
+    pub(super) fn overlap_rules_enabled(&self) -> bool {
         use Line::{
             BreakTies, CountOnce, KeepNewest, NewestCopy, NumberOnce, SaveFirst, WaitForR, WaitForW,
         };
         [WaitForW, WaitForR, NewestCopy, CountOnce, KeepNewest, BreakTies, NumberOnce, SaveFirst]
             .into_iter()
-            .all(|line| self.keeps(line))
+            .all(|line| self.is_enabled(line))
     }
 
-    /// Whether versions are times and not only numbers.
-    pub(super) fn goes_by_times(&self) -> bool {
-        !self.keeps_siblings() && !self.keeps(Line::AskFirst)
+    /// Whether versions carry timestamps in addition to counters.
+    pub(super) fn uses_timestamps(&self) -> bool {
+        !self.keeps_siblings() && !self.is_enabled(Line::AskFirst)
     }
 
-    /// Whether two values that did not know of each other are both kept.
+    /// Whether concurrent values are both kept.
     pub(super) fn keeps_siblings(&self) -> bool {
         self.conflict == Conflict::Siblings
     }
 
-    /// Whether this node keeps a copy; a stand-in does not.
+    /// Whether this node is a replica rather than a fallback node.
     pub fn is_replica(&self, node: NodeId) -> bool {
         node.0 < self.n
     }
 
-    /// The clinics that keep copies.
+    /// Returns the N replicas.
     pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.n).map(NodeId)
     }
 
-    /// Whether every read quorum meets every write quorum.
+    /// Whether every read quorum intersects every write quorum.
     pub fn quorums_meet(&self) -> bool {
         self.r + self.w > self.n
     }
 
-    /// How long to wait before hints are kept, and between attempts to replay them.
+    /// The delay before hints are created, and the interval between attempts to deliver them.
     pub fn patience(&self) -> Span {
         Span(self.timeout.0 / 4)
     }
@@ -187,7 +188,7 @@ impl Quorum {
             Message::Write { op, copy, near } => {
                 let version = copy.newest();
                 io.line(Line::OnCopy);
-                self.keep(clinic, &copy, io);
+                self.store(clinic, &copy, io);
                 io.line(Line::SendAck);
                 io.send(from, Message::Ack { op, version, owner: io.me(), near });
             }
@@ -201,22 +202,22 @@ impl Quorum {
                 io.line(Line::SendCopy);
                 io.send(from, Message::Has { op, copy: clinic.copy.clone(), near });
             }
-            Message::Ack { op, owner, .. } => self.acknowledged(clinic, op, owner, from, io),
-            Message::Has { op, copy, .. } => self.answered(clinic, op, from, copy, io),
+            Message::Ack { op, owner, .. } => self.on_ack(clinic, op, owner, from, io),
+            Message::Has { op, copy, .. } => self.on_read_reply(clinic, op, from, copy, io),
             Message::Repair { copy } => {
                 io.line(Line::OnCopy);
-                self.keep(clinic, &copy, io);
+                self.store(clinic, &copy, io);
             }
             Message::Replay { copy } => {
                 io.line(Line::OnCopy);
-                self.keep(clinic, &copy, io);
+                self.store(clinic, &copy, io);
                 io.send(from, Message::Replayed { version: copy.newest() });
             }
             Message::Replayed { version } => self.replayed(clinic, from, version, io),
             Message::Sync { copy, answer } => {
                 let mine = clinic.copy.clone();
                 io.line(Line::Compare);
-                self.keep(clinic, &copy, io);
+                self.store(clinic, &copy, io);
                 if !answer && mine != copy {
                     let copy = clinic.copy.clone();
                     io.send(from, Message::Sync { copy, answer: true });
@@ -225,9 +226,9 @@ impl Quorum {
         }
     }
 
-    /// A replica keeps the newest of what it has and what it is told. That is durable at once: the
-    /// forced write is a part of the message's delay, and no cost counts it.
-    fn keep(&self, clinic: &mut Clinic, copy: &Copy, io: &mut Context<'_, Self>) {
+    /// Stores `copy` if it is newer than the replica's own. The result is durable at once: the
+    /// fsync is part of the message delay and is not counted as a cost.
+    fn store(&self, clinic: &mut Clinic, copy: &Copy, io: &mut Context<'_, Self>) {
         let (mine, theirs) = (clinic.copy.newest(), copy.newest());
         let tied = !self.keeps_siblings() && mine.ties(theirs);
         let keeps_newest = io.line(Line::KeepNewest);
@@ -241,13 +242,13 @@ impl Quorum {
             changed
         };
         if changed {
-            // Whether that is so shows after a crash.
+            // Disabling this line has no effect until a crash.
             io.line(Line::SaveFirst);
         }
     }
 
-    /// Anti-entropy: push my copy to a clinic drawn by lot; it pushes back if its own differs.
-    fn compare(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
+    /// Anti-entropy: pushes this copy to a random clinic, which replies with its own if it differs.
+    fn run_anti_entropy(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
         if io.line(Line::Compare) && self.n > 1 {
             let other = io.roll(u32::from(self.n) - 1) as u16;
             let other = NodeId(if other < io.me().0 { other } else { other + 1 });
@@ -256,7 +257,7 @@ impl Quorum {
         self.arm_anti_entropy(io);
     }
 
-    /// Keeps a hint for `owner` and tries to replay it from now on.
+    /// Stores a hint for `owner` and starts periodic attempts to deliver it.
     pub(super) fn keep_hint(
         &self,
         clinic: &mut Clinic,

@@ -1,6 +1,6 @@
-//! The doctors' story: what happens by itself, when each part is told, and its questions.
+//! The story: the scripted interventions, the trigger of each story part, and the questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
+//! A part depends only on the events of the run, so it can narrate any run. Its wording is in
 //! `text.rs`.
 
 use super::history::Entry;
@@ -21,7 +21,7 @@ pub(super) type Now<'m> = Moment<'m, Quorum>;
 
 const A: NodeId = NodeId(0);
 
-/// What happens by default.
+/// Returns the scripted interventions of the selected workload.
 pub(super) fn script(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     match quorum.workload {
         Workload::Scenario => scenario(quorum),
@@ -31,7 +31,8 @@ pub(super) fn script(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     }
 }
 
-/// What a doctor writes when nobody says what. Copies are told apart by their versions.
+/// Returns the value for a scripted write. Values may repeat, since versions distinguish the
+/// copies.
 fn allergy(number: u64) -> &'static str {
     const ALL: [&str; 7] =
         ["penicillin", "latex", "peanuts", "aspirin", "pollen", "bee stings", "iodine"];
@@ -46,8 +47,8 @@ fn read(at: NodeId) -> Intervention<Quorum> {
     Intervention::Command(at, Command::Read)
 }
 
-/// One clinic is down and, of five or more, another one slow. A doctor writes; the write is
-/// confirmed without them; the one that was down returns; others read.
+/// The default scenario. One clinic is down and, with five or more clinics, another is slow. A
+/// write is confirmed without them, the crashed clinic restarts, and other doctors read.
 fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let n = quorum.n;
     let last = NodeId(n - 1);
@@ -82,7 +83,7 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues
 }
 
-/// Writes one after the other, and a read `after` the last is confirmed: the experiment of PBS.
+/// The PBS experiment: sequential writes, then a read that starts `after` the last confirmation.
 fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let Quorum { writes, after, .. } = *quorum;
     let reader = NodeId(1 % quorum.n);
@@ -96,7 +97,8 @@ fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues
 }
 
-/// Doctor k sits at clinic k and does something every four delays, a little after doctor k − 1.
+/// Doctor k works at clinic k and issues a request every four message delays, slightly after doctor
+/// k − 1.
 fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     const TURNS: u64 = 6;
     let mut cues = Vec::new();
@@ -104,20 +106,20 @@ fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
         for doctor in 0..u64::from(quorum.clients) {
             let at = NodeId((doctor % u64::from(quorum.n)) as u16);
             let time = Time(quorum.delay.0 * (turn * 4 + doctor) + 1_000);
-            let act = match (turn + doctor) % 2 {
+            let request = match (turn + doctor) % 2 {
                 0 => write(at, allergy(turn * u64::from(quorum.clients) + doctor)),
                 _ => read(at),
             };
-            cues.push(Cue::at(time, act));
+            cues.push(Cue::at(time, request));
         }
     }
     cues
 }
 
-/// True once `count` operations of this kind have ended, well or not.
+/// Returns a trigger that fires once `count` operations of this kind have succeeded or failed.
 fn ended(ask: Ask, count: usize) -> impl Fn(&Now) -> bool {
     move |now| {
-        let news = now.notes().any(|(_, note)| match note {
+        let has_ended = now.notes().any(|(_, note)| match note {
             Note::Saved { .. } => ask == Ask::Write,
             Note::Answered { .. } => ask == Ask::Read,
             Note::Refused { ask: failed, .. } => ask == *failed,
@@ -127,17 +129,17 @@ fn ended(ask: Ask, count: usize) -> impl Fn(&Now) -> bool {
             let entries = now.world.history().entries();
             entries.filter(|(_, entry)| entry.ask == ask && entry.ended.is_some()).count()
         };
-        news && ended() >= count
+        has_ended && ended() >= count
     }
 }
 
-/// The parts that may come under these settings.
+/// Returns the story parts that can occur under these settings.
 pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
-    // What a missing rule does to versions is told by the guarantee that breaks.
+    // If one of these rules is off, the violated guarantee explains the effect on versions instead.
     let sound =
         [Line::NewestCopy, Line::KeepNewest, Line::SaveFirst, Line::BreakTies, Line::NumberOnce];
     let newest_wins = quorum.conflict == Conflict::LastWriterWins
-        && sound.into_iter().all(|line| quorum.keeps(line));
+        && sound.into_iter().all(|line| quorum.is_enabled(line));
     let mut all = vec![
         part("record", record),
         part("crash", crash),
@@ -165,7 +167,7 @@ fn record(now: &Now) -> Option<String> {
 
 fn crash(now: &Now) -> Option<String> {
     let who = crashed(now)?;
-    let loses = match (now.protocol.is_replica(who), now.protocol.keeps(Line::SaveFirst)) {
+    let loses = match (now.protocol.is_replica(who), now.protocol.is_enabled(Line::SaveFirst)) {
         (false, _) => Loses::Hints,
         (true, false) => Loses::Copy,
         (true, true) => Loses::Nothing,
@@ -176,7 +178,7 @@ fn crash(now: &Now) -> Option<String> {
 fn restart(now: &Now) -> Option<String> {
     let who = restarted(now).filter(|who| now.protocol.is_replica(*who))?;
     let copy = &now.world.node(who).copy;
-    Some(text::restart(who, copy, now.protocol.keeps(Line::SaveFirst)))
+    Some(text::restart(who, copy, now.protocol.is_enabled(Line::SaveFirst)))
 }
 
 fn writes(now: &Now) -> Option<String> {
@@ -214,7 +216,8 @@ fn answer(now: &Now) -> Option<String> {
     Some(text::answer(now.protocol, copy, miss, by_wrong_clocks))
 }
 
-/// Returns how the last read missed `version`. It returned `copy`, and its answers had `newest`.
+/// Returns how the last read missed `version`. The read returned `copy`, and its newest reply was
+/// `newest`.
 fn miss(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> Miss {
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
     let lacking = now.world.history().answers().iter().filter(|(_, had)| !covers(had)).count();
@@ -257,7 +260,7 @@ fn confirmed(now: &Now) -> Option<String> {
     })
 }
 
-/// Whether the write of `version` is on its way to a clinic that is up and not cut off.
+/// Whether the write of `version` is in flight to a clinic that is up and reachable.
 fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bool {
     let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
     now.world.is_up(to)
@@ -268,10 +271,10 @@ fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bo
         })
 }
 
-/// Returns the copy of a clinic. One that was only in memory is gone while the clinic is down.
+/// Returns a clinic's copy. A copy that was only in memory is gone while the clinic is down.
 fn copy_at(now: &Now, id: NodeId) -> Copy {
     let slot = now.world.slot(id);
-    match slot.status == Status::Down && !now.protocol.keeps(Line::SaveFirst) {
+    match slot.status == Status::Down && !now.protocol.is_enabled(Line::SaveFirst) {
         true => Copy::default(),
         false => slot.node.copy.clone(),
     }
@@ -282,8 +285,8 @@ fn has(now: &Now, id: NodeId, version: Version) -> bool {
     copy_at(now, id).covers(version, now.protocol.conflict)
 }
 
-/// Whether the read that was answered in this step saw every write confirmed before it began;
-/// `None` when there was no such write, or no such read.
+/// Whether the read that completed in this step saw every write confirmed before it began. Returns
+/// `None` if there is no such read or no such write.
 fn fresh(now: &Now) -> Option<bool> {
     now.notes().find(|(_, note)| matches!(note, Note::Answered { .. }))?;
     let history = now.world.history();
@@ -292,14 +295,14 @@ fn fresh(now: &Now) -> Option<bool> {
     Some(history.missed(copy, entry.began, now.protocol.conflict).is_empty())
 }
 
-fn wrote(write: &Entry) -> Option<text::Wrote<'_>> {
+fn versioned_value(write: &Entry) -> Option<text::VersionedValue<'_>> {
     Some((write.value.as_str(), write.version?))
 }
 
-/// A confirmed write that no read returns any more, because every read meets a clinic that has
-/// another one of the same time in its place.
+/// Narrates a lost update: a confirmed write that no read can return anymore, because every read
+/// quorum includes a clinic that holds a concurrent write instead.
 fn at_once(now: &Now) -> Option<String> {
-    // Copies change when messages arrive, and messages confirm a write.
+    // Copies change and writes are confirmed only when a message arrives.
     now.arrived()?;
     let (history, quorum) = (now.world.history(), now.protocol);
     let versions = || quorum.replicas().map(|id| now.world.node(id).copy.newest());
@@ -308,17 +311,18 @@ fn at_once(now: &Now) -> Option<String> {
     if have + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // A number is higher than all that its writer knew of.
+    // A counter exceeds every counter that its writer knew of.
     let number = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let together = !write.precedes(winner) && !winner.precedes(write);
         together && write.version < winner.version && number(winner) <= number(write)
     };
-    // What was confirmed before one that came first came first, too.
+    // Stop at the first write that precedes the winner: all writes confirmed earlier precede it
+    // too.
     let recent = history.confirmed().rev().take_while(|write| !write.precedes(winner));
     let lost = recent.filter(beaten).last()?;
     let read = read_before(now, lost, winner).or_else(|| read_before(now, winner, lost));
-    Some(text::at_once(wrote(lost)?, wrote(winner)?, (have, quorum.n), read))
+    Some(text::at_once(versioned_value(lost)?, versioned_value(winner)?, (have, quorum.n), read))
 }
 
 /// Returns the clinic of `later` and the value of `write`, if a read at that clinic had returned
@@ -332,7 +336,7 @@ fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId
     has_read.then_some((clinic, write.value.as_str()))
 }
 
-/// A confirmed write that lost to one that had been confirmed before it began.
+/// Narrates a confirmed write that, through clock skew, lost to a write confirmed before it began.
 fn by_wrong_clocks(now: &Now) -> Option<String> {
     now.arrived()?;
     let history = now.world.history();
@@ -340,7 +344,7 @@ fn by_wrong_clocks(now: &Now) -> Option<String> {
     let last = history.confirmed().last()?;
     let won = |write: &&Entry| write.version > last.version && write.precedes(last);
     let earlier = history.confirmed().find(won)?;
-    Some(text::clocks(wrote(last)?, wrote(earlier)?))
+    Some(text::clocks(versioned_value(last)?, versioned_value(earlier)?))
 }
 
 fn converged(now: &Now) -> Option<String> {
@@ -351,7 +355,8 @@ fn converged(now: &Now) -> Option<String> {
     (same && new).then(|| text::converged(now.protocol.n, &copy(A)))
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// For each question, runs in which another answer is correct, opened at the moment of the
+/// question.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
     when("write", 2, "w=5&at=2"),
@@ -361,7 +366,8 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("read", 2, "r=5&do=24ms.crash.B&at=13"),
 ];
 
-// What questions take for granted, and which answer is right: by its place in `text.rs`.
+// The preconditions of the questions, and their correct answers as indexes into the options in
+// `text.rs`.
 
 fn some_are_down(now: &Now) -> bool {
     now.protocol.replicas().any(|id| now.world.slot(id).status == Status::Down)
@@ -387,7 +393,7 @@ fn write_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns how the last clinic gets the write, unless a read begins first.
+/// Returns how the last stale clinic gets the write, unless a read begins first.
 fn caught_up(now: &Now) -> Option<usize> {
     const NOT_BEFORE_A_READ: usize = 0;
     const UNPROMPTED: usize = 1;
@@ -408,7 +414,7 @@ fn read_ended(now: &Now) -> Option<usize> {
     const AN_OLD_VERSION: usize = 1;
     const AN_ERROR: usize = 2;
     now.notes().find_map(|(_, note)| match note {
-        // Where nothing had been confirmed, nothing can be missed.
+        // A read cannot be stale if no write had been confirmed.
         Note::Answered { .. } if fresh(now) == Some(false) => Some(AN_OLD_VERSION),
         Note::Answered { .. } => Some(THE_LATEST),
         Note::Refused { ask: Ask::Read, .. } => Some(AN_ERROR),
@@ -416,8 +422,9 @@ fn read_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// What is said of a step where the general sentence would not do: a doctor asks for something, or
-/// a clinic sends to itself and so reaches its own disk, which may have something newer by then.
+/// Returns the caption for a step that the generic caption does not fit: a doctor's request, or a
+/// clinic's message to itself. Such a message represents an access to the clinic's own disk, which
+/// may hold a newer version by then.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(who, command));

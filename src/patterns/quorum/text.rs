@@ -1,7 +1,7 @@
-//! Every sentence of this pattern that a learner reads.
+//! All learner-facing text of this pattern.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Fixed texts are in tables, under stable ids, so their wording can change. Texts that depend on a
+//! run are functions of facts: nothing here decides when a text is shown.
 
 use super::message::{Ask, Command, Message, Note, Timer};
 use super::record::{Copy, Item, Version, clinic};
@@ -42,7 +42,7 @@ pub(super) const TRADE_OFFS: &[TradeOff] = &[
     bad(10, "Without write-back, the clinics do not behave like a single copy"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: the label in the form, and a description.
 
 pub(super) const SETTINGS: &[Phrase] = &[
     phrase("n", "N replicas", "How many clinics keep a copy"),
@@ -111,7 +111,7 @@ pub(super) const MISTAKE: &[(&str, &str)] = &[
     ("forgetful", "a clinic acknowledges a write before it is on disk"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: a title, and a hint on what to watch.
 
 pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -264,8 +264,8 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("count-once", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
 ];
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: a title, and a hint shown if the part did not occur. A part without a hint is listed
+// only in runs in which it occurs.
 
 pub(super) const PARTS: &[Phrase] = &[
     phrase("record", "Every clinic has the same record", ""),
@@ -331,14 +331,14 @@ pub(super) fn record(quorum: &Quorum) -> String {
     format!("{keep}, version v1: no allergies. A write {acks}, a read {answers}.{risk}")
 }
 
-/// What a crashed node loses.
+/// The state that a crashed node loses.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Loses {
     /// Nothing: its copy is on disk.
     Nothing,
     /// Its copy, which was only in memory.
     Copy,
-    /// The hints it kept as a stand-in.
+    /// The hints that it held as a fallback node.
     Hints,
 }
 
@@ -372,7 +372,8 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
     )
 }
 
-/// `who` has counted enough acknowledgements, and `lack` clinics do not have the version.
+/// Narrates a confirmed write: `who` has counted enough acknowledgments, and `lack` clinics do not
+/// have the version.
 pub(super) fn confirmed(
     who: NodeId,
     version: Version,
@@ -383,7 +384,7 @@ pub(super) fn confirmed(
     let version = number(version);
     let late = late
         .map_or(String::new(), |to| format!(", and a write to {} is still on its way", clinic(to)));
-    let told = match acks {
+    let sentence = match acks {
         0 => format!("The doctor is told that {version} is saved before any clinic has it."),
         _ => format!(
             "{} has counted W = {}, so it tells the doctor that {version} is saved.",
@@ -392,13 +393,14 @@ pub(super) fn confirmed(
         ),
     };
     match lack {
-        0 => told,
-        1 => format!("{told} 1 clinic does not have it yet{late}."),
-        _ => format!("{told} {lack} clinics do not have it yet{late}."),
+        0 => sentence,
+        1 => format!("{sentence} 1 clinic does not have it yet{late}."),
+        _ => format!("{sentence} {lack} clinics do not have it yet{late}."),
     }
 }
 
-/// "Only 1 of 3 answers came in time", or "No answer came in time". `of` precedes the total.
+/// Returns "Only 1 of 3 answers came in time", or "No answer came in time". `of` precedes the
+/// total.
 fn came_in_time(had: u16, of: &str, needs: u16, what: &str) -> String {
     match had {
         0 => format!("No {what} came in time"),
@@ -421,7 +423,8 @@ pub(super) fn write_fails(had: u16, needs: u16, sent: bool) -> String {
     }
 }
 
-/// `copy` is what the clinic has after its restart, `saved` whether that was on its disk.
+/// Narrates a restart. `copy` is the clinic's copy afterward, and `saved` is whether it came from
+/// disk.
 pub(super) fn restart(who: NodeId, copy: &Copy, saved: bool) -> String {
     let (who, copy) = (clinic(who), contents(copy));
     match saved {
@@ -433,7 +436,7 @@ pub(super) fn restart(who: NodeId, copy: &Copy, saved: bool) -> String {
     }
 }
 
-/// `own` is the copy of the clinic itself; a stand-in has none.
+/// Narrates the start of a read. `own` is the coordinator's own copy; a fallback node has none.
 pub(super) fn read(quorum: &Quorum, who: NodeId, own: Option<&Copy>) -> String {
     let own = match (own.map(contents), quorum.n) {
         (Some(own), 1) => format!(", which has the only copy, {own}. The clinic"),
@@ -462,15 +465,15 @@ pub(super) fn read_crashes(who: NodeId) -> String {
 pub(super) enum Miss {
     /// The read returned an earlier write that has a higher version.
     Outranked,
-    /// An answer had the write, but the read returned another one.
+    /// A reply contained the write, but the read returned another reply.
     Ignored,
-    /// This many clinics answered without it.
+    /// This many clinics replied without the write.
     NotHeard(usize),
-    /// The same, and a stand-in has acknowledged the write.
+    /// Like `NotHeard`, but a fallback node has acknowledged the write.
     Hinted(usize),
 }
 
-/// What came of a read that began after a write was confirmed, and why.
+/// Narrates and explains the result of a read that began after a write was confirmed.
 pub(super) fn answer(
     quorum: &Quorum,
     copy: &Copy,
@@ -496,7 +499,8 @@ fn no_overlap(quorum: &Quorum) -> String {
     )
 }
 
-/// Gives only a reason that the run shows: a rule that is off need not be the cause.
+/// Explains a stale read. Gives only a reason that the run shows, since a disabled rule need not be
+/// the cause.
 fn missed(quorum: &Quorum, miss: Miss, a_clock_was_wrong: bool) -> String {
     let without =
         |clinics: usize| format!("{} answered without it.", many(clinics as u64, "clinic"));
@@ -536,7 +540,7 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
         );
     }
     let reasons = [
-        (!quorum.keeps_overlap(), "a rule of the algorithm is off"),
+        (!quorum.overlap_rules_enabled(), "a rule of the algorithm is off"),
         (quorum.handoff == Handoff::Sloppy, "a sloppy quorum counts hints, which no read sees"),
         (a_clock_was_wrong, "a clock was wrong, and versions go by clocks"),
     ];
@@ -558,13 +562,14 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
     )
 }
 
-/// A write as it is told: what it says, and its version.
-pub(super) type Wrote<'w> = (&'w str, Version);
+/// A write's value and version.
+pub(super) type VersionedValue<'w> = (&'w str, Version);
 
-/// `read` is a clinic where one of the two values was read before the other one was written.
+/// Narrates a lost update. `read` names a clinic that read one of the two values before writing the
+/// other.
 pub(super) fn at_once(
-    lost: Wrote<'_>,
-    kept: Wrote<'_>,
+    lost: VersionedValue<'_>,
+    kept: VersionedValue<'_>,
     (have, n): (usize, u16),
     read: Option<(NodeId, &str)>,
 ) -> String {
@@ -584,7 +589,7 @@ pub(super) fn at_once(
     )
 }
 
-pub(super) fn clocks(last: Wrote<'_>, earlier: Wrote<'_>) -> String {
+pub(super) fn clocks(last: VersionedValue<'_>, earlier: VersionedValue<'_>) -> String {
     format!(
         "“{}” ({}) was written later than “{}” ({}), but the earlier one wins. A clinic keeps the \
          version with the latest time, and a clock was wrong. A write that first asks for the \
@@ -596,7 +601,7 @@ pub(super) fn clocks(last: Wrote<'_>, earlier: Wrote<'_>) -> String {
     )
 }
 
-/// `reader` is who found the stale copy of `owner`.
+/// Narrates a read repair: `reader` found the stale copy of `owner`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
     let (had, newest) = (contents(had), contents(newest));
     let place = if reader == owner { ", where the doctor reads," } else { "" };
@@ -615,7 +620,7 @@ pub(super) fn converged(n: u16, copy: &Copy) -> String {
     }
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters: `story.rs` identifies the correct one by index.
 
 pub(super) const WILL_IT_SUCCEED: Asked = (
     "A clinic is down. What will happen to the write?",
@@ -636,7 +641,7 @@ pub(super) const WHAT_WILL_IT_SHOW: Asked = (
     &["The latest confirmed write", "An old version", "An error"],
 );
 
-// What a doctor may ask for.
+// Commands.
 
 pub(super) const WRITE: &str = "Write";
 pub(super) const READ: &str = "Read";
@@ -649,7 +654,7 @@ pub(super) fn no_command(verb: &str) -> String {
 
 // Flags on the diagram.
 
-/// "W = 3"; without the rule that all of them must have come, "0 of 3".
+/// Returns "W = 3", or "0 of 3" if the rule to wait for the full quorum is off.
 pub(super) fn enough(quorum: char, came: u16, size: u16) -> String {
     if came == size { format!("{quorum} = {size}") } else { too_few(came, size) }
 }
@@ -660,7 +665,7 @@ pub(super) fn too_few(came: u16, needs: u16) -> String {
 
 // Events.
 
-/// The words of a line of the script, before it comes.
+/// Describes the scripted delay before it occurs.
 pub(super) fn slow(to: NodeId, took: impl fmt::Display) -> String {
     format!("the write to {} is slow: it takes {took}", clinic(to))
 }
@@ -712,7 +717,8 @@ fn origins(copy: &Copy) -> String {
     listed(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
 }
 
-/// Returns a clinic's chip on the diagram. It names the writer if `is_ambiguous` says so.
+/// Returns a clinic's chip on the diagram. The chip names the writer if `is_ambiguous` returns
+/// true.
 pub(super) fn badge(copy: &Copy, is_ambiguous: impl Fn(Version) -> bool) -> String {
     match copy.items() {
         [one] if is_ambiguous(one.version) => origin(one.version),
@@ -745,7 +751,7 @@ pub(super) fn message_title(message: &Message) -> String {
     }
 }
 
-/// What a clinic does with a message to itself, when its own copy is `mine` by then.
+/// Describes how a clinic handles a message to itself. `mine` is its own copy afterward.
 pub(super) fn own_message(
     quorum: &Quorum,
     who: NodeId,
@@ -756,7 +762,8 @@ pub(super) fn own_message(
     let who = clinic(who);
     let has = |version: Version| mine.items().iter().any(|item| item.version == version);
     let newer = if is_newer { ", which is newer" } else { "" };
-    let (on, store) = if quorum.keeps(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
+    let (on, store) =
+        if quorum.is_enabled(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
     let (title, kept) = (in_sentence(&message_title(message)), contents(mine));
     match message {
         Message::Write { copy, .. } | Message::Repair { copy } if !has(copy.newest()) => {
@@ -890,7 +897,7 @@ impl fmt::Display for Note {
     }
 }
 
-// Guarantees: the rule, and more about it.
+// Guarantees: a statement and an explanation.
 
 pub(super) const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -934,7 +941,7 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' titles in exports, unchanged since the first release.
 pub(super) const EXPORTED: &[(&str, &str)] = &[
     ("fresh", "A read sees the last confirmed write"),
     ("newest", "A read returns the newest of its answers"),
@@ -945,7 +952,7 @@ pub(super) const EXPORTED: &[(&str, &str)] = &[
     ("progress", "A write is confirmed"),
 ];
 
-/// Why something is not guaranteed under these settings.
+/// Reasons why a guarantee does not apply under the current settings.
 pub(super) mod unless {
     use super::{NodeId, Quorum, clinic};
 
@@ -971,11 +978,11 @@ pub(super) mod unless {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub(super) mod broken {
     use super::{Copy, NodeId, Time, Version, clinic, origin, origins};
 
-    /// A read: where and when it began.
+    /// A read's coordinator and start time.
     pub type Read = (NodeId, Time);
 
     fn read((at, began): Read) -> String {
@@ -1015,7 +1022,7 @@ pub(super) mod broken {
 
     pub const PROGRESS: &str = "no write has been confirmed";
 
-    /// An operation of a history that no order explains.
+    /// Describes one operation of a non-linearizable history.
     pub fn operation(
         saw: Option<&Copy>,
         wrote: Option<Version>,
@@ -1109,7 +1116,7 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 pub(super) const CHECKS: &[Phrase] = &[
     phrase("fresh-in-every-order", "R + W > N: no read is out of date, whatever the order", ""),
@@ -1123,14 +1130,14 @@ pub(super) const CHECKS: &[Phrase] = &[
     phrase("count-once", "Broken rule: a second acknowledgement counts again", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check with this id.
 pub(super) const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
 // Cards.
 
-/// Names of rows, and what stands in them.
+/// Row labels and values of a clinic's card.
 pub(super) mod card {
     use super::{Ask, Copy, letter};
     use crate::lesson::Picture;
@@ -1147,7 +1154,7 @@ pub(super) mod card {
         format!("Allergy: {}", copy.value())
     }
 
-    /// The patient's chart, as the clinic has it.
+    /// Returns the picture of a clinic's copy of the chart.
     pub fn picture(copy: &Copy) -> Picture {
         let is_blank = *copy == Copy::default();
         let note = if is_blank { "allergies: none".to_string() } else { copy.value() };
@@ -1181,7 +1188,7 @@ pub(super) mod card {
         format!("hint for {}", letter(owner.0))
     }
 
-    /// "write: 2 of W = 3".
+    /// Returns a progress label such as "write: 2 of W = 3".
     pub fn waits(ask: Ask, had: u16, quorum: char, needs: u16) -> String {
         let what = match ask {
             Ask::Read => "read",
@@ -1191,10 +1198,10 @@ pub(super) mod card {
     }
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
-pub(super) const FIGURES: &[(&str, &str)] = &[
+/// The metrics of a run: export name and label.
+pub(super) const METRICS: &[(&str, &str)] = &[
     ("write_latency_ms", "Write latency, ms"),
     ("read_latency_ms", "Read latency, ms"),
     ("fresh", "First read is up to date"),
@@ -1208,7 +1215,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
 pub(super) const RANDOM_QUORUMS: &str = "1 − C(N−W, R) / C(N, R)";
 pub(super) const WARS: &str = "the WARS model of PBS";
 
-/// What is measured over many seeds, each with what to look at.
+/// Sweeps: a title, and a hint on what to watch.
 pub(super) const SWEEPS: &[Phrase] = &[
     phrase(
         "latency",

@@ -1,5 +1,5 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
-//! Each protocol has its own pseudocode, in `pseudocode.rs`.
+//! The named lines of the pseudocode, and the rules: lines that can be switched off. The pseudocode
+//! of each protocol is in `pseudocode.rs`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;
@@ -75,7 +75,7 @@ lines! {
     }
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are disabled, whether by `off` or by a mistake.
 pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
@@ -88,37 +88,39 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     lesson.off.with(mistake)
 }
 
-/// Of the lines that a step came to, one that is off and would have changed something.
+/// Returns a disabled line that the step reached, and that would therefore have had an effect.
 pub(super) fn missed(lesson: &TwoPhaseCommit, came: Lines) -> Option<Line> {
     let off = switched_off(lesson);
     let is_it = |line: &Line| off.meets((*line).into()) && came.meets((*line).into());
     Line::ALL.iter().map(|(line, _)| *line).find(is_it)
 }
 
-/// The words of `off` in links.
+/// The values that the `off` parameter accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
-/// More than the account holds.
-const MUCH: &[&str] = &["transfer.C.N1.N2.3000"];
-/// Timers go off at any moment.
+/// A transfer of more than the account holds.
+const OVERDRAWING_TRANSFER: &[&str] = &["transfer.C.N1.N2.3000"];
+/// Timers may fire at any moment.
 const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
-/// So they do, and one node crashes and restarts.
+/// Timers may fire at any moment, and one node crashes and restarts.
 const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..CRASH };
 
-/// So they do, and one message arrives twice.
+/// Timers may fire at any moment, and one message is duplicated.
 const TIMEOUTS_TWICE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
 
-/// Timers go off at any moment, and one message is lost.
+/// Timers may fire at any moment, and one message is lost.
 const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
 
-/// Two timers go off, at any moment.
+/// Up to two timers fire, at any moment.
 const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::CALM };
 
-/// A saga gives up its second step, and undoes the first one.
-pub(super) const TURNS_BACK: &str = "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2";
-/// A saga gives up its third step, and somebody wants to spend what the second one gave.
-pub(super) const SPENT: &str = "protocol=saga&participants=3&latency=constant&\
+/// A run in which a saga's second step times out and the first is compensated.
+pub(super) const SAGA_COMPENSATES: &str =
+    "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2";
+/// A run in which a saga's third step times out while another transfer tries to spend the second
+/// step's credit.
+pub(super) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&latency=constant&\
                                 do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3";
 
 const WHY: Rules = Rules(text::RULES);
@@ -126,11 +128,11 @@ const WHY: Rules = Rules(text::RULES);
 /// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
 pub(super) static RULES: [Rule; 23] = [
     Rule {
-        check: shortest("off=all-votes", MUCH, Bounds::CALM, AGREEMENT, 7),
+        check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),
         ..WHY.rule("all-votes", AGREEMENT, "amount=3000")
     },
     Rule {
-        check: shortest("off=vote-timeout", MUCH, Bounds::CALM, TERMINATION, 7),
+        check: shortest("off=vote-timeout", OVERDRAWING_TRANSFER, Bounds::CALM, TERMINATION, 7),
         ..WHY.rule("vote-timeout", TERMINATION, "do=1ms.crash.N2")
     },
     Rule {
@@ -149,7 +151,7 @@ pub(super) static RULES: [Rule; 23] = [
         ..WHY.rule("read-log", AGREEMENT, "latency=constant&do=20ms.crash.C.1~200ms.restart.C")
     },
     Rule {
-        check: shortest("off=check-money", MUCH, Bounds::CALM, OVERDRAFT, 9),
+        check: shortest("off=check-money", OVERDRAWING_TRANSFER, Bounds::CALM, OVERDRAFT, 9),
         ..WHY.rule("check-money", OVERDRAFT, "amount=3000")
     },
     Rule {
@@ -205,7 +207,7 @@ pub(super) static RULES: [Rule; 23] = [
     },
     Rule {
         check: shortest("protocol=saga&retry=1s&off=turn-back", TRANSFER, TIMEOUTS, ATOMIC, 4),
-        ..WHY.rule("turn-back", ATOMIC, TURNS_BACK)
+        ..WHY.rule("turn-back", ATOMIC, SAGA_COMPENSATES)
     },
     Rule {
         check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
@@ -215,10 +217,10 @@ pub(super) static RULES: [Rule; 23] = [
             "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.drop.C-N1.2",
         )
     },
-    WHY.rule("pending", OVERDRAFT, SPENT),
+    WHY.rule("pending", OVERDRAFT, SAGA_SPENDS_PENDING),
     Rule {
         check: shortest("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
-        ..WHY.rule("undo-done", MONEY, TURNS_BACK)
+        ..WHY.rule("undo-done", MONEY, SAGA_COMPENSATES)
     },
     Rule {
         check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_TWICE, MONEY, 7),

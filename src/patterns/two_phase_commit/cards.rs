@@ -1,5 +1,5 @@
-//! What the stage and the inspector show: money and locks, what lasts, and logs as strips of
-//! records.
+//! A node's state as shown on the stage and in the inspector: balances, locks, state intervals and
+//! log records.
 
 use super::TwoPhaseCommit;
 use super::coordinator::{Deal, Desk, Phase};
@@ -14,10 +14,10 @@ use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Status, World};
 
-/// Records of the log on the stage; all are in the inspector.
-const ON_STAGE: usize = 3;
+/// Number of log records shown on the stage. The inspector shows all of them.
+const STAGE_RECORDS: usize = 3;
 
-/// A participant's balance; a coordinator's last decision.
+/// Returns a participant's balance, or a coordinator's last decision.
 pub(super) fn badge(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -25,7 +25,7 @@ pub(super) fn badge(
 ) -> (String, Tone) {
     let names = Names::Words(lesson, world.history());
     match world.node(id) {
-        // What it was doing is gone with its memory.
+        // A crash erases the coordinator's in-memory transactions.
         Node::Desk(_) if world.slot(id).status == Status::Down => (String::new(), Tone::Plain),
         Node::Desk(desk) => desk_badge(desk, names),
         Node::Backup(backup) => {
@@ -62,7 +62,8 @@ fn desk_badge(desk: &Desk, names: Names<'_>) -> (String, Tone) {
     }
 }
 
-/// What lasts: being in doubt, being locked, waiting for a lock, and money that is pending.
+/// Returns a participant's ongoing states: in doubt, locked, waiting for a lock, or holding pending
+/// money.
 pub(super) fn lasting(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -84,7 +85,7 @@ pub(super) fn lasting(
     bound.chain(waits).chain(pending).collect()
 }
 
-/// A node for the inspector; while it is down, what its disk has and nothing else.
+/// Returns a node's state for the inspector. A crashed node shows only its durable state.
 pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: NodeId) -> Card {
     let slot = world.slot(id);
     let is_down = slot.status == Status::Down;
@@ -102,8 +103,8 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
         Node::Bank(_) => {
             let bank = view(lesson, world, id);
             let card = bank_card(&bank, id, &lesson.pending(&bank));
-            match left(&bank, &on_its_way(lesson, world)) {
-                Some(amount) => Card { picture: Some(sent(&bank, amount)), ..card },
+            match debit_in_transit(&bank, &on_its_way(lesson, world)) {
+                Some(amount) => Card { picture: Some(account_with_transit(&bank, amount)), ..card },
                 None => card,
             }
         }
@@ -111,8 +112,8 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
     Card { tone: if is_down { Tone::Bad } else { card.tone }, ..card }
 }
 
-/// The account: what it holds, and what is to become of it. A node may have promised several
-/// changes, where locks are off; then it shows what they come to.
+/// Returns the picture of an account: its balance and the promised or latest change. With locking
+/// disabled, a node may have promised several changes, and their sum is shown.
 fn account(bank: &Bank) -> Picture {
     let changes = bank.held.values().map(|hold| hold.change);
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
@@ -123,21 +124,22 @@ fn account(bank: &Bank) -> Picture {
     Picture::Money { amount: money(bank.balance), change, is_locked: bank.lock.is_some() }
 }
 
-/// Saga: what this account paid last, as far as it is on its way and in no other account.
-fn left(bank: &Bank, on_its_way: &[(Tx, i64)]) -> Option<i64> {
+/// Saga: returns the part of this account's last debit that is in transit, that is, not yet
+/// credited to another account.
+fn debit_in_transit(bank: &Bank, on_its_way: &[(Tx, i64)]) -> Option<i64> {
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
     let Some(Record::Moved { tx, change: change @ ..0 }) = last else { return None };
     let (_, amount) = on_its_way.iter().find(|(of, amount)| of == tx && *amount > 0)?;
     Some(*amount.min(&-change))
 }
 
-/// The account, and money that has left it and has not arrived.
-fn sent(bank: &Bank, amount: i64) -> Picture {
+/// Returns the picture of an account with money that has left it but not yet arrived.
+fn account_with_transit(bank: &Bank, amount: i64) -> Picture {
     let change = Some(words::on_its_way(amount));
     Picture::Money { amount: money(bank.balance), change, is_locked: false }
 }
 
-/// A row of what is on the disk, unless a crash `loses` it.
+/// Returns a row that is volatile if a crash `loses` its value, and durable otherwise.
 fn row(name: &str, value: String, loses: bool) -> Row {
     match loses {
         true => Row::volatile(name, value),
@@ -145,7 +147,7 @@ fn row(name: &str, value: String, loses: bool) -> Row {
     }
 }
 
-/// A participant, and what it was given and cannot spend yet.
+/// Returns a participant's card. `pending` holds the credits that it cannot spend yet.
 fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     let doubt = bank.held.values().any(Hold::in_doubt);
     let tone = match (doubt, bank.held.is_empty()) {
@@ -154,7 +156,8 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
         _ => Tone::Plain,
     };
     let locked_tone = if bank.lock.is_some() { tone } else { Tone::Plain };
-    // Balances and locks are read from the log: they are as durable as what last changed them.
+    // Balances and locks are derived from the log, so they are only as durable as the record that
+    // last changed them.
     let tail =
         bank.log.lines().any(|(_, line, durable)| !durable && line.record.decision().is_some());
     let preparing = bank.held.keys().any(|tx| !bank.prepared_durably(*tx));
@@ -175,7 +178,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     for (tx, hold) in &bank.held {
         let (what, tone) = match (hold.stage, hold.in_doubt()) {
             (Stage::Preparing, _) => (words::PREPARING, Tone::Active),
-            // Its log does not say whether the vote left before the crash.
+            // The log does not show whether the vote was sent before the crash.
             (Stage::Prepared, _) if hold.since == Since::Recovery => (words::PREPARED, Tone::Warn),
             (Stage::Prepared, _) => (words::VOTED, Tone::Warn),
             (Stage::Precommitted, false) => (words::READY, Tone::Active),
@@ -197,25 +200,25 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     }
     let line = words::line(id, bank.balance, bank.lock);
     let picture = Some(account(bank));
-    Card { line, tone, rows, cells: on_stage(&bank.log), picture, ..Card::default() }
+    Card { line, tone, rows, cells: stage_cells(&bank.log), picture, ..Card::default() }
 }
 
-/// A coordinator with so many transactions to finish.
+/// Returns the card of a coordinator with `open` unfinished transactions.
 fn desk_card(lesson: &TwoPhaseCommit, desk: &Desk, open: usize) -> Card {
     let mut rows = vec![log_row(&desk.log), Row::durable(words::LAST_NUMBER, desk.numbered)];
     for (tx, deal) in &desk.deals {
         rows.push(Row::volatile(&tx.to_string(), phase(*tx, deal, &desk.log)).tone(Tone::Active));
         for who in deal.changes.keys() {
-            let (says, tone) = standing(lesson, deal, *who);
+            let (says, tone) = participant_status(lesson, deal, *who);
             rows.push(Row::volatile(&words::participant(*tx, *who), says).tone(tone));
         }
     }
     let tone = if desk.deals.is_empty() { Tone::Plain } else { Tone::Active };
     let line = words::unfinished(open);
-    Card { line, tone, rows, cells: on_stage(&desk.log), ..Card::default() }
+    Card { line, tone, rows, cells: stage_cells(&desk.log), ..Card::default() }
 }
 
-/// A node that keeps the coordinator's decisions, too.
+/// Returns the card of a backup coordinator.
 fn backup_card(backup: &Backup) -> Card {
     let mut rows = vec![log_row(&backup.log)];
     let leads = backup.leads.iter().filter(|(_, lead)| lead.ballot > 0);
@@ -224,7 +227,7 @@ fn backup_card(backup: &Backup) -> Card {
     }));
     let tone = if rows.len() > 1 { Tone::Active } else { Tone::Plain };
     let line = words::KEEPS.to_string();
-    Card { line, tone, rows, cells: on_stage(&backup.log), ..Card::default() }
+    Card { line, tone, rows, cells: stage_cells(&backup.log), ..Card::default() }
 }
 
 fn phase(tx: Tx, deal: &Deal, log: &Log) -> String {
@@ -249,8 +252,8 @@ fn phase(tx: Tx, deal: &Deal, log: &Log) -> String {
     }
 }
 
-/// What the coordinator knows of a participant.
-fn standing(lesson: &TwoPhaseCommit, deal: &Deal, who: NodeId) -> (&'static str, Tone) {
+/// Returns the coordinator's view of a participant's status.
+fn participant_status(lesson: &TwoPhaseCommit, deal: &Deal, who: NodeId) -> (&'static str, Tone) {
     let answered = deal.answered.contains(&who);
     match deal.phase {
         Phase::Undoing(_) if answered => (words::UNDONE, Tone::Good),
@@ -271,10 +274,10 @@ fn log_row(log: &Log) -> Row {
     Row::durable(words::LOG, says).cells(cells(log, usize::MAX))
 }
 
-/// The last records for the stage, in a few letters each: PREP 1, PREC 1, COMM 1.
-fn on_stage(log: &Log) -> Vec<Cell> {
-    let mut all = cells(log, ON_STAGE);
-    let lines = log.lines().skip(log.lines().len().saturating_sub(ON_STAGE));
+/// Returns the last records, abbreviated for the stage: PREP 1, PREC 1, COMM 1.
+fn stage_cells(log: &Log) -> Vec<Cell> {
+    let mut all = cells(log, STAGE_RECORDS);
+    let lines = log.lines().skip(log.lines().len().saturating_sub(STAGE_RECORDS));
     for (cell, (_, line, _)) in all.iter_mut().zip(lines) {
         let word = line.record.to_string();
         let word: String = word.chars().take_while(|c| *c != ' ').take(4).collect();
@@ -283,7 +286,7 @@ fn on_stage(log: &Log) -> Vec<Cell> {
     all
 }
 
-/// The last `most` records. What a crash would lose is volatile.
+/// Returns the last `most` records. Those that a crash would lose are marked volatile.
 fn cells(log: &Log, most: usize) -> Vec<Cell> {
     let skip = log.lines().len().saturating_sub(most);
     let lines = log.lines().skip(skip).map(|(number, line, durable)| {

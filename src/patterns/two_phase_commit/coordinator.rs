@@ -1,4 +1,5 @@
-//! The coordinator: it collects votes, forces its decision, and tells it until every node has it.
+//! The coordinator: collects votes, forces its decision to disk, and resends it until every
+//! participant has acknowledged it.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Timer, Why};
@@ -9,72 +10,72 @@ use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
-/// The coordinator's desk.
+/// The coordinator's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Desk {
-    /// Whether it is back after a crash.
+    /// Whether the coordinator has restarted after a crash.
     pub boot: Boot,
-    /// Its log.
+    /// The write-ahead log.
     pub log: Log,
-    /// The last number given to a transaction. Numbers are reserved in blocks ahead of their use,
-    /// so a crash repeats none; that write is not counted.
+    /// The last transaction id issued. Ids are reserved in blocks before use, so none is reused
+    /// after a crash. That disk write is not counted.
     pub numbered: u32,
-    /// The last number that had been given when it booted.
+    /// The last transaction id issued before the current boot.
     pub before: u32,
-    /// The transactions that are open. In memory.
+    /// The open transactions. Volatile.
     pub deals: SortedMap<Tx, Deal>,
 }
 
-/// A transaction at its coordinator.
+/// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Deal {
-    /// What it is for.
+    /// The kind of transaction.
     pub task: Task,
-    /// Who takes part.
+    /// The participants and their balance changes.
     pub changes: Changes,
-    /// Where it is.
+    /// The current phase.
     pub phase: Phase,
-    /// Who voted yes, and with which balance.
+    /// The participants that voted yes, with their balances.
     pub yes: SortedMap<NodeId, i64>,
-    /// Who voted no.
+    /// The participants that voted no.
     pub no: SortedSet<NodeId>,
-    /// Who has answered in this phase.
+    /// The nodes that have replied in the current phase.
     pub answered: SortedSet<NodeId>,
-    /// Why it was decided as it was.
+    /// The reason for the decision.
     pub why: Why,
 }
 
-/// Where a transaction is at its coordinator.
+/// The phase of a transaction at its coordinator.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// Votes are awaited.
+    /// Waiting for votes.
     Voting,
-    /// Three-phase: every node is being told to get ready.
+    /// Three-phase: sending PRECOMMIT to every participant.
     Readying,
-    /// The decision is being forced.
+    /// Forcing the decision to disk.
     Deciding(Decision),
-    /// The decision is durable and is being told.
+    /// Sending the decision, which is durable.
     Telling(Decision),
-    /// Three-phase: back after a crash, it asks what the participants decided.
+    /// Three-phase: asking the participants for their decision after a restart.
     Asking,
-    /// Without a protocol: debits are being made.
+    /// Without a protocol: sending the debits.
     Debiting,
-    /// Without a protocol: credits are being made.
+    /// Without a protocol: sending the credits.
     Crediting,
-    /// Saga: its steps are being forced to disk.
+    /// Saga: forcing the list of steps to disk.
     Planning,
-    /// Saga: one step after the other is being done.
+    /// Saga: executing the steps one at a time.
     Stepping,
-    /// Saga: every step is done, and what was given can be spent.
+    /// Saga: every step is done, and the pending credits are being released.
     Releasing,
-    /// Saga: steps are being undone; so many compensations have been sent.
+    /// Saga: compensating the steps. Holds the number of compensations sent so far.
     Undoing(u16),
-    /// Replicated: COMMIT is being kept by a majority.
+    /// Replicated: waiting for a majority to accept COMMIT.
     Proposing,
 }
 
 impl Desk {
-    /// How the log says that `tx` ended; a decision that is not yet durable is none.
+    /// Returns the durable decision on `tx`. A decision that is not yet on disk does not count.
     pub fn decision(&self, tx: Tx) -> Option<Decision> {
         let mine = self.log.durable().filter(|record| record.tx() == tx);
         mine.filter_map(Record::decision).next()
@@ -99,16 +100,17 @@ impl Deal {
         self.changes.keys().all(|who| self.yes.contains_key(who))
     }
 
-    /// The votes as the reason to commit.
-    pub(super) fn consent(&self) -> Why {
+    /// Returns the reason to commit, based on the votes received.
+    pub(super) fn commit_reason(&self) -> Why {
         match self.all_yes() {
             true => Why::AllYes,
             false => Why::SomeYes { had: self.yes.len() as u16, of: self.changes.len() as u16 },
         }
     }
 
-    /// Who must be told the decision: every node that has not decided by itself.
-    fn told(&self) -> impl Iterator<Item = NodeId> {
+    /// Returns the participants that need the decision: all except those that voted no and so
+    /// aborted on their own.
+    fn recipients(&self) -> impl Iterator<Item = NodeId> {
         self.changes.keys().copied().filter(|who| !self.no.contains(who))
     }
 }
@@ -119,30 +121,30 @@ impl TwoPhaseCommit {
             desk.log.drop_removed();
         }
         match input {
-            Input::Boot => self.reopen(desk, io),
+            Input::Boot => self.recover_coordinator(desk, io),
             Input::Command(command) => self.begin(desk, &command, io),
-            Input::Message { from, message } => self.hear(desk, from, message, io),
-            Input::Timer(Timer::Deadline(tx)) => self.votes_are_late(desk, tx, io),
-            Input::Timer(Timer::Resend(tx)) => self.tell_again(desk, tx, io),
-            Input::Timer(Timer::Tally(tx)) => self.ready(desk, tx, io),
-            Input::Timer(Timer::Ask(tx)) => self.ask_everybody(desk, tx, io),
-            Input::Timer(Timer::Step(tx)) => self.step_is_late(desk, tx, io),
+            Input::Message { from, message } => self.coordinator_receive(desk, from, message, io),
+            Input::Timer(Timer::Deadline(tx)) => self.on_vote_timeout(desk, tx, io),
+            Input::Timer(Timer::Resend(tx)) => self.on_resend_timer(desk, tx, io),
+            Input::Timer(Timer::Tally(tx)) => self.finish_precommit(desk, tx, io),
+            Input::Timer(Timer::Ask(tx)) => self.ask_participants(desk, tx, io),
+            Input::Timer(Timer::Step(tx)) => self.on_step_timeout(desk, tx, io),
             Input::Timer(Timer::Silence(_)) => {}
             Input::Forced(token) => {
                 for record in desk.log.forced(token) {
                     self.desk_record_is_durable(desk, &record, io);
                 }
-                desk.log.forget(|record| self.ends(record));
+                desk.log.forget(|record| self.allows_forgetting(record));
             }
         }
     }
 
-    /// Whether a durable record of the coordinator says that no node can still have to ask: all
-    /// that were told have the decision on their disks. Under presumed abort an abort needs no END,
-    /// as a log without it says the same.
-    fn ends(&self, record: &Record) -> bool {
+    /// Whether this durable record lets the coordinator forget its transaction. END does, because
+    /// every recipient has the decision on disk and will not ask again. Under presumed abort ABORT
+    /// does too, because a missing decision also means abort.
+    fn allows_forgetting(&self, record: &Record) -> bool {
         match record {
-            // Another one may ask for it in order to take over.
+            // A backup that takes over may still ask for the record.
             _ if self.is_replicated() => false,
             Record::End { .. } => true,
             Record::Abort { .. } => self.variant == Variant::PresumedAbort,
@@ -176,44 +178,50 @@ impl TwoPhaseCommit {
         io.arm(Timer::Deadline(tx), self.vote_timeout);
     }
 
-    fn hear(&self, desk: &mut Desk, from: NodeId, message: Message, io: &mut Context<'_, Self>) {
+    fn coordinator_receive(
+        &self,
+        desk: &mut Desk,
+        from: NodeId,
+        message: Message,
+        io: &mut Context<'_, Self>,
+    ) {
         match message {
-            Message::Yes { tx, balance } => self.yes(desk, tx, from, balance, io),
-            Message::No { tx } => self.no(desk, tx, from, io),
-            Message::Ack { tx, decision } => self.acknowledged(desk, tx, decision, from, io),
-            Message::Ask { tx } => self.answer(desk, tx, from, io),
+            Message::Yes { tx, balance } => self.on_yes_vote(desk, tx, from, balance, io),
+            Message::No { tx } => self.on_no_vote(desk, tx, from, io),
+            Message::Ack { tx, decision } => self.on_ack(desk, tx, decision, from, io),
+            Message::Ask { tx } => self.answer_decision_request(desk, tx, from, io),
             Message::Ready { tx } => {
                 let Some(deal) = desk.deals.get_mut(&tx) else { return };
                 if deal.phase == Phase::Readying {
                     io.line(Line::AllReady);
                     deal.answered.insert(from);
                     if deal.answered.len() == deal.changes.len() {
-                        self.ready(desk, tx, io);
+                        self.finish_precommit(desk, tx, io);
                     }
                 }
             }
-            // Three-phase: the participants have decided by themselves.
+            // Three-phase: the participants have decided without the coordinator.
             Message::Commit { tx } => self.adopt(desk, tx, Decision::Commit, from, io),
             Message::Abort { tx } => self.adopt(desk, tx, Decision::Abort, from, io),
             Message::Moved { tx, balance } => match desk.deals.get(&tx).map(|deal| deal.phase) {
                 Some(Phase::Debiting | Phase::Crediting) => {
-                    self.moved(desk, tx, from, balance, io);
+                    self.on_moved(desk, tx, from, balance, io);
                 }
-                _ => self.step_is_done(desk, tx, from, balance, io),
+                _ => self.on_step_done(desk, tx, from, balance, io),
             },
             Message::Refused { tx } => match desk.deals.get(&tx).map(|deal| deal.phase) {
-                Some(Phase::Debiting | Phase::Crediting) => self.denied(desk, tx, io),
-                _ => self.step_is_rejected(desk, tx, from, io),
+                Some(Phase::Debiting | Phase::Crediting) => self.on_debit_refused(desk, tx, io),
+                _ => self.on_step_rejected(desk, tx, from, io),
             },
             Message::Compensated { tx } | Message::Released { tx } => {
-                self.saga_acknowledged(desk, tx, from, io);
+                self.on_saga_ack(desk, tx, from, io);
             }
             Message::Ballot { tx, ballot } => self.promise(&mut desk.log, tx, ballot, io),
             Message::Accept { tx, ballot, decision } => {
                 self.accept(&mut desk.log, (tx, ballot, decision), io);
             }
             Message::Accepted { tx, ballot } => {
-                self.hears_accepted_first(desk, (tx, ballot), from, io);
+                self.on_first_ballot_accepted(desk, (tx, ballot), from, io);
             }
             Message::Prepare { .. }
             | Message::Promise { .. }
@@ -225,11 +233,19 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// A yes on what was begun before a crash and is forgotten is a question: what became of it?
-    /// Who took part in what was begun since then has been told.
-    fn yes(&self, desk: &mut Desk, tx: Tx, from: NodeId, balance: i64, io: &mut Context<'_, Self>) {
+    /// Handles a yes vote. A vote on a forgotten transaction from before the last crash is treated
+    /// as a decision request. The participants of transactions begun since then have already been
+    /// sent the decision.
+    fn on_yes_vote(
+        &self,
+        desk: &mut Desk,
+        tx: Tx,
+        from: NodeId,
+        balance: i64,
+        io: &mut Context<'_, Self>,
+    ) {
         if tx.0 <= desk.before && !desk.deals.contains_key(&tx) {
-            return self.answer(desk, tx, from, io);
+            return self.answer_decision_request(desk, tx, from, io);
         }
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         if deal.phase != Phase::Voting {
@@ -238,7 +254,7 @@ impl TwoPhaseCommit {
         deal.yes.insert(from, balance);
         let is_enough = match io.line(Line::AllVotes) {
             true => deal.all_yes(),
-            // Without that rule half of them are.
+            // With the rule disabled, half of the votes suffice.
             false => deal.yes.len() * 2 >= deal.changes.len(),
         };
         if !is_enough {
@@ -254,19 +270,20 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn no(&self, desk: &mut Desk, tx: Tx, from: NodeId, io: &mut Context<'_, Self>) {
+    fn on_no_vote(&self, desk: &mut Desk, tx: Tx, from: NodeId, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         deal.no.insert(from);
         if deal.phase != Phase::Voting {
-            // Who voted no has aborted already, and that is as good as an acknowledgement.
-            self.acknowledged(desk, tx, Decision::Abort, from, io);
+            // A participant that voted no has already aborted, so its vote counts as an
+            // acknowledgment.
+            self.on_ack(desk, tx, Decision::Abort, from, io);
         } else if io.line(Line::VoteTimeout) {
             self.decide(desk, tx, Decision::Abort, Why::Refused(from), io);
         }
     }
 
-    /// A timeout while waiting for votes aborts.
-    fn votes_are_late(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Aborts a transaction whose votes did not all arrive in time.
+    fn on_vote_timeout(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         if deal.phase == Phase::Voting && io.line(Line::VoteTimeout) {
             let (had, of) = (deal.yes.len() as u16, deal.changes.len() as u16);
@@ -275,22 +292,22 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// The votes are in. The forced COMMIT record is the commit point: no node hears of the
-    /// decision before it is durable.
+    /// Decides to commit, once the votes are in. The forced COMMIT record is the commit point: no
+    /// node learns the decision before it is durable.
     fn decide_commit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         if self.is_replicated() {
             return self.propose_commit(desk, tx, io);
         }
         let Some(deal) = desk.deals.get(&tx) else { return };
-        let why = deal.consent();
+        let why = deal.commit_reason();
         self.decide(desk, tx, Decision::Commit, why, io);
-        if self.misses(Line::CommitPoint, io) {
-            self.tell(desk, tx, Decision::Commit, io);
+        if self.skips_rule(Line::CommitPoint, io) {
+            self.send_decision(desk, tx, Decision::Commit, io);
         }
     }
 
-    /// Writes the decision down. Presumed abort forces no abort, since a log without a decision
-    /// says the same.
+    /// Logs the decision. Presumed abort does not force an ABORT record, since a missing decision
+    /// also means abort.
     fn decide(
         &self,
         desk: &mut Desk,
@@ -309,7 +326,7 @@ impl TwoPhaseCommit {
             (Decision::Abort, Variant::PresumedAbort) => {
                 desk.log.write(Record::Abort { tx });
                 io.note(Note::Verdict { tx, decision, why });
-                for who in deal.told() {
+                for who in deal.recipients() {
                     io.send(who, Message::Abort { tx });
                 }
                 desk.deals.remove(&tx);
@@ -334,7 +351,7 @@ impl TwoPhaseCommit {
         match (record, deal.phase) {
             _ if self.variant == Variant::Saga => self.saga_is_durable(desk, record, io),
             (Record::Precommit { .. }, Phase::Readying) => {
-                self.light(Line::AllVotes, io);
+                self.highlight(Line::AllVotes, io);
                 io.line(SECOND_PLACE);
                 for who in deal.changes.keys() {
                     io.send(*who, Message::Precommit { tx });
@@ -342,23 +359,25 @@ impl TwoPhaseCommit {
                 io.arm(Timer::Tally(tx), self.retry);
             }
             (_, Phase::Deciding(decision)) if record.decision() == Some(decision) => {
-                self.light(Line::CommitPoint, io);
-                self.tell(desk, tx, decision, io);
+                self.highlight(Line::CommitPoint, io);
+                self.send_decision(desk, tx, decision, io);
             }
             _ => {}
         }
     }
 
-    /// Three-phase: who has not said that it is ready has failed, and will ask when it is back.
-    fn ready(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Three-phase: ends the precommit phase and commits. A participant that has not replied READY
+    /// is presumed to have failed, and will ask for the decision after it restarts.
+    fn finish_precommit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         if desk.deals.get(&tx).is_some_and(|deal| deal.phase == Phase::Readying) {
             io.line(Line::AllReady);
             self.decide_commit(desk, tx, io);
         }
     }
 
-    /// The decision leaves, and is told again until every node has acknowledged it.
-    pub(super) fn tell(
+    /// Sends the decision, and arms a timer to resend it until every participant has acknowledged
+    /// it.
+    pub(super) fn send_decision(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -376,33 +395,34 @@ impl TwoPhaseCommit {
         if (deal.task, decision) == (Task::Audit, Decision::Commit) && deal.all_yes() {
             io.note(Note::Audited { tx, sum: deal.yes.values().sum() });
         }
-        for who in deal.told() {
+        for who in deal.recipients() {
             io.send(who, Message::of(decision, tx));
         }
         io.arm(Timer::Resend(tx), self.retry);
-        self.end_if_all_know(desk, tx, io);
+        self.end_if_all_acked(desk, tx, io);
     }
 
-    fn tell_again(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    fn on_resend_timer(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         match deal.phase {
             Phase::Telling(decision) if io.line(Line::SendAgain) => {
-                for who in deal.told().filter(|who| !deal.answered.contains(who)) {
+                for who in deal.recipients().filter(|who| !deal.answered.contains(who)) {
                     io.send(who, Message::of(decision, tx));
                 }
                 io.arm(Timer::Resend(tx), self.retry);
             }
             Phase::Debiting | Phase::Crediting => {
                 io.line(Line::RepeatMove);
-                self.move_again(desk, tx, io);
+                self.send_moves(desk, tx, io);
             }
-            Phase::Proposing => self.propose_again(desk, tx, io),
-            _ => self.saga_again(desk, tx, io),
+            Phase::Proposing => self.send_proposal(desk, tx, io),
+            _ => self.resend_saga(desk, tx, io),
         }
     }
 
-    /// Who has done otherwise, which a missing rule or three-phase commit allows, has not done it.
-    fn acknowledged(
+    /// Handles an acknowledgment. One for the opposite decision, which a disabled rule or
+    /// three-phase commit can cause, does not count.
+    fn on_ack(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -412,18 +432,19 @@ impl TwoPhaseCommit {
     ) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         if deal.phase == Phase::Telling(done) {
-            self.light(Line::SendAgain, io);
+            self.highlight(Line::SendAgain, io);
             io.line(SECOND_PLACE);
             deal.answered.insert(from);
-            self.end_if_all_know(desk, tx, io);
+            self.end_if_all_acked(desk, tx, io);
         }
     }
 
-    /// END when all acknowledgements are in. No node waits for that record.
-    fn end_if_all_know(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Writes END once all acknowledgments are in. The record is not forced, since no node waits
+    /// for it.
+    fn end_if_all_acked(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         let Phase::Telling(decision) = deal.phase else { return };
-        if deal.told().all(|who| deal.answered.contains(&who)) {
+        if deal.recipients().all(|who| deal.answered.contains(&who)) {
             desk.log.write(Record::End { tx });
             desk.deals.remove(&tx);
             io.disarm(Timer::Resend(tx));
@@ -431,15 +452,22 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// What became of it? While it is open there is no answer; of what the log does not know, the
-    /// answer is abort. Either no COMMIT record was ever durable, or it was removed, and then every
-    /// node that voted yes has the decision on its disk and does not heed an old answer.
-    fn answer(&self, desk: &Desk, tx: Tx, from: NodeId, io: &mut Context<'_, Self>) {
+    /// Answers a decision request. An undecided transaction gets no answer, and one that is not in
+    /// the log is presumed aborted. That is safe: either no COMMIT record was ever durable, or it
+    /// was removed after every yes voter had the decision on disk, and those nodes ignore a stale
+    /// answer.
+    fn answer_decision_request(
+        &self,
+        desk: &Desk,
+        tx: Tx,
+        from: NodeId,
+        io: &mut Context<'_, Self>,
+    ) {
         io.line(Line::OnQuestion);
         let decision = match desk.deals.get(&tx).map(|deal| deal.phase) {
             Some(Phase::Telling(decision)) => Some(decision),
             Some(_) => None,
-            // What is in no log here may be kept by others.
+            // A decision missing from this log may be in the backups' logs.
             None if self.is_replicated() => desk.log.decided(tx),
             None => {
                 let presumed = || io.line(Line::PresumeAbort).then_some(Decision::Abort);
@@ -451,7 +479,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: participants that have decided by themselves say so.
+    /// Three-phase: adopts a decision that the participants made without the coordinator.
     fn adopt(
         &self,
         desk: &mut Desk,
@@ -465,17 +493,18 @@ impl TwoPhaseCommit {
             Phase::Voting | Phase::Readying | Phase::Asking | Phase::Proposing => {
                 self.decide(desk, tx, to, Why::Told(from), io);
             }
-            // An abort need not be on its disk yet: who asks about what is forgotten hears abort.
-            // That a commit is there only an acknowledgement says.
-            Phase::Telling(Decision::Abort) => self.acknowledged(desk, tx, to, from, io),
+            // Count this as an acknowledgment. An abort need not be durable yet, because a query
+            // about a forgotten transaction is answered with abort. Only an ACK proves that a
+            // commit is durable.
+            Phase::Telling(Decision::Abort) => self.on_ack(desk, tx, to, from, io),
             _ => {}
         }
     }
 
-    fn ask_everybody(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    fn ask_participants(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         if deal.phase == Phase::Asking {
-            self.light(Line::ReadLog, io);
+            self.highlight(Line::ReadLog, io);
             for who in deal.changes.keys() {
                 io.send(*who, Message::Ask { tx });
             }
@@ -483,8 +512,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// What a log leaves to be done after a crash: COMMIT is told again; a decision that is missing
-    /// is abort, and so is what was aborted. Presumed abort has nothing to do for either.
+    /// Returns the transactions that recovery must finish. A logged decision is resent, and a
+    /// missing one means abort. Presumed abort needs no recovery for aborted or undecided
+    /// transactions.
     pub(super) fn unfinished(&self, log: &Log) -> Vec<(Tx, Deal)> {
         let records: Vec<&Record> = log.durable().collect();
         let mut open = Vec::new();
@@ -495,7 +525,8 @@ impl TwoPhaseCommit {
             if self.variant == Variant::PresumedAbort && decision != Some(Decision::Commit) {
                 continue;
             }
-            // It may have proposed COMMIT, so it must not abort alone: a backup finds out.
+            // The coordinator may have proposed COMMIT, so it must not abort on its own. A backup
+            // determines the outcome.
             if self.is_replicated() && decision.is_none() {
                 continue;
             }
@@ -511,8 +542,8 @@ impl TwoPhaseCommit {
         open
     }
 
-    /// Recovery: what is open in the log decides.
-    fn reopen(&self, desk: &mut Desk, io: &mut Context<'_, Self>) {
+    /// Crash recovery: resumes every transaction that is open in the log.
+    fn recover_coordinator(&self, desk: &mut Desk, io: &mut Context<'_, Self>) {
         let open = self.unfinished(&desk.log);
         if desk.boot == Boot::Again {
             io.line(match self.variant {
@@ -525,9 +556,9 @@ impl TwoPhaseCommit {
         desk.deals.extend(open);
         for (tx, phase) in phases {
             match phase {
-                _ if self.variant == Variant::Saga => self.take_up_saga(desk, tx, phase, io),
-                Phase::Deciding(decision) => self.tell(desk, tx, decision, io),
-                Phase::Asking => self.ask_everybody(desk, tx, io),
+                _ if self.variant == Variant::Saga => self.resume_saga(desk, tx, phase, io),
+                Phase::Deciding(decision) => self.send_decision(desk, tx, decision, io),
+                Phase::Asking => self.ask_participants(desk, tx, io),
                 _ => self.decide(desk, tx, Decision::Abort, Why::Recovered, io),
             }
         }

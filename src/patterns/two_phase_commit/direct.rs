@@ -1,6 +1,6 @@
-//! Without a protocol: debit, wait, credit. Nothing is written down at the coordinator, so a crash
-//! between the two forgets the money on its way. The audits of a saga are made so, too: what they
-//! forget in a crash has changed nothing.
+//! Transfers without a commit protocol: debit, wait, credit. The coordinator logs nothing, so a
+//! crash between the two steps loses the money in transit. Audits under the saga protocol use this
+//! code too, since an audit lost in a crash has changed nothing.
 
 use super::algorithm::Line;
 use super::coordinator::{Desk, Phase};
@@ -13,7 +13,7 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::{Context, NodeId};
 
 impl Phase {
-    /// Without a protocol: whether a change like this is made now.
+    /// Without a protocol: whether `change` is applied in this phase.
     pub(super) fn makes(self, change: i64) -> bool {
         match self {
             Phase::Debiting => change <= 0,
@@ -24,7 +24,7 @@ impl Phase {
 }
 
 impl TwoPhaseCommit {
-    /// First all debits.
+    /// Starts the transaction by sending all debits.
     pub(super) fn debit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         io.line(match self.variant {
@@ -32,11 +32,11 @@ impl TwoPhaseCommit {
             _ => Line::SendDebit,
         });
         deal.phase = Phase::Debiting;
-        self.move_again(desk, tx, io);
+        self.send_moves(desk, tx, io);
     }
 
-    /// Who has not answered is told again, or for the first time.
-    pub(super) fn move_again(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Sends or resends this phase's changes to the nodes that have not replied.
+    pub(super) fn send_moves(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let deal = &desk.deals[&tx];
         for (who, change) in &deal.changes {
             if deal.phase.makes(*change) && !deal.answered.contains(who) {
@@ -46,8 +46,8 @@ impl TwoPhaseCommit {
         io.arm(Timer::Resend(tx), self.retry);
     }
 
-    /// A debit or credit is made; after all debits come the credits.
-    pub(super) fn moved(
+    /// Handles a completed debit or credit. The credits start once all debits are done.
+    pub(super) fn on_moved(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -68,7 +68,7 @@ impl TwoPhaseCommit {
         if deal.phase == Phase::Debiting && open(Phase::Crediting, &deal.answered) {
             io.line(Line::SendCredit);
             deal.phase = Phase::Crediting;
-            return self.move_again(desk, tx, io);
+            return self.send_moves(desk, tx, io);
         }
         if deal.task == Task::Audit {
             io.note(Note::Audited { tx, sum: deal.yes.values().sum() });
@@ -78,37 +78,37 @@ impl TwoPhaseCommit {
         io.note(Note::Ended { tx, decision: Decision::Commit });
     }
 
-    /// The debit was refused: nothing has happened yet.
-    pub(super) fn denied(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Handles a refused debit. Nothing has changed yet, so the transaction is dropped.
+    pub(super) fn on_debit_refused(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         if desk.deals.remove(&tx).is_some() {
             io.disarm(Timer::Resend(tx));
             io.note(Note::Denied { tx });
         }
     }
 
-    /// The lines of a node that changes its account at once: it rejects that, does it, answers.
-    fn moving(&self) -> [Line; 3] {
+    /// Returns the pseudocode lines for an immediate change to an account: reject, apply and reply.
+    fn move_lines(&self) -> [Line; 3] {
         match self.variant {
             Variant::Saga => [Line::RejectStep, Line::DoStep, Line::StepDone],
             _ => [Line::RejectDebit, Line::ChangeOnce, Line::SendDone],
         }
     }
 
-    /// A node makes the change unless it has made it before, and answers when that is durable.
-    pub(super) fn make_move(
+    /// Applies a change at most once, and replies when its record is durable.
+    pub(super) fn apply_move(
         &self,
         bank: &mut Bank,
         tx: Tx,
         change: i64,
         io: &mut Context<'_, Self>,
     ) {
-        let [reject, change_once, _] = self.moving();
+        let [reject, change_once, _] = self.move_lines();
         let durable = bank.log.durable().any(|record| record.tx() == tx);
         if let Some(done) = bank.done.get(&tx) {
             if durable {
-                self.say_moved(bank, tx, *done, io);
+                self.reply_to_move(bank, tx, *done, io);
             }
-        } else if change < 0 && self.to_spend(bank) + change < 0 {
+        } else if change < 0 && self.spendable_balance(bank) + change < 0 {
             io.line(reject);
             bank.log.force(Record::Refused { tx }, io);
             bank.done.insert(tx, Decision::Abort);
@@ -122,15 +122,16 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// The record is durable, so the coordinator may count on it.
-    pub(super) fn say_moved(
+    /// Replies to a debit or credit. Its record is durable, so the coordinator can rely on the
+    /// reply.
+    pub(super) fn reply_to_move(
         &self,
         bank: &Bank,
         tx: Tx,
         done: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let [reject, _, done_line] = self.moving();
+        let [reject, _, done_line] = self.move_lines();
         let (line, answer) = match done {
             Decision::Commit => {
                 let balance = self.balance_read(bank, tx).unwrap_or(bank.balance);
@@ -142,8 +143,8 @@ impl TwoPhaseCommit {
         io.send(COORDINATOR, answer);
     }
 
-    /// What the account held when `tx` read it, by the log: others may have changed it since.
-    /// `None` when `tx` has changed it itself.
+    /// Returns the balance that `tx` read, reconstructed from the log because other transactions
+    /// may have changed it since. Returns `None` if `tx` itself changed the balance.
     fn balance_read(&self, bank: &Bank, tx: Tx) -> Option<i64> {
         let mut balance = self.balance;
         for record in bank.log.records() {

@@ -1,12 +1,13 @@
-//! Whether an abort has a ground, judged by what was announced before it and not by what the one
-//! that aborts says of itself.
+//! Checks that every abort has a valid reason (non-triviality). The check uses the events recorded
+//! before the abort, and does not trust the aborting node's own claim. The valid reasons are:
 //!
-//! ```text
-//!  a no · a vote that is missing when its time is up · a crash of the coordinator before it
-//!  decided · the word of a node that aborted · three-phase: silence, unless ready to commit
-//! ```
+//! - a no vote
+//! - a vote that is missing at the timeout
+//! - a crash of the coordinator before it decided
+//! - a message from a node that has aborted
+//! - three-phase: a silent coordinator, unless the node has precommitted
 //!
-//! A decision that is late or lost is no ground: who has voted yes waits for it.
+//! A late or lost decision is not a valid reason to abort: a prepared participant must wait.
 
 use super::history::Deed;
 use super::message::{Note, Vote, Why};
@@ -14,71 +15,78 @@ use super::nodes::COORDINATOR;
 use super::record::{Decision, Tx};
 use crate::sim::NodeId;
 
-/// An abort without a ground.
+/// An abort without a valid reason.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Groundless {
-    /// Who aborts.
+    /// The node that aborted.
     pub who: NodeId,
-    /// What.
+    /// The aborted transaction.
     pub tx: Tx,
-    /// What is wrong with its reason.
+    /// The flaw in the stated reason.
     pub lack: Lack,
 }
 
-/// What is wrong with the reason for an abort.
+/// The flaw in the stated reason for an abort.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lack {
-    /// It names a no of this node, which did not vote no.
+    /// The reason is a no vote from this node, but it did not vote no.
     NoRefusal(NodeId),
-    /// It misses votes, and all were in.
+    /// The reason is a vote timeout, but all votes had arrived.
     AllInTime,
-    /// It misses a decision, as after a crash that did not come before the decision.
+    /// The reason is recovery without a decision, but the coordinator did not crash before
+    /// deciding.
     NoCrash,
-    /// It goes by its log, and had not decided that.
+    /// The reason is a logged abort, but the coordinator had not decided to abort.
     NotLogged,
-    /// It goes by the word of this node, which has committed.
+    /// The reason is a message from this node, but it has committed.
     HasCommitted(NodeId),
-    /// It goes by the word of this node, which has not aborted.
+    /// The reason is a message from this node, but it has not aborted.
     HasNotAborted(NodeId),
-    /// It may do so only before its vote, and has not voted no.
+    /// The node aborted on its own, which is allowed only before its vote, and it did not vote no.
     NotRefused,
-    /// Three-phase: it was ready to commit.
+    /// Three-phase: the node had precommitted.
     WasReady,
-    /// Three-phase: it has not taken over.
+    /// Three-phase: the node had not taken over.
     NotTakenOver,
     /// Every node voted yes.
     AllYes,
-    /// It has voted yes and has to wait.
+    /// The node had voted yes and was required to wait.
     Impatience,
 }
 
 impl Deed {
-    /// When `note` of `who` is an abort without a ground: what is wrong with it.
-    pub(super) fn lacks_a_ground(&self, tx: Tx, who: NodeId, note: &Note) -> Option<Groundless> {
+    /// Returns the violation if `note`, reported by `who`, is an abort without a valid reason.
+    pub(super) fn unjustified_abort(&self, tx: Tx, who: NodeId, note: &Note) -> Option<Groundless> {
         let (Note::Verdict { decision: Decision::Abort, why, .. }
         | Note::Applied { decision: Decision::Abort, why, .. }) = note
         else {
             return None;
         };
         let lack = match *why {
-            Why::Refused(voter) if self.said_no(voter) => return None,
+            Why::Refused(voter) if self.voted_no(voter) => return None,
             Why::Refused(voter) => Lack::NoRefusal(voter),
             Why::TimedOut { had, of, .. } if had < of => return None,
             Why::TimedOut { .. } => Lack::AllInTime,
-            Why::Recovered if self.forgot(COORDINATOR) => return None,
+            Why::Recovered if self.crashed_while_free_to_abort(COORDINATOR) => return None,
             Why::Recovered => Lack::NoCrash,
-            Why::Logged if self.aborted(COORDINATOR) || self.forgot(COORDINATOR) => return None,
+            Why::Logged
+                if self.aborted(COORDINATOR) || self.crashed_while_free_to_abort(COORDINATOR) =>
+            {
+                return None;
+            }
             Why::Logged => Lack::NotLogged,
-            Why::Told(by) if self.aborted(by) || self.forgot(by) => return None,
+            Why::Told(by) if self.aborted(by) || self.crashed_while_free_to_abort(by) => {
+                return None;
+            }
             Why::Told(by) if self.decisions.contains_key(&by) => Lack::HasCommitted(by),
             Why::Told(by) => Lack::HasNotAborted(by),
-            Why::OwnWill if self.said_no(who) => return None,
+            Why::OwnWill if self.voted_no(who) => return None,
             Why::OwnWill => Lack::NotRefused,
             Why::Terminated if self.precommitted.contains(&who) => Lack::WasReady,
             Why::Terminated if self.took_over.contains(&who) => return None,
             Why::Terminated => Lack::NotTakenOver,
             Why::AllYes | Why::SomeYes { .. } | Why::AllDone => Lack::AllYes,
-            // In a saga no node votes, and a step that fails is a ground.
+            // A saga has no votes, and a failed step is a valid reason.
             Why::Rejected(_) | Why::NoAnswer(_) => return None,
             Why::Majority if self.took_over.contains(&who) => return None,
             Why::Majority => Lack::NotTakenOver,
@@ -87,7 +95,7 @@ impl Deed {
         Some(Groundless { who, tx, lack })
     }
 
-    fn said_no(&self, who: NodeId) -> bool {
+    fn voted_no(&self, who: NodeId) -> bool {
         self.votes.get(&who) == Some(&Vote::No)
     }
 
@@ -95,9 +103,10 @@ impl Deed {
         self.decisions.get(&who) == Some(&Decision::Abort)
     }
 
-    /// Whether `who` crashed before it was bound to anything: the coordinator before its decision,
-    /// a participant before its yes. Its abort may have reached the disk unannounced.
-    fn forgot(&self, who: NodeId) -> bool {
+    /// Whether `who` crashed while it was still free to abort: the coordinator before its decision,
+    /// or a participant before its yes vote. Its abort may have reached the disk without being
+    /// reported.
+    fn crashed_while_free_to_abort(&self, who: NodeId) -> bool {
         self.failed.contains(&who)
             && !self.decisions.contains_key(&who)
             && self.votes.get(&who) != Some(&Vote::Yes)

@@ -1,8 +1,8 @@
-//! What atomic commitment guarantees and under which settings, and what the checker proves of it.
+//! The guarantees of atomic commitment, the settings under which they hold, and their model checks.
 //!
-//! The first four and the last but one are the conditions of atomic commitment that Bernstein,
-//! Hadzilacos and Goodman number AC1 to AC5 (1987, chapter 7), here by their names.
-//! `tests/runs/checker` goes further than a page has time for.
+//! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
+//! Bernstein, Hadzilacos and Goodman (1987, chapter 7). `tests/runs/checker` runs larger checks
+//! than the page has time for.
 
 use super::history::Deed;
 use super::message::Vote;
@@ -20,40 +20,40 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Property, Status, World};
 use std::borrow::Cow;
 
-/// All nodes decide alike.
+/// All nodes reach the same decision.
 pub const AGREEMENT: &str = "agreement";
-/// One no is a veto.
+/// A transaction commits only if every participant voted yes.
 pub const UNANIMITY: &str = "unanimity";
-/// No abort without a ground (non-triviality).
+/// No abort happens without a valid reason (non-triviality).
 pub const GROUNDED: &str = "grounded";
 /// A decision is final.
 pub const STABILITY: &str = "stability";
-/// No node is blocked for ever.
+/// No node is blocked forever.
 pub const TERMINATION: &str = "termination";
-/// What it is all for.
+/// The total amount of money is conserved.
 pub const MONEY: &str = "money";
-/// What votes are checked for.
+/// No balance becomes negative.
 pub const OVERDRAFT: &str = "overdraft";
-/// Log, then vote.
+/// A participant's PREPARED record is durable before it votes yes.
 pub const LOGGED: &str = "logged";
-/// What a lock means.
+/// An account is locked exactly while its transaction is prepared and undecided.
 pub const LOCKED: &str = "locked";
-/// Something good happens.
+/// At least one transfer commits.
 pub const PROGRESS: &str = "progress";
-/// Saga: all steps, or none that is left.
+/// Saga: in the end, either all steps are done or none remains in effect.
 pub const ATOMIC: &str = "atomic";
-/// Saga: no transfer sees another one half done.
+/// Saga: no transaction sees another one half done.
 pub const ISOLATED: &str = "isolated";
 /// Saga: no transfer stays half done.
 pub const RESOLVED: &str = "resolved";
 
-type Held = Result<(), String>;
+type CheckResult = Result<(), String>;
 
 pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     if lesson.variant == Variant::Saga {
-        // No node votes or is bound to anything, so the other rules have nothing to say.
+        // A saga has no votes or prepared state, so the other guarantees do not apply.
         return vec![
-            guarantee(ATOMIC, Always, whole).within(none_is_half_done),
+            guarantee(ATOMIC, Always, all_or_nothing).within(none_is_half_done),
             guarantee(ISOLATED, Always, isolated).of_history().given(nothing_is_locked),
             guarantee(MONEY, Always, conserved).within(all_is_in_accounts),
             guarantee(OVERDRAFT, Always, never_overdrawn),
@@ -62,35 +62,35 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
         ];
     }
     vec![
-        guarantee(AGREEMENT, Always, agree).of_history().given(no_silence_is_trusted),
-        guarantee(UNANIMITY, Always, unanimous).of_history().given(voted),
-        guarantee(GROUNDED, Always, grounded).of_history().given(voted),
-        guarantee(STABILITY, Always, stable).of_history().given(no_silence_is_trusted),
-        guarantee(MONEY, Always, conserved).given(no_silence_is_trusted).within(all_is_in_accounts),
+        guarantee(AGREEMENT, Always, agree).of_history().given(has_safe_protocol),
+        guarantee(UNANIMITY, Always, unanimous).of_history().given(has_votes),
+        guarantee(GROUNDED, Always, grounded).of_history().given(has_votes),
+        guarantee(STABILITY, Always, stable).of_history().given(has_safe_protocol),
+        guarantee(MONEY, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts),
         guarantee(OVERDRAFT, Always, never_overdrawn),
-        guarantee(LOGGED, Always, logged_first).given(voted),
-        guarantee(LOCKED, Always, locked_while_undecided).given(voted),
+        guarantee(LOGGED, Always, logged_first).given(has_votes),
+        guarantee(LOCKED, Always, locked_while_undecided).given(has_votes),
         guarantee(TERMINATION, Finally, all_decide).given(never_blocked),
         guarantee(PROGRESS, Sometimes, some_commit),
     ]
 }
 
-fn voted(lesson: &TwoPhaseCommit) -> Held {
+fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
     match lesson.variant {
         Variant::None => Err(unless::NO_VOTES.to_string()),
         _ => Ok(()),
     }
 }
 
-fn nothing_is_locked(_: &TwoPhaseCommit) -> Held {
+fn nothing_is_locked(_: &TwoPhaseCommit) -> CheckResult {
     Err(unless::NOTHING_IS_LOCKED.to_string())
 }
 
-fn all_are_up(_: &TwoPhaseCommit) -> Held {
+fn all_are_up(_: &TwoPhaseCommit) -> CheckResult {
     Err(unless::STAYS_HALF_DONE.to_string())
 }
 
-fn no_silence_is_trusted(lesson: &TwoPhaseCommit) -> Held {
+fn has_safe_protocol(lesson: &TwoPhaseCommit) -> CheckResult {
     match lesson.variant {
         Variant::None => Err(unless::NOTHING_TIES.to_string()),
         Variant::ThreePhase => Err(unless::SILENCE_IS_TRUSTED.to_string()),
@@ -98,7 +98,7 @@ fn no_silence_is_trusted(lesson: &TwoPhaseCommit) -> Held {
     }
 }
 
-fn never_blocked(lesson: &TwoPhaseCommit) -> Held {
+fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
     match lesson.variant {
         Variant::ThreePhase => Ok(()),
         Variant::Saga => all_are_up(lesson),
@@ -109,7 +109,7 @@ fn never_blocked(lesson: &TwoPhaseCommit) -> Held {
     }
 }
 
-fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for (tx, deed) in world.history().deeds() {
         let first = |wanted| deed.decisions.iter().find(|(_, decision)| **decision == wanted);
         if let (Some((one, _)), Some((other, _))) =
@@ -121,7 +121,7 @@ fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     Ok(())
 }
 
-fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for (tx, deed) in world.history().deeds() {
         let commits = deed.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
         let Some((who, _)) = commits else { continue };
@@ -133,17 +133,18 @@ fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     Ok(())
 }
 
-fn grounded(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn grounded(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let Some(abort) = world.history().groundless_abort() else { return Ok(()) };
     Err(broken::grounded(abort, &named(lesson, world, abort.tx)))
 }
 
-fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let Some(changed) = world.history().changed() else { return Ok(()) };
     Err(broken::stability(changed, &named(lesson, world, changed.tx)))
 }
 
-/// A participant as its disk and, unless it is down, its memory know it.
+/// Returns a participant's current state or, if it is down, the state that it would recover from
+/// disk.
 pub(super) fn view<'w>(
     lesson: &TwoPhaseCommit,
     world: &'w World<TwoPhaseCommit>,
@@ -163,13 +164,14 @@ fn views<'w>(lesson: &TwoPhaseCommit, world: &'w World<TwoPhaseCommit>) -> Banks
     lesson.banks().map(|id| (id, view(lesson, world, id))).collect()
 }
 
-/// What is there: all balances, and what transactions that are committed somewhere still owe to
-/// those that are bound to them.
+/// Returns the total amount of money: all balances, plus the changes that partly committed
+/// transactions have yet to apply at their other participants.
 pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
     let banks = views(lesson, world);
     let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
     if lesson.variant == Variant::Saga {
-        return sum + under_way(world, &banks).iter().map(|(_, amount)| amount).sum::<i64>();
+        return sum
+            + saga_amounts_in_transit(world, &banks).iter().map(|(_, amount)| amount).sum::<i64>();
     }
     let committed: SortedSet<Tx> = banks
         .iter()
@@ -183,11 +185,13 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
         for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
             sum += match bank.held.get(&tx) {
                 Some(hold) => hold.change,
-                // Without a protocol only the coordinator's memory knows what is still owed.
+                // Without a protocol, only the coordinator's memory records the outstanding
+                // changes.
                 None if lesson.variant == Variant::None => {
                     desk.and_then(|desk| desk.deals.get(&tx)?.changes.get(id).copied()).unwrap_or(0)
                 }
-                // Without the rule that asks for every vote, it may still wait for the lock.
+                // With the all-votes rule disabled, the participant may still be waiting for the
+                // lock.
                 None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
             };
         }
@@ -195,12 +199,12 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
     sum
 }
 
-/// Saga: what has left one account and is in no other, for each transfer, as far as the
-/// coordinator's log knows where it belongs. It is below 0 where a step was undone before the one
-/// that got its money: until that is undone, too, there is more than at the start.
+/// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
+/// in the coordinator's log. An amount is negative if a debit was compensated before its credit.
+/// Until the credit is compensated too, the balances exceed the initial total.
 pub(super) fn on_its_way(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Vec<(Tx, i64)> {
     match lesson.variant {
-        Variant::Saga => under_way(world, &views(lesson, world)),
+        Variant::Saga => saga_amounts_in_transit(world, &views(lesson, world)),
         _ => Vec::new(),
     }
 }
@@ -220,7 +224,7 @@ pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
     begun.filter(|(tx, _)| !records().any(|record| *record == Record::End { tx: *tx })).collect()
 }
 
-fn under_way(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
+fn saga_amounts_in_transit(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
     let mut all = Vec::new();
     for (tx, changes) in open_sagas(world) {
         let done = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
@@ -232,18 +236,18 @@ fn under_way(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)>
     all
 }
 
-/// What all accounts hold at first.
+/// Returns the initial total of all accounts.
 pub(super) fn opening(lesson: &TwoPhaseCommit) -> i64 {
     lesson.balance * i64::from(lesson.participants)
 }
 
-fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let (sum, opening) = (audited(lesson, world), opening(lesson));
     if sum == opening { Ok(()) } else { Err(broken::money_is(sum, opening)) }
 }
 
-/// A saga that is half done: a node that has done its step, and one that has not.
-fn halves(
+/// If a saga is half done, returns a node that has done its step and one that has not.
+fn half_done_nodes(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
     (tx, deed): (Tx, &Deed),
@@ -258,26 +262,26 @@ fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &Deed)>
     world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer)
 }
 
-/// A saga is over when every step is done, or none is left that is.
-fn whole(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+/// Checks that a finished saga has either all of its steps in effect, or none.
+fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for (tx, deed) in transfers(world).filter(|(_, deed)| deed.ended.is_some()) {
-        if let Some((one, other)) = halves(lesson, world, (tx, deed)) {
+        if let Some((one, other)) = half_done_nodes(lesson, world, (tx, deed)) {
             return Err(broken::atomic(&named(lesson, world, tx), one, other));
         }
     }
     Ok(())
 }
 
-/// Whether a run ends before it is known if all steps of a transfer will be done, or none.
-fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
-    match transfers(world).find(|transfer| halves(lesson, world, *transfer).is_some()) {
+/// Fails if a transfer is half done when the run ends, so that its atomicity is still undetermined.
+fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    match transfers(world).find(|transfer| half_done_nodes(lesson, world, *transfer).is_some()) {
         Some((tx, _)) => Err(open::half_done(&named(lesson, world, tx))),
         None => Ok(()),
     }
 }
 
-/// Money on its way is not lost, but no account has it either.
-fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+/// Fails while money is in transit: it is not lost, but it is in no account either.
+fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match on_its_way(lesson, world).first() {
         Some((tx, amount)) => Err(open::on_its_way(&named(lesson, world, *tx), *amount)),
         // Only a message in flight keeps a wrong sum from being reported as a violation.
@@ -285,10 +289,10 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
     }
 }
 
-/// No transfer is left half done, and all that was given can be spent.
-fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+/// Checks that no transfer is left half done and no credit is left pending.
+fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for transfer in transfers(world) {
-        if let Some((one, other)) = halves(lesson, world, transfer) {
+        if let Some((one, other)) = half_done_nodes(lesson, world, transfer) {
             return Err(broken::half_done(&named(lesson, world, transfer.0), one, other));
         }
     }
@@ -300,7 +304,7 @@ fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     Ok(())
 }
 
-fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let opening = opening(lesson);
     if let Some(sum) = world.history().audits().iter().find(|sum| **sum != opening) {
         return Err(broken::audit(*sum, opening));
@@ -309,7 +313,7 @@ fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     Err(broken::isolated(seen.at, &named(lesson, world, seen.tx), &named(lesson, world, seen.by)))
 }
 
-fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for id in lesson.banks() {
         let balance = view(lesson, world, id).balance;
         if balance < 0 {
@@ -319,7 +323,7 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> He
     Ok(())
 }
 
-fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for (tx, deed) in world.history().deeds() {
         for (who, _) in deed.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
             let mut durable = world.node(*who).journal().durable();
@@ -333,7 +337,7 @@ fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held 
     Ok(())
 }
 
-fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for id in lesson.banks().filter(|id| world.slot(*id).status != Status::Down) {
         let bank = world.node(id).bank().expect("a participant");
         let undecided = bank.undecided();
@@ -349,7 +353,7 @@ fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
     Ok(())
 }
 
-fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for id in lesson.banks().filter(|id| world.is_up(*id)) {
         let bank = world.node(id).bank().expect("a participant");
         let mut held = bank.held.iter().filter(|(_, hold)| hold.since == Since::Vote);
@@ -360,8 +364,8 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
     Ok(())
 }
 
-/// Whether a transaction is committed, as the figures of a run count it, too. A crash may come
-/// between the record on the coordinator's disk, which decides, and its announcement. With several
+/// Whether a transaction is committed; the metrics use the same definition. The record on the
+/// coordinator's disk decides, even if a crash prevented its announcement. With several
 /// coordinators, the records on a majority of their disks decide.
 pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, deed: &Deed) -> bool {
     let desk = world.node(COORDINATOR).desk();
@@ -369,26 +373,26 @@ pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, deed: &Deed) -
     deed.is_committed() || logged() || is_chosen(world, tx)
 }
 
-fn some_commit(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Held {
+fn some_commit(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match transfers(world).any(|(tx, deed)| is_committed(world, tx, deed)) {
         true => Ok(()),
         false => Err(broken::PROGRESS.to_string()),
     }
 }
 
-/// Whatever messages and timers do.
+/// Arbitrary message delivery, and timers that may fire at any moment.
 const ANYTHING: Bounds = Bounds { mail: Mail::Kept, timers: Timers::Any, ..Bounds::CALM };
-/// The same, and one node crashes and restarts.
+/// Like `ANYTHING`, and one node crashes and restarts.
 const ANYTHING_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..ANYTHING };
-/// Timers go off at any moment, and messages arrive once.
+/// Timers may fire at any moment, and messages arrive once.
 const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
-/// A transfer, and an audit at any moment after it was ordered.
+/// A transfer, and an audit at any moment after the transfer was requested.
 const AND_AUDIT: &[&str] = &["transfer.C.N1.N2.1000", "audit.C"];
 
-/// Both nodes have voted yes, the coordinator crashes when it has proposed COMMIT, and Node 1 has
-/// asked it in vain: next it asks the others, and one of them takes over.
+/// A fixed prefix of steps: both nodes vote yes, the coordinator crashes after proposing COMMIT,
+/// and Node 1 asks it without success. Node 1 then asks the backups, and one of them takes over.
 const PROPOSED: &[&str] = &[
     "command.C",
     "deliver.C-N1.PREPARE",
@@ -401,7 +405,8 @@ const PROPOSED: &[&str] = &[
     "timer.N1",
 ];
 
-/// What is tried in every order, and the shortest runs that break what is not guaranteed.
+/// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
+/// not guaranteed.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("basic-agrees"), "protocol=basic", TRANSFER, ANYTHING_AND_CRASH, AGREEMENT, 8390),
     holds(

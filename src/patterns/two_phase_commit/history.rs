@@ -1,4 +1,5 @@
-//! What the guarantees must remember: votes, decisions and their reasons, and how long it took.
+//! The history that the guarantees are checked against: votes, decisions, their reasons, and
+//! timing.
 
 use super::grounds::Groundless;
 use super::message::{Note, Vote};
@@ -7,7 +8,7 @@ use super::record::{Changes, Decision, Task, Tx};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Span, Time};
 
-/// A state that a node was in for some time, perhaps more than once.
+/// The time that a node has spent in a state, summed over all intervals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stay {
     since: Option<Time>,
@@ -25,66 +26,67 @@ impl Stay {
         }
     }
 
-    /// How long, up to `now`.
+    /// Returns the total time up to `now`.
     pub fn until(&self, now: Time) -> Span {
         Span(self.before.0 + self.since.map_or(0, |since| now.since(since).0))
     }
 }
 
-/// A transaction, as one who sees everything remembers it.
+/// The global history of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Deed {
-    /// What it is for.
+    /// The kind of transaction.
     pub task: Task,
-    /// Who takes part.
+    /// The participants and their balance changes.
     pub changes: Changes,
-    /// When it began.
+    /// The start time.
     pub began: Time,
-    /// The first vote of each.
+    /// Each participant's first vote.
     pub votes: SortedMap<NodeId, Vote>,
-    /// The first decision of each, the coordinator included.
+    /// Each node's first decision, including the coordinator's.
     pub decisions: SortedMap<NodeId, Decision>,
-    /// When and how the coordinator decided.
+    /// The time and outcome of the coordinator's decision.
     pub verdict: Option<(Time, Decision)>,
-    /// When the last participant carried out the decision.
+    /// The time at which the last participant applied the decision.
     pub applied: Option<Time>,
-    /// When every node had acknowledged.
+    /// The time at which every participant had acknowledged.
     pub ended: Option<Time>,
-    /// Who has crashed since it began; the coordinator only if that was before it decided.
+    /// The nodes that crashed since the transaction began. Includes the coordinator only if it
+    /// crashed before deciding.
     pub failed: SortedSet<NodeId>,
-    /// Three-phase: who was told that every node had voted yes.
+    /// Three-phase: the participants that have precommitted.
     pub precommitted: SortedSet<NodeId>,
-    /// Three-phase: who took over from the coordinator.
+    /// Three-phase: the nodes that took over from the coordinator.
     pub took_over: SortedSet<NodeId>,
-    /// Who was in doubt, and for how long.
+    /// The time that each participant spent in doubt.
     pub doubt: SortedMap<NodeId, Stay>,
-    /// Who waited for a lock, and for how long.
+    /// The time that each participant spent waiting for a lock.
     pub queued: SortedMap<NodeId, Stay>,
 }
 
-/// A node that changed its mind.
+/// A vote or decision that a node reversed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Changed {
-    /// Who.
+    /// The node.
     pub who: NodeId,
-    /// On what.
+    /// The transaction.
     pub tx: Tx,
-    /// Its first decision and the other one; `None` when it was its vote.
+    /// The first decision and the conflicting one, or `None` if the node changed its vote.
     pub decisions: Option<(Decision, Decision)>,
 }
 
-/// Saga: an account was used between a step and its compensation.
+/// Saga: an isolation violation, in which an account was used between a step and its compensation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Seen {
-    /// Where.
+    /// The node that holds the account.
     pub at: NodeId,
-    /// Whose step is undone.
+    /// The transaction whose step was compensated.
     pub tx: Tx,
-    /// What came in between.
+    /// The transaction that used the account in between.
     pub by: Tx,
 }
 
-/// What has happened.
+/// The history of all transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     deeds: SortedMap<Tx, Deed>,
@@ -103,14 +105,14 @@ impl History {
         }
         if let Note::Recovered { .. } = note {
             for deed in self.deeds.values_mut() {
-                deed.survive(now, who);
+                deed.record_restart(now, who);
             }
             return;
         }
         let Some(tx) = note.tx() else { return };
         let Some(deed) = self.deeds.get_mut(&tx) else { return };
         if self.groundless.is_none() {
-            self.groundless = deed.lacks_a_ground(tx, who, note);
+            self.groundless = deed.unjustified_abort(tx, who, note);
         }
         match note {
             Note::Voted { vote, .. } => {
@@ -120,7 +122,7 @@ impl History {
                 }
             }
             Note::Verdict { decision, .. } => {
-                // Who takes over decides, too.
+                // A node that takes over also decides, but only the coordinator sets `verdict`.
                 if who == COORDINATOR {
                     deed.verdict.get_or_insert((now, *decision));
                 }
@@ -128,7 +130,7 @@ impl History {
             }
             Note::Applied { decision, balance, .. } => {
                 self.lowest = Some(self.lowest.map_or(*balance, |least| least.min(*balance)));
-                deed.carry_out(now, who);
+                deed.record_applied(now, who);
                 self.decided(tx, who, *decision);
             }
             Note::Queued { .. } => deed.queued.entry(who).or_default().begin(now),
@@ -164,12 +166,12 @@ impl History {
         }
     }
 
-    /// Every transaction.
+    /// Returns the history of every transaction.
     pub fn deeds(&self) -> impl Iterator<Item = (Tx, &Deed)> {
         self.deeds.iter().map(|(tx, deed)| (*tx, deed))
     }
 
-    /// One transaction.
+    /// Returns the history of `tx`.
     pub fn deed(&self, tx: Tx) -> Option<&Deed> {
         self.deeds.get(&tx)
     }
@@ -179,12 +181,12 @@ impl History {
         self.changed.as_ref()
     }
 
-    /// The first abort without a ground, if there is one.
+    /// The first abort without a valid reason, if there is one.
     pub fn groundless_abort(&self) -> Option<&Groundless> {
         self.groundless.as_ref()
     }
 
-    /// The lowest balance that was announced.
+    /// The lowest balance that any node reported.
     pub fn lowest(&self) -> Option<i64> {
         self.lowest
     }
@@ -194,7 +196,7 @@ impl History {
         self.seen.as_ref()
     }
 
-    /// What audits found, in order.
+    /// The totals that audits found, in order.
     pub fn audits(&self) -> &[i64] {
         &self.audits
     }
@@ -219,22 +221,23 @@ impl Deed {
         }
     }
 
-    /// Whether a node has decided to commit it: the coordinator, or participants that took over.
-    /// Without a protocol no node decides, and it is committed when all of it is done.
+    /// Whether the coordinator, or a node that took over, has decided to commit. Without a protocol
+    /// there is no decision, and a transaction counts as committed once all its changes are
+    /// applied.
     pub fn is_committed(&self) -> bool {
         let commits = self.decisions.values().any(|decision| *decision == Decision::Commit);
         commits || (self.ended.is_some() && self.verdict.is_none())
     }
 
-    /// Whether a node has decided to abort it, and none to commit it.
+    /// Whether some node has decided to abort and none to commit.
     pub fn is_aborted(&self) -> bool {
         let decided = self.verdict.is_some() || !self.decisions.is_empty();
         decided && !self.is_committed()
     }
 
-    /// A node is back after a crash: the coordinator forgot what was open, a participant forgot
-    /// who waited.
-    fn survive(&mut self, now: Time, who: NodeId) {
+    /// Records a restart. The coordinator has lost its open transactions, and a participant its
+    /// lock queue.
+    fn record_restart(&mut self, now: Time, who: NodeId) {
         if who != COORDINATOR || self.verdict.is_none() {
             self.failed.insert(who);
         }
@@ -247,7 +250,7 @@ impl Deed {
         }
     }
 
-    /// A vote; the first one of this node.
+    /// Records a vote and returns this node's first vote.
     fn vote(&mut self, now: Time, who: NodeId, vote: Vote) -> Vote {
         let first = *self.votes.entry(who).or_insert(vote);
         match vote {
@@ -257,8 +260,8 @@ impl Deed {
         first
     }
 
-    /// Who is told that every node voted yes knows how it will end, unless it has crashed and the
-    /// others may have ended it without it.
+    /// Records a precommit. The participant now knows the outcome and is no longer in doubt, unless
+    /// it has crashed: the others may then have finished without it.
     fn precommit(&mut self, now: Time, who: NodeId) {
         self.precommitted.insert(who);
         if !self.failed.contains(&who) {
@@ -266,7 +269,7 @@ impl Deed {
         }
     }
 
-    fn carry_out(&mut self, now: Time, who: NodeId) {
+    fn record_applied(&mut self, now: Time, who: NodeId) {
         self.applied = Some(now);
         for stays in [&mut self.doubt, &mut self.queued] {
             if let Some(stay) = stays.get_mut(&who) {

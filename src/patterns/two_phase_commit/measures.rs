@@ -1,4 +1,5 @@
-//! What is measured: the figures of a run, what theory expects of them, and both over many seeds.
+//! The metrics of a run, their theoretical predictions, and sweeps that compare both over many
+//! seeds.
 //!
 //! ```text
 //! begin ── PREPARE ──▶ forced ── vote ──▶ all votes ── forced: the commit point
@@ -15,7 +16,7 @@ use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Theory}
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Span, Time};
 
-/// Figures of a run.
+/// Returns the metrics of a run.
 pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
     let history = run.world.history();
     let end = run.times.last().copied().unwrap_or(Time(0));
@@ -38,8 +39,8 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
     let decided = |deed: &Deed| {
         deed.verdict.filter(|(_, decision)| *decision == Decision::Commit).map(|(time, _)| time)
     };
-    let doubt = stays(&deeds, end, |deed| &deed.doubt);
-    let queued = stays(&deeds, end, |deed| &deed.queued);
+    let doubt = durations(&deeds, end, |deed| &deed.doubt);
+    let queued = durations(&deeds, end, |deed| &deed.queued);
     let total = |spans: &[Span]| Some(Span(spans.iter().map(|span| span.0).sum()).as_ms());
     let longest = |spans: &[Span]| Some(spans.iter().max().map_or(0.0, |span| span.as_ms()));
     let prepared = |id| {
@@ -66,7 +67,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         history.lowest().map(dollars),
         Some(dollars(opening(lesson) - balances)),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
@@ -74,13 +75,14 @@ fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-fn stays(deeds: &[&Deed], end: Time, of: fn(&Deed) -> &SortedMap<NodeId, Stay>) -> Vec<Span> {
+fn durations(deeds: &[&Deed], end: Time, of: fn(&Deed) -> &SortedMap<NodeId, Stay>) -> Vec<Span> {
     deeds.iter().flat_map(|deed| of(deed).values()).map(|stay| stay.until(end)).collect()
 }
 
-/// The mean of the slowest of `n` round trips, in units of the mean one-way delay, for delays that
-/// are uniform between half the mean and one and a half: a round trip is triangular on 1..3, and
-/// the mean of the greatest is 3 − ∫ Fⁿ.
+/// Returns the expected maximum of `n` round-trip times, in units of the mean one-way delay.
+///
+/// Delays are uniform between 0.5 and 1.5 times the mean, so an RTT has a triangular distribution
+/// on 1..3 with CDF F, and the expected maximum is 3 − ∫ Fⁿ.
 pub(super) fn slowest_uniform(n: u32) -> f64 {
     // Over the rising half F = u²/2, over the falling one 1 − u²/2.
     let mut power = 1.0;
@@ -95,31 +97,31 @@ pub(super) fn slowest_uniform(n: u32) -> f64 {
     3.0 - rising - falling
 }
 
-/// What to expect of a transfer that commits when nothing fails and nothing is sent twice (Mohan,
-/// Lindsay and Obermarck 1986; Skeen 1981).
+/// Returns the predicted metrics of a transfer that commits without failures or retransmissions
+/// (Mohan, Lindsay and Obermarck 1986; Skeen 1981).
 pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = u32::from(lesson.participants);
     let trip = match lesson.latency {
         Latency::Constant => 2.0,
         Latency::Uniform => slowest_uniform(n),
-        // There is always one that is so late that it is asked again.
+        // The tail is unbounded, so some reply is always late enough to cause a retry.
         Latency::Exponential => return Vec::new(),
     };
     let (delay, force) = (lesson.delay.as_ms(), lesson.force.as_ms());
-    let patience = lesson.vote_timeout.min(lesson.retry).as_ms();
+    let timeout_ms = lesson.vote_timeout.min(lesson.retry).as_ms();
     let plain = lesson.mistake == Mistake::None
         && lesson.off.is_empty()
         && lesson.concurrent == 1
         && lesson.amount <= lesson.balance
-        && 3.0 * delay + force < patience;
+        && 3.0 * delay + force < timeout_ms;
     if !plain {
         return Vec::new();
     }
     let n = f64::from(n);
     let (messages, forced, commit) = match lesson.variant {
         Variant::None => (2.0 * n, n, None),
-        // Who is given money hears twice of it, and forces that twice. One step follows another, so
-        // the mean of all is what counts and not the slowest.
+        // A credited node gets two requests and forces two records. Steps run sequentially, so the
+        // mean delay counts rather than the maximum.
         Variant::Saga => {
             let given = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;
@@ -128,10 +130,10 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
         Variant::Basic | Variant::PresumedAbort | Variant::Cooperative => {
             (4.0 * n, 1.0 + 2.0 * n, Some(trip * delay + 2.0 * force))
         }
-        // PRECOMMIT is one more round, forced by all.
+        // PRECOMMIT adds one round, and a forced write at every node.
         Variant::ThreePhase => (6.0 * n, 2.0 + 3.0 * n, Some(2.0 * trip * delay + 4.0 * force)),
     };
-    // ACCEPT and its answer for every copy, which each forces.
+    // Each backup adds an ACCEPT, its reply and a forced write.
     let copies = f64::from(lesson.coordinators) - 1.0;
     let (messages, forced) = (messages + 2.0 * copies, forced + copies);
     let commit = commit.filter(|_| !lesson.is_replicated());
@@ -150,7 +152,7 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
 
 const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
 
-/// What is measured over many seeds: what a transfer costs.
+/// Sweeps over many seeds: the cost of a transfer.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "cost",

@@ -1,5 +1,5 @@
-//! What coordinator and participants say to each other, are asked, and announce; `text.rs` has the
-//! words.
+//! The messages, timers, commands and notes of the coordinator and the participants. Their wording
+//! is in `text.rs`.
 
 use super::record::{Changes, Decision, Task, Tx};
 use crate::sim::{NodeId, Span};
@@ -7,52 +7,54 @@ use crate::sim::{NodeId, Span};
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Can you make this change to your account? These take part.
+    /// Asks a participant to prepare `change`. `peers` lists all participants.
     Prepare { tx: Tx, change: i64, peers: Vec<NodeId> },
-    /// I can, and will if told to. My balance is this.
+    /// A yes vote: a promise to commit on request. Carries the sender's balance.
     Yes { tx: Tx, balance: i64 },
-    /// I cannot, and have aborted.
+    /// A no vote. The sender has already aborted.
     No { tx: Tx },
-    /// It is decided: commit.
+    /// The decision to commit.
     Commit { tx: Tx },
-    /// It is decided: abort.
+    /// The decision to abort.
     Abort { tx: Tx },
-    /// This decision is in my log.
+    /// Acknowledges that the decision is in the sender's log.
     Ack { tx: Tx, decision: Decision },
-    /// What became of it?
+    /// A decision request.
     Ask { tx: Tx },
-    /// I am prepared too, and do not know either.
+    /// A reply to a decision request: the sender is prepared and in doubt too.
     Uncertain { tx: Tx },
-    /// Three-phase: every node has voted yes; get ready to commit.
+    /// Three-phase: announces that every node voted yes, so the recipient can precommit.
     Precommit { tx: Tx },
-    /// Three-phase: that is in my log.
+    /// Three-phase: acknowledges that PRECOMMIT is in the sender's log.
     Ready { tx: Tx },
-    /// Without a protocol and in a saga: make this change to your account.
+    /// Without a protocol and in a saga: asks a node to apply `change` to its account.
     Move { tx: Tx, change: i64 },
-    /// Without a protocol and in a saga: made. My balance is this, or was when it was read.
+    /// Without a protocol and in a saga: confirms the change. Carries the current balance or, for a
+    /// read, the balance that was read.
     Moved { tx: Tx, balance: i64 },
-    /// Without a protocol and in a saga: there is not enough money.
+    /// Without a protocol and in a saga: rejects a debit for insufficient funds.
     Refused { tx: Tx },
-    /// Saga: undo your step by this change.
+    /// Saga: asks a node to undo its step by applying `change`.
     Compensate { tx: Tx, change: i64 },
-    /// Saga: it is undone, or was never done and never will be.
+    /// Saga: confirms that the step is undone, or was never done and never will be.
     Compensated { tx: Tx },
-    /// Saga: every step is done, so what you were given can be spent.
+    /// Saga: announces that every step is done, so the pending credit can be spent.
     Release { tx: Tx },
-    /// Saga: that is in my log.
+    /// Saga: acknowledges that the release is in the sender's log.
     Released { tx: Tx },
-    /// Replicated coordinator: I take over. What have you accepted? Ignore lower ballots.
+    /// Replicated coordinator: Paxos phase 1a (prepare). A backup that takes over asks the others
+    /// to report what they accepted and to ignore lower ballots.
     Ballot { tx: Tx, ballot: u16 },
-    /// Replicated coordinator: I will. I had accepted this, with that ballot.
+    /// Replicated coordinator: Paxos phase 1b. `had` is the ballot and decision accepted earlier.
     Promise { tx: Tx, ballot: u16, had: Option<(u16, Decision)> },
-    /// Replicated coordinator: keep this decision.
+    /// Replicated coordinator: Paxos phase 2a, which proposes a decision.
     Accept { tx: Tx, ballot: u16, decision: Decision },
-    /// Replicated coordinator: it is in my log.
+    /// Replicated coordinator: Paxos phase 2b. The proposal is in the sender's log.
     Accepted { tx: Tx, ballot: u16 },
 }
 
 impl Message {
-    /// The message that tells `decision`.
+    /// Returns the message that announces `decision`.
     pub fn of(decision: Decision, tx: Tx) -> Message {
         match decision {
             Decision::Commit => Message::Commit { tx },
@@ -64,76 +66,76 @@ impl Message {
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Coordinator: votes have been waited for long enough.
+    /// Coordinator: the vote timeout.
     Deadline(Tx),
-    /// Coordinator: who has not answered is told again.
+    /// Coordinator: resends the last request to the nodes that have not replied.
     Resend(Tx),
-    /// In doubt: ask what became of it.
+    /// A node in doubt requests the decision.
     Ask(Tx),
     /// Three-phase: the coordinator has been silent for too long.
     Silence(Tx),
-    /// Three-phase: answers have been waited for long enough.
+    /// Three-phase: the timeout for replies.
     Tally(Tx),
-    /// Saga: the answer to a step has been waited for long enough.
+    /// Saga: the timeout for a step's reply.
     Step(Tx),
 }
 
-/// What a customer asks of the coordinator.
+/// A customer's request to the coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Move so much from one account to another.
+    /// Move `amount` from one account to another.
     Transfer { from: NodeId, to: NodeId, amount: i64 },
-    /// Move so much from one account to all others, in equal parts.
+    /// Move `amount` from one account to all others, in equal parts.
     Share { from: NodeId, amount: i64 },
     /// Add up all balances.
     Audit,
-    /// Move so much to one account from all others, in equal parts.
+    /// Move `amount` to one account from all others, in equal parts.
     Collect { to: NodeId, amount: i64 },
 }
 
 /// A vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Vote {
-    /// It can commit.
+    /// The participant can commit.
     Yes,
-    /// It cannot.
+    /// The participant cannot commit.
     No,
 }
 
-/// Why something was decided.
+/// The reason for a decision.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Why {
     /// Every node voted yes.
     AllYes,
-    /// This one voted no.
+    /// This node voted no.
     Refused(NodeId),
-    /// So many of so many votes came in so long.
+    /// Only `had` of `of` votes arrived within `waited`.
     TimedOut { had: u16, of: u16, waited: Span },
     /// The log has no decision after a crash.
     Recovered,
     /// The log has this decision after a crash.
     Logged,
-    /// This one said so.
+    /// This node sent the decision.
     Told(NodeId),
-    /// It voted no, or had not voted when it was asked.
+    /// The participant voted no, or had not voted when a peer asked it.
     OwnWill,
-    /// Three-phase: it has taken over from the coordinator.
+    /// Three-phase: the node took over from the coordinator and ran the termination protocol.
     Terminated,
-    /// Without the rule that forbids it: it has waited long enough.
+    /// With the never-guess rule disabled: the participant timed out while in doubt.
     Impatience,
-    /// Without the rule that asks for all of them: so many of so many voted yes.
+    /// With the all-votes rule disabled: `had` of `of` participants voted yes.
     SomeYes { had: u16, of: u16 },
     /// Saga: every step is done.
     AllDone,
-    /// Saga: this one rejected its step.
+    /// Saga: this node rejected its step.
     Rejected(NodeId),
-    /// Saga: this one did not answer in time.
+    /// Saga: this node did not reply in time.
     NoAnswer(NodeId),
-    /// Replicated coordinator: a majority has accepted it from a node that took over.
+    /// Replicated coordinator: a majority accepted the proposal of a node that took over.
     Majority,
 }
 
-/// An announcement.
+/// An event that a node reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A transaction begins.
@@ -144,43 +146,43 @@ pub enum Note {
     Preparing { tx: Tx, locks: bool },
     /// A participant votes.
     Voted { tx: Tx, vote: Vote },
-    /// The coordinator has decided, and it is durable if it must be.
+    /// The coordinator has decided, and the decision is durable if the protocol requires that.
     Verdict { tx: Tx, decision: Decision, why: Why },
-    /// A participant carries out a decision, and has this balance.
+    /// A participant applies a decision, which leaves it with `balance`.
     Applied { tx: Tx, decision: Decision, why: Why, balance: i64 },
-    /// A participant that is in doubt asks.
+    /// A participant in doubt requests the decision.
     InDoubt { tx: Tx, peers: bool },
-    /// Asked to move money from an account to itself.
+    /// A transfer from an account to itself was requested.
     Pointless { bank: NodeId },
-    /// No node that can be asked knows.
+    /// None of the nodes that a participant can ask knows the decision.
     Blocked { tx: Tx },
-    /// Three-phase: ready to commit.
+    /// Three-phase: a participant has precommitted.
     Precommitted { tx: Tx },
     /// Three-phase: a participant takes over from the coordinator.
     TakesOver { tx: Tx },
     /// Every node has acknowledged.
     Ended { tx: Tx, decision: Decision },
-    /// Back after a crash; so many transactions are open in the log.
+    /// A node has restarted, with `open` unfinished transactions in its log.
     Recovered { open: u32 },
     /// Without a protocol and in a saga: a debit or credit is done.
     Moved { tx: Tx, change: i64, balance: i64 },
     /// Without a protocol: the debit was refused.
     Denied { tx: Tx },
-    /// What the balances add up to.
+    /// An audit found this total.
     Audited { tx: Tx, sum: i64 },
-    /// Saga: so much cannot be spent until the transfer is complete.
+    /// Saga: `amount` cannot be spent until the transfer is complete.
     Pending { tx: Tx, amount: i64 },
-    /// Saga: a step is undone by this change, or will never be done; and which other transaction
-    /// has used the account in between.
+    /// Saga: a step is undone by `change`, or canceled before it ran. `seen` is another transaction
+    /// that used the account in between.
     Compensated { tx: Tx, change: i64, balance: i64, seen: Option<Tx> },
-    /// Saga: what was pending can be spent.
+    /// Saga: a pending credit can now be spent.
     Released { tx: Tx },
-    /// Replicated coordinator: a participant in doubt asks the others that keep its decisions.
+    /// Replicated coordinator: a participant in doubt asks the backups.
     AsksBackups { tx: Tx },
 }
 
 impl Note {
-    /// The transaction it is about.
+    /// Returns the transaction that this note is about.
     pub fn tx(&self) -> Option<Tx> {
         match self {
             Note::Begun { tx, .. }
@@ -205,7 +207,7 @@ impl Note {
         }
     }
 
-    /// What it says, as a short word that never changes.
+    /// Returns a short, stable id for this kind of note.
     pub(super) fn fact(&self) -> &'static str {
         match self {
             Note::Begun { task: Task::Transfer, .. } => "begins",

@@ -1,26 +1,28 @@
-//! Two-phase commit, on transfers between accounts that different nodes keep.
+//! Two-phase commit, illustrated by transfers between accounts on different nodes.
 //!
 //! ```text
 //!             C ──PREPARE──▶ N1 N2     each validates, locks, forces PREPARED …
-//!             C ◀────YES──── N1 N2     … and may from now on not decide alone
-//!  COMMIT ═▶ log                       the commit point: forced before any node is told
+//!             C ◀────YES──── N1 N2     … and must no longer decide on its own
+//!  COMMIT ═▶ log                       the commit point: forced before any node is notified
 //!             C ──COMMIT───▶ N1 N2     each forces COMMIT and unlocks
 //!             C ◀────ACK──── N1 N2     END: no node will ask again; once it is on disk, C forgets
 //! ```
 //!
-//! All commit or none does (Gray 1978; Lampson and Sturgis 1979). The price is the window between
-//! the vote and the decision: a node in it is blocked while the coordinator is down, with its
-//! account locked. Presumed abort saves messages and forced writes (Mohan, Lindsay and Obermarck
-//! 1986); asking peers unblocks some (Bernstein, Hadzilacos and Goodman 1987); three-phase commit
-//! never blocks, and pays with disagreement when a partition looks like a crash (Skeen 1981).
+//! Either all participants commit or none does (Gray 1978; Lampson and Sturgis 1979). The cost is
+//! the window between the vote and the decision: if the coordinator is down, a participant in that
+//! window is blocked with its account locked. Presumed abort saves messages and forced writes
+//! (Mohan, Lindsay and Obermarck 1986). Cooperative termination unblocks some participants by
+//! asking their peers (Bernstein, Hadzilacos and Goodman 1987). Three-phase commit never blocks,
+//! but nodes can disagree when a partition looks like a crash (Skeen 1981).
 //!
 //! A saga (Garcia-Molina and Salem 1987) has neither votes nor locks, and gives up isolation: see
-//! `saga`. A coordinator whose decision several nodes keep is replaced instead of waited for: see
-//! [`replicas`].
+//! `saga`. If the coordinator's decision is replicated, a backup can take over instead of waiting
+//! for it: see [`replicas`].
 //!
-//! Left out: more than one account a node, which is locked as a whole; the read-only optimisation,
-//! so an audit is a transaction that changes nothing; the removal of old records at the nodes. A
-//! deadlock ends by the vote timeout. A saga has one coordinator, and steps that can all be undone.
+//! Simplifications: each node has one account, which is locked as a whole. There is no read-only
+//! optimization, so an audit is a full transaction that changes nothing. Participants never
+//! truncate their logs. The vote timeout resolves deadlocks. A saga has one coordinator, and all of
+//! its steps can be compensated.
 
 pub mod algorithm;
 mod cards;
@@ -74,41 +76,41 @@ use text::{EXPERIMENTS, MISTAKE, PROTOCOL, SETTINGS};
 settings! {
     /// The pattern with its settings.
     pub struct TwoPhaseCommit with SETTINGS {
-        /// How a transfer is made.
+        /// The commit protocol.
         variant as protocol: Variant, default(|_| Value::Choice(Variant::Basic.word()));
-        /// Nodes that keep an account.
+        /// Number of participants, each with one account.
         participants: u16, range(|_| (2, 6)), default(|_| Value::Number(2));
-        /// So many transfers of the story begin at once.
+        /// Number of scripted transfers that start at the same time.
         concurrent: u32, range(|_| (1, 4)), default(|_| Value::Number(1));
     }
     and {
-        /// What a transfer of the story moves.
+        /// The amount of each scripted transfer.
         amount: i64 = dollars("amount", |_| (1, 1_000_000), |_| Value::Number(1_000)),
             |it: &Values| it.number("amount");
-        /// What every account holds at first.
+        /// The initial balance of every account.
         balance: i64 = dollars("balance", |_| (0, 1_000_000), |_| Value::Number(2_500)),
             |it: &Values| it.number("balance");
-        /// How delays are spread.
+        /// The distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))), |it: &Values| it.span("delay");
-        /// How long a forced write takes.
+        /// The duration of a forced write (fsync).
         force: Span = span("force").range(|_| (0, 1_000_000))
             .default(|_| Value::Span(Span::ms(10))), |it: &Values| it.span("force");
-        /// How long the coordinator waits for votes.
-        vote_timeout: Span = patience("vote_timeout", |values| after(values, 20, 10)),
+        /// The coordinator's timeout for votes.
+        vote_timeout: Span = timeout_param("vote_timeout", |values| default_timeout(values, 20, 10)),
             |it: &Values| it.span("vote_timeout");
-        /// How long to wait for an answer before asking again.
-        retry: Span = patience("retry", |values| after(values, 8, 2)),
+        /// The retry interval for unanswered requests.
+        retry: Span = timeout_param("retry", |values| default_timeout(values, 8, 2)),
             |it: &Values| it.span("retry");
-        /// How many nodes keep the coordinator's decisions, itself included.
+        /// Number of nodes that store the coordinator's decisions, including the coordinator.
         coordinators: u16 = <u16 as Setting>::param(said_of("coordinators", SETTINGS))
             .range(|_| (1, 5)).default(|_| Value::Number(1)).when(can_be_replicated),
             |it: &Values| match can_be_replicated(it) {
                 true => <u16 as Setting>::read(it, "coordinators"),
                 false => 1,
             };
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately disabled rule, under its name from the first release.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
@@ -119,8 +121,8 @@ fn dollars(id: &str, range: fn(&Values) -> (i64, i64), default: fn(&Values) -> V
     <u32 as Setting>::param(said_of(id, SETTINGS)).range(range).default(default)
 }
 
-/// Where other nodes decide without the coordinator, or none does, a copy of its decision is of no
-/// use.
+/// Whether the protocol supports a replicated coordinator. Replication is useless if other nodes
+/// can decide without the coordinator, or if there is no decision.
 fn can_be_replicated(values: &Values) -> bool {
     matches!(values.choice("protocol"), Variant::Basic | Variant::PresumedAbort)
 }
@@ -129,19 +131,20 @@ fn span(id: &str) -> Param {
     <Span as Setting>::param(said_of(id, SETTINGS))
 }
 
-/// How long a node waits for another one.
-fn patience(id: &str, default: fn(&Values) -> Value) -> Param {
+/// Returns a timeout parameter.
+fn timeout_param(id: &str, default: fn(&Values) -> Value) -> Param {
     span(id).group(Group::More).range(|_| (1_000, 60_000_000)).default(default)
 }
 
-/// So many mean delays and forced writes, within the bounds of patience.
-fn after(values: &Values, delays: u64, writes: u64) -> Value {
+/// Returns the duration of `delays` mean delays plus `writes` forced writes, clamped to the range
+/// of a timeout.
+fn default_timeout(values: &Values, delays: u64, writes: u64) -> Value {
     let (delay, force) = (values.span("delay"), values.span("force"));
     Value::Span(Span((delay.0 * delays + force.0 * writes).clamp(1_000, 60_000_000)))
 }
 
 choice! {
-    /// How a transfer is made.
+    /// The commit protocol.
     pub enum Variant with PROTOCOL {
         None = "none";
         Basic = "basic";
@@ -153,7 +156,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately disabled rule. The `off` parameter can disable any rule of the algorithm.
     pub enum Mistake with MISTAKE {
         None = "none";
         VoteEarly = "vote-early";
@@ -166,11 +169,11 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments: a link for each claim, in claim order, and for each broken rule.
 ///
-/// With constant delays of 10 ms and forced writes of 10 ms the default transfer keeps this time:
-/// PREPARE arrives at 15 ms, PREPARED is durable at 25, YES arrives at 35, COMMIT is durable at 45
-/// and arrives at 55, is durable there at 65, and acknowledged at 75.
+/// With constant delays of 10 ms and forced writes of 10 ms, the default transfer has this
+/// timeline: PREPARE arrives at 15 ms, PREPARED is durable at 25, and YES arrives at 35. COMMIT is
+/// durable at 45, arrives at 55, is durable at the participants at 65, and is acknowledged at 75.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "both-yes", "latency=constant"),
     WORDS.claim(2, "one-no", "latency=constant&amount=3000"),
@@ -225,7 +228,7 @@ const PRESETS: &[Preset] = &[
         "mistake=forget-prepared&latency=constant&do=30ms.crash.N2~40ms.restart.N2",
     ),
     WORDS.broken("lock", "mistake=no-locks&latency=constant&concurrent=2&amount=1500"),
-    WORDS.claim(13, "saga-turns-back", algorithm::TURNS_BACK),
+    WORDS.claim(13, "saga-turns-back", algorithm::SAGA_COMPENSATES),
     WORDS.claim(13, "saga-same-crash", "protocol=saga&latency=constant&do=30ms.crash.C"),
     WORDS.claim(
         13,
@@ -245,7 +248,7 @@ const PRESETS: &[Preset] = &[
         "protocol=saga&latency=constant&do=50ms.crash.N2~100ms.transfer.C.N1.N2.2000~\
          1s.restart.N2",
     ),
-    WORDS.claim(14, "saga-pending", algorithm::SPENT),
+    WORDS.claim(14, "saga-pending", algorithm::SAGA_SPENDS_PENDING),
     WORDS.broken(
         "pending",
         "protocol=saga&off=pending&participants=3&latency=constant&\
@@ -443,7 +446,8 @@ impl Lesson for TwoPhaseCommit {
         }
     }
 
-    /// A header of 24 bytes (from, to, kind, transaction), 8 for an amount, 2 for a name.
+    /// Returns the size of a message: a 24-byte header (from, to, kind, transaction), 8 bytes per
+    /// amount and 2 per node id.
     fn bytes(message: &Message) -> u64 {
         24 + match message {
             Message::Prepare { peers, .. } => 8 + 2 * peers.len() as u64,
@@ -475,7 +479,7 @@ impl Lesson for TwoPhaseCommit {
         corrections::is_corrected(moment)
     }
 
-    /// A transfer is done, one way or the other, when its coordinator may forget it.
+    /// A transfer is complete, whether committed or aborted, when its coordinator may forget it.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         let op = |tx: &Tx| OpId { at: COORDINATOR, number: tx.0 };
         let presumes = self.variant == Variant::PresumedAbort;
@@ -518,22 +522,22 @@ impl Lesson for TwoPhaseCommit {
     }
 }
 
-/// What is in `two_phase_commit` itself now.
+/// The former location of the setting types, which are now in `two_phase_commit` itself.
 #[deprecated(note = "now in `two_phase_commit` itself")]
 pub mod params {
     pub use super::{Mistake, Variant};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The former location of the experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
 }
 
-/// The modules of the first version, under their old names.
+/// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -542,7 +546,7 @@ pub mod properties {
     };
 }
 
-/// What is in `nodes`, `coordinator`, `participant` and `termination` now.
+/// The former location of the items now in `nodes`, `coordinator`, `participant` and `termination`.
 #[deprecated(note = "now in `nodes`, `coordinator`, `participant` and `termination`")]
 pub mod protocol {
     pub use super::TwoPhaseCommit;

@@ -1,8 +1,9 @@
-//! The nodes: a coordinator, and participants with an account each. Who is on stage, what survives
-//! a crash, and who handles what.
+//! The `Protocol` implementation: the nodes of a run, their recovery after a crash, and the
+//! dispatch of inputs to the coordinator, participants and backups.
 //!
-//! What a node knows is what its log says, read from the front; the rest is waiting. A crash
-//! therefore loses exactly the tail of the log that was not durable, and who waits for whom.
+//! A node's state is the result of replaying its log, plus volatile bookkeeping of what it is
+//! waiting for. A crash therefore loses exactly that bookkeeping and the tail of the log that was
+//! not durable.
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Desk;
@@ -20,29 +21,29 @@ use crate::sim::{
 /// The coordinator.
 pub const COORDINATOR: NodeId = NodeId(0);
 
-/// How often a node has booted.
+/// Whether a node is on its first boot or has restarted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Boot {
-    /// Once.
+    /// The first boot.
     #[default]
     First,
-    /// Again, after a crash.
+    /// A restart after a crash.
     Again,
 }
 
-/// A node on the stage.
+/// The state of a node, by role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The coordinator.
     Desk(Desk),
     /// A participant, which keeps an account.
     Bank(Bank),
-    /// A node that keeps the coordinator's decisions, too.
+    /// A backup coordinator, which replicates the coordinator's decisions.
     Backup(Backup),
 }
 
 impl Node {
-    /// Its log.
+    /// Returns the node's log.
     pub fn journal(&self) -> &Log {
         match self {
             Node::Desk(desk) => &desk.log,
@@ -51,7 +52,7 @@ impl Node {
         }
     }
 
-    /// The participant, if it is one.
+    /// Returns the participant's state, if this node is a participant.
     pub fn bank(&self) -> Option<&Bank> {
         match self {
             Node::Bank(bank) => Some(bank),
@@ -59,7 +60,7 @@ impl Node {
         }
     }
 
-    /// The coordinator, if it is that.
+    /// Returns the coordinator's state, if this node is the coordinator.
     pub fn desk(&self) -> Option<&Desk> {
         match self {
             Node::Desk(desk) => Some(desk),
@@ -127,8 +128,8 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// A protocol with every rule on must never depend on a single message, so it is judged at
-    /// once.
+    /// A protocol with every rule enabled must never depend on a single message, so its violations
+    /// are reported immediately.
     fn may_restore(
         &self,
         world: &World<Self>,
@@ -146,7 +147,7 @@ impl Protocol for TwoPhaseCommit {
         guarantees::all(self)
     }
 
-    /// A node that waits for one that may stay down asks for ever.
+    /// Retries are background traffic: a node retries forever if its peer stays down.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
@@ -178,31 +179,30 @@ impl Protocol for TwoPhaseCommit {
 }
 
 impl TwoPhaseCommit {
-    /// Whether this line of the algorithm is on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    /// Whether this line of the algorithm is enabled.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// Lights a rule that has held something back until now; there is nothing left to decide.
-    pub(super) fn light(&self, line: Line, io: &mut Context<'_, Self>) {
-        if self.keeps(line) {
+    /// Highlights an enabled rule at the point where its wait ends. Does not affect control flow.
+    pub(super) fn highlight(&self, line: Line, io: &mut Context<'_, Self>) {
+        if self.is_enabled(line) {
             io.line(line);
         }
     }
 
-    /// Whether a rule is off that would hold something back from now on.
-    pub(super) fn misses(&self, line: Line, io: &mut Context<'_, Self>) -> bool {
-        let is_off = !self.keeps(line);
+    /// Whether a rule that would make the node wait here is disabled. If so, highlights its line.
+    pub(super) fn skips_rule(&self, line: Line, io: &mut Context<'_, Self>) -> bool {
+        let is_off = !self.is_enabled(line);
         if is_off {
             io.line(line);
         }
         is_off
     }
 
-    /// Whether a coordinator that restarts reads its log. In a saga that is no rule that can be
-    /// switched off.
+    /// Whether a coordinator reads its log after a restart. In a saga this cannot be disabled.
     pub(super) fn reads_log(&self) -> bool {
-        self.variant == Variant::Saga || self.keeps(Line::ReadLog)
+        self.variant == Variant::Saga || self.is_enabled(Line::ReadLog)
     }
 
     /// The participants.
@@ -210,13 +210,14 @@ impl TwoPhaseCommit {
         (1..=self.participants).map(NodeId)
     }
 
-    /// Three-phase: how long a participant bears the coordinator's silence. Longer than votes may
-    /// take, or a slow vote would be taken for a crash.
+    /// Three-phase: how long a participant waits for a silent coordinator. Longer than the vote
+    /// timeout, or a slow vote would be mistaken for a crash.
     pub fn patience(&self) -> Span {
         Span(self.vote_timeout.0.saturating_add(self.retry.0))
     }
 
-    /// What a transfer or an audit changes where.
+    /// Returns the kind of transaction that `command` starts, and the balance change at each
+    /// participant.
     pub fn changes(&self, command: &Command) -> (Task, Changes) {
         let mut changes = Changes::new();
         match command {

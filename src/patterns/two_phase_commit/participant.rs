@@ -1,7 +1,9 @@
-//! A participant: lock, force PREPARED, vote; then do as it is told, once.
+//! A participant: locks its account, forces PREPARED, votes, and then applies the decision exactly
+//! once.
 //!
-//! A decision takes effect when its record is written and is acknowledged when that is durable.
-//! The lock may go at once: who takes it next forces a record behind this one in the same log.
+//! A decision takes effect when its record is written, and is acknowledged when the record is
+//! durable. The lock can be released immediately, because the next holder forces a later record in
+//! the same log.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Vote, Why};
@@ -13,79 +15,79 @@ use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
-/// A node of the bank, with one account.
+/// The state of a participant, which holds one account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Bank {
-    /// Whether it is back after a crash.
+    /// Whether the participant has restarted after a crash.
     pub boot: Boot,
-    /// Its log.
+    /// The write-ahead log.
     pub log: Log,
-    /// What its account holds, by its log.
+    /// The account's balance, derived from the log.
     pub balance: i64,
-    /// Who has locked the account.
+    /// The transaction that holds the account's lock.
     pub lock: Option<Tx>,
-    /// What it is bound to.
+    /// The transactions that are prepared and undecided.
     pub held: SortedMap<Tx, Hold>,
-    /// How transactions ended here, by its log.
+    /// The outcome of each finished transaction, derived from the log.
     pub done: SortedMap<Tx, Decision>,
-    /// Who waits for the lock, first come by number.
+    /// The transactions waiting for the lock, which is granted in order of id.
     pub queue: SortedMap<Tx, Waiting>,
-    /// Peers that asked, and are answered when the record is durable.
+    /// Decision requests from peers, to be answered when the record is durable.
     pub asked: SortedSet<(Tx, NodeId)>,
 }
 
-/// A transaction that a participant is bound to: prepared and undecided.
+/// A participant's state for a prepared, undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Hold {
-    /// What commit will do to the balance.
+    /// The balance change to apply on commit.
     pub change: i64,
-    /// Who takes part.
+    /// All participants of the transaction.
     pub peers: Vec<NodeId>,
-    /// How far it is.
+    /// The current stage.
     pub stage: Stage,
-    /// Since when it has been up.
+    /// Whether the participant has restarted since it voted.
     pub since: Since,
-    /// Whether it has asked, and has no answer.
+    /// Whether a decision request is unanswered.
     pub asked: bool,
-    /// Peers that do not know either.
+    /// The peers that have replied that they are in doubt too.
     pub uncertain: SortedSet<NodeId>,
-    /// Three-phase: who it has answered to, which took over.
+    /// Three-phase: the peer that took over as coordinator, and to which this node has replied.
     pub backup: Option<NodeId>,
-    /// Three-phase: what it has heard since it took over itself.
+    /// Three-phase: the replies collected since this node took over.
     pub tally: Option<Tally>,
 }
 
-/// How far a participant has gone with a transaction that it does not know the end of.
+/// A participant's progress in an undecided transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
     /// PREPARED is being forced.
     Preparing,
-    /// It has voted yes.
+    /// The participant has voted yes.
     Prepared,
-    /// Three-phase: it has been told that every node voted yes.
+    /// Three-phase: the participant has learned that every node voted yes.
     Precommitted,
 }
 
 /// Whether a participant has been up since it voted.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Since {
-    /// It has.
+    /// Up since its vote.
     Vote,
-    /// It has crashed in between.
+    /// Restarted since its vote.
     Recovery,
 }
 
-/// A request to prepare that waits for the lock. In memory.
+/// A prepare request that is waiting for the lock. Volatile.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
-    /// What commit would do to the balance.
+    /// The balance change to apply on commit.
     pub change: i64,
-    /// Who takes part.
+    /// All participants of the transaction.
     pub peers: Vec<NodeId>,
 }
 
 impl Bank {
-    /// The transactions that the log says are prepared and undecided, in order.
+    /// Returns the transactions that are prepared and undecided according to the log, in order.
     pub fn undecided(&self) -> SortedSet<Tx> {
         let mut open = SortedSet::new();
         for record in self.log.records() {
@@ -102,36 +104,36 @@ impl Bank {
         open
     }
 
-    /// Whether the log says durably how `tx` ended.
+    /// Whether the log has a durable record of `decision` for `tx`.
     pub fn decided_durably(&self, tx: Tx, decision: Decision) -> bool {
         let mut mine = self.log.durable().filter(|record| record.tx() == tx);
         mine.any(|record| record.decision() == Some(decision))
     }
 
-    /// Whether its log says durably that it is bound to `tx`.
+    /// Whether the log has a durable PREPARED record for `tx`.
     pub fn prepared_durably(&self, tx: Tx) -> bool {
         let mut mine = self.log.durable().filter(|record| record.tx() == tx);
         mine.any(|record| matches!(record, Record::Prepared { .. }))
     }
 
-    /// Whether its log says durably that it is ready to commit.
+    /// Whether the log has a durable PRECOMMIT record for `tx`.
     pub fn ready_durably(&self, tx: Tx) -> bool {
         self.log.durable().any(|record| *record == Record::Precommit { tx })
     }
 
-    /// What of the balance no transaction has been promised.
+    /// Returns the part of the balance that no transaction has reserved.
     pub fn available(&self) -> i64 {
         self.balance - self.reserved()
     }
 
-    /// What transactions that are prepared will take if they commit.
+    /// Returns the total that prepared transactions will debit if they commit.
     pub fn reserved(&self) -> i64 {
         self.held.values().map(|hold| (-hold.change).max(0)).sum()
     }
 }
 
 impl Hold {
-    /// What a participant is bound to when it begins to force PREPARED.
+    /// Creates the state of a transaction whose PREPARED record is being forced.
     pub fn new(change: i64, peers: Vec<NodeId>, since: Since) -> Hold {
         Hold {
             change,
@@ -145,8 +147,9 @@ impl Hold {
         }
     }
 
-    /// Whether it has voted yes and cannot know how it will end. Three-phase: who is ready to
-    /// commit knows, until a crash: the others may have gone on without it.
+    /// Whether the participant has voted yes and cannot know the outcome. In three-phase commit a
+    /// precommitted participant knows it, unless it has crashed: the others may have decided
+    /// without it.
     pub(super) fn in_doubt(&self) -> bool {
         match self.stage {
             Stage::Preparing => false,
@@ -157,7 +160,7 @@ impl Hold {
 }
 
 impl TwoPhaseCommit {
-    /// What a participant knows from its log: it is read from the front.
+    /// Rebuilds a participant's state by replaying its log.
     pub(super) fn recovered(&self, log: Log) -> Bank {
         let mut bank = Bank { balance: self.balance, ..Bank::default() };
         for record in log.records() {
@@ -173,8 +176,8 @@ impl TwoPhaseCommit {
                     }
                 }
                 Record::Commit { .. } => {
-                    // Without that rule a second record is a second change.
-                    let again = || log.prepared(tx).filter(|_| !self.keeps(Line::OnlyOnce));
+                    // With the only-once rule disabled, a second record applies the change again.
+                    let again = || log.prepared(tx).filter(|_| !self.is_enabled(Line::OnlyOnce));
                     let held = bank.held.remove(&tx).map(|hold| hold.change);
                     bank.balance += held.or_else(again).unwrap_or(0);
                 }
@@ -195,16 +198,17 @@ impl TwoPhaseCommit {
                 bank.done.insert(tx, decision);
             }
         }
-        if self.keeps(Line::Lock) {
+        if self.is_enabled(Line::Lock) {
             bank.lock = bank.held.keys().next().copied();
         }
         Bank { log, ..bank }
     }
 
-    /// What a participant knows after a restart: without that rule it forgets what it had prepared.
+    /// Returns a participant's state after a restart. With the lock-again rule disabled, it forgets
+    /// its prepared transactions.
     pub(super) fn restarted(&self, log: Log) -> Bank {
         let bank = Bank { boot: Boot::Again, ..self.recovered(log) };
-        match self.keeps(Line::LockAgain) {
+        match self.is_enabled(Line::LockAgain) {
             true => bank,
             false => Bank { lock: None, held: SortedMap::new(), ..bank },
         }
@@ -212,11 +216,11 @@ impl TwoPhaseCommit {
 
     pub(super) fn bank(&self, bank: &mut Bank, input: Input<Self>, io: &mut Context<'_, Self>) {
         match input {
-            Input::Boot => self.wake(bank, io),
-            Input::Message { from, message } => self.told(bank, from, message, io),
-            Input::Timer(Timer::Ask(tx)) => self.still_in_doubt(bank, tx, io),
+            Input::Boot => self.recover_participant(bank, io),
+            Input::Message { from, message } => self.participant_receive(bank, from, message, io),
+            Input::Timer(Timer::Ask(tx)) => self.request_decision(bank, tx, io),
             Input::Timer(Timer::Silence(tx)) => self.take_over(bank, tx, io),
-            Input::Timer(Timer::Tally(tx)) => self.conclude(bank, tx, io),
+            Input::Timer(Timer::Tally(tx)) => self.apply_termination_rule(bank, tx, io),
             Input::Timer(Timer::Deadline(_) | Timer::Resend(_) | Timer::Step(_))
             | Input::Command(_) => {}
             Input::Forced(token) => {
@@ -227,8 +231,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Back after a crash, a participant in doubt asks at once.
-    fn wake(&self, bank: &mut Bank, io: &mut Context<'_, Self>) {
+    /// After a restart, a participant in doubt requests the decision immediately.
+    fn recover_participant(&self, bank: &mut Bank, io: &mut Context<'_, Self>) {
         if bank.boot == Boot::Again {
             io.note(Note::Recovered { open: bank.held.len() as u32 });
         }
@@ -237,11 +241,17 @@ impl TwoPhaseCommit {
         }
         let open: Vec<Tx> = bank.held.keys().copied().collect();
         for tx in open {
-            self.still_in_doubt(bank, tx, io);
+            self.request_decision(bank, tx, io);
         }
     }
 
-    fn told(&self, bank: &mut Bank, from: NodeId, message: Message, io: &mut Context<'_, Self>) {
+    fn participant_receive(
+        &self,
+        bank: &mut Bank,
+        from: NodeId,
+        message: Message,
+        io: &mut Context<'_, Self>,
+    ) {
         match message {
             Message::Prepare { tx, change, peers } => {
                 io.line(Line::OnPrepare);
@@ -255,11 +265,11 @@ impl TwoPhaseCommit {
                 io.line(Line::OnDecision);
                 self.abort(bank, tx, Why::Told(from), io);
             }
-            Message::Ask { tx } => self.say_state(bank, tx, from, io),
-            Message::Uncertain { tx } => self.heard(bank, tx, from, Stage::Prepared, io),
+            Message::Ask { tx } => self.answer_peer(bank, tx, from, io),
+            Message::Uncertain { tx } => self.on_peer_stage(bank, tx, from, Stage::Prepared, io),
             Message::Precommit { tx } => self.precommit(bank, tx, from, io),
-            Message::Ready { tx } => self.heard(bank, tx, from, Stage::Precommitted, io),
-            Message::Move { tx, change } => self.make_move(bank, tx, change, io),
+            Message::Ready { tx } => self.on_peer_stage(bank, tx, from, Stage::Precommitted, io),
+            Message::Move { tx, change } => self.apply_move(bank, tx, change, io),
             Message::Compensate { tx, change } => self.compensate(bank, tx, change, io),
             Message::Release { tx } => self.release(bank, tx, io),
             Message::Yes { .. }
@@ -276,8 +286,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// A request to prepare. A second one with the same number is a duplicate: it is answered as
-    /// the first one was, or will be. While another transaction holds the lock it waits.
+    /// Handles a prepare request. A duplicate gets the same vote as the original. The request is
+    /// queued while another transaction holds the lock.
     fn prepare(&self, bank: &mut Bank, tx: Tx, asked: Waiting, io: &mut Context<'_, Self>) {
         if bank.done.contains_key(&tx) {
             let refused = Record::Refused { tx };
@@ -286,7 +296,8 @@ impl TwoPhaseCommit {
             }
         } else if let Some(hold) = bank.held.get(&tx) {
             if hold.stage != Stage::Preparing {
-                // Its first yes may never have left: a crash can come between record and message.
+                // Vote again: a crash between the record and the message may have prevented the
+                // first vote.
                 io.line(Line::SendYes);
                 io.note(Note::Voted { tx, vote: Vote::Yes });
                 io.send(COORDINATOR, Message::Yes { tx, balance: bank.balance });
@@ -301,10 +312,11 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Validates and writes the vote down. Both votes are forced before they are sent, also under
-    /// presumed abort, where Mohan et al. force no abort of a participant: here the network may
-    /// repeat an old PREPARE after a crash. It must not find a node that forgot its no, has more
-    /// money by now, and says yes.
+    /// Validates a prepare request and logs the vote.
+    ///
+    /// Both votes are forced before they are sent, even under presumed abort, where Mohan et al. do
+    /// not force a participant's abort. Here the network may redeliver an old PREPARE after a
+    /// crash, and a node that had forgotten its no vote and gained money since would then vote yes.
     fn validate(&self, bank: &mut Bank, tx: Tx, asked: Waiting, io: &mut Context<'_, Self>) {
         let Waiting { change, peers } = asked;
         if bank.balance + change < 0 && io.line(Line::CheckMoney) {
@@ -318,19 +330,20 @@ impl TwoPhaseCommit {
             bank.lock = Some(tx);
         }
         io.note(Note::Preparing { tx, locks });
-        if self.misses(Line::LogThenVote, io) {
+        if self.skips_rule(Line::LogThenVote, io) {
             self.vote_yes(bank, tx, io);
         }
     }
 
-    /// It aborts by itself, which it may because it has not voted yes; and it never will.
+    /// Aborts unilaterally. This is allowed because the participant has not voted yes, and now it
+    /// never will.
     pub(super) fn refuse(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         bank.log.force(Record::Refused { tx }, io);
         bank.done.insert(tx, Decision::Abort);
         bank.queue.remove(&tx);
     }
 
-    /// From here on it may not decide alone.
+    /// Votes yes. From here on the participant must not decide on its own.
     fn vote_yes(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(hold) = bank.held.get_mut(&tx) else { return };
         if hold.stage != Stage::Preparing {
@@ -341,7 +354,7 @@ impl TwoPhaseCommit {
         io.note(Note::Voted { tx, vote: Vote::Yes });
         io.send(COORDINATOR, Message::Yes { tx, balance: bank.balance });
         match self.variant {
-            Variant::ThreePhase => self.bear_silence(bank, tx, io),
+            Variant::ThreePhase => self.arm_silence_timer(bank, tx, io),
             _ => io.arm(Timer::Ask(tx), self.retry),
         }
     }
@@ -351,7 +364,7 @@ impl TwoPhaseCommit {
         if bank.asked.iter().any(|(asked, _)| *asked == tx) {
             io.line(Line::RefuseFirst);
         } else {
-            self.light(Line::CheckMoney, io);
+            self.highlight(Line::CheckMoney, io);
         }
         io.note(Note::Voted { tx, vote: Vote::No });
         io.note(Note::Applied { tx, decision, why, balance: bank.balance });
@@ -362,20 +375,20 @@ impl TwoPhaseCommit {
         let tx = record.tx();
         match record {
             Record::Prepared { .. } => {
-                self.light(Line::LogThenVote, io);
+                self.highlight(Line::LogThenVote, io);
                 self.vote_yes(bank, tx, io);
             }
             Record::Refused { .. } if !self.votes() => {
-                self.say_moved(bank, tx, Decision::Abort, io);
+                self.reply_to_move(bank, tx, Decision::Abort, io);
             }
             Record::Refused { .. } => {
                 self.vote_no(bank, tx, io);
-                self.answer_those_that_asked(bank, tx, io);
+                self.answer_waiting_peers(bank, tx, io);
             }
             Record::Commit { .. } => self.decision_is_durable(bank, tx, Decision::Commit, io),
             Record::Abort { .. } => self.decision_is_durable(bank, tx, Decision::Abort, io),
-            Record::Moved { .. } => self.say_moved(bank, tx, Decision::Commit, io),
-            Record::Precommit { .. } => self.say_ready(bank, tx, io),
+            Record::Moved { .. } => self.reply_to_move(bank, tx, Decision::Commit, io),
+            Record::Precommit { .. } => self.send_ready(bank, tx, io),
             Record::Compensated { .. } => io.send(COORDINATOR, Message::Compensated { tx }),
             Record::Released { .. } => io.send(COORDINATOR, Message::Released { tx }),
             Record::Begin { .. }
@@ -392,21 +405,21 @@ impl TwoPhaseCommit {
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        if self.keeps(Line::LogThenAck) {
+        if self.is_enabled(Line::LogThenAck) {
             io.line(Line::LogThenAck);
             io.send(COORDINATOR, Message::Ack { tx, decision });
         }
-        self.answer_those_that_asked(bank, tx, io);
+        self.answer_waiting_peers(bank, tx, io);
     }
 
-    /// Decisions are idempotent: only the first has an effect, and every repetition of what was
-    /// done is acknowledged.
+    /// Applies a commit. Idempotent: only the first message has an effect, and every duplicate is
+    /// acknowledged.
     pub(super) fn commit(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
         let Some(change) = bank.held.get(&tx).map(|hold| hold.change) else {
             return self.commit_again(bank, tx, why, io);
         };
         io.line(Line::CarryOut);
-        if self.misses(Line::LogThenAck, io) {
+        if self.skips_rule(Line::LogThenAck, io) {
             io.send(COORDINATOR, Message::Ack { tx, decision: Decision::Commit });
         }
         bank.balance += change;
@@ -414,9 +427,10 @@ impl TwoPhaseCommit {
         self.finish(bank, tx, Decision::Commit, why, io);
     }
 
-    /// What it has not done it does not acknowledge: not before the record is durable, not when it
-    /// has decided otherwise, and not when it does not know the transaction, which can be only
-    /// where a rule is off. So the coordinator never closes the file.
+    /// Handles a commit for a transaction that is not prepared here. Sends no acknowledgment if the
+    /// record is not yet durable, if the node decided otherwise, or if the transaction is unknown,
+    /// which requires a disabled rule. Without an acknowledgment the coordinator keeps the
+    /// transaction open.
     fn commit_again(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
         let decision = Decision::Commit;
         if bank.done.get(&tx) != Some(&decision) {
@@ -437,13 +451,13 @@ impl TwoPhaseCommit {
         let (decision, lazy) = (Decision::Abort, self.variant == Variant::PresumedAbort);
         if bank.done.contains_key(&tx) {
             if !lazy && bank.decided_durably(tx, decision) {
-                self.light(Line::OnlyOnce, io);
+                self.highlight(Line::OnlyOnce, io);
                 io.send(COORDINATOR, Message::Ack { tx, decision });
             }
             return;
         }
         io.line(Line::CarryOut);
-        if !lazy && self.misses(Line::LogThenAck, io) {
+        if !lazy && self.skips_rule(Line::LogThenAck, io) {
             io.send(COORDINATOR, Message::Ack { tx, decision });
         }
         match lazy {
@@ -453,7 +467,7 @@ impl TwoPhaseCommit {
         self.finish(bank, tx, decision, why, io);
     }
 
-    /// A transaction is over here: the lock goes to the next in the queue.
+    /// Ends a transaction at this node and passes the lock to the next one in the queue.
     fn finish(
         &self,
         bank: &mut Bank,
@@ -481,8 +495,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// The record is durable, so no node that hears of it hears of something that can be forgotten.
-    fn answer_those_that_asked(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Answers the peers' pending decision requests. The record is durable, so no peer learns a
+    /// decision that a crash could erase.
+    fn answer_waiting_peers(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(decision) = bank.done.get(&tx).copied() else { return };
         let asked: Vec<NodeId> = bank.asked.iter().filter(|(t, _)| *t == tx).map(|a| a.1).collect();
         for who in asked {

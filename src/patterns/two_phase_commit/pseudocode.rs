@@ -1,5 +1,5 @@
 //! The pseudocode of every commit protocol. It shows one transfer; each transfer has its own votes,
-//! acknowledgements and timers.
+//! acknowledgments and timers.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::{TwoPhaseCommit, Variant};

@@ -1,12 +1,13 @@
-//! Log records, and an honest log: what has been forced is durable, its tail is in memory.
+//! Log records, and a write-ahead log in which forced records are durable and the tail is only in
+//! memory.
 //!
 //! ```text
 //!   BEGIN T1   COMMIT T1 │ END T1        a crash loses everything right of the bar;
-//!   └── durable ─────────┘└ in memory    a forced write moves the bar behind itself
+//!   └── durable ─────────┘└ in memory    a forced write moves the bar past its record
 //! ```
 //!
-//! The coordinator removes the records of a transaction when its END is left of the bar. Nodes
-//! keep theirs: what a balance is can be read from them.
+//! The coordinator removes a transaction's records once its END is durable. Participants keep
+//! theirs, because the balance is derived from them.
 
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{Context, NodeId, Protocol};
@@ -15,7 +16,7 @@ use std::fmt;
 pub use super::text::{account, node, signed};
 pub use crate::patterns::kit::words::dollars as money;
 
-/// The number of a transaction.
+/// A transaction id.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tx(pub u32);
 
@@ -25,24 +26,24 @@ impl fmt::Display for Tx {
     }
 }
 
-/// Who takes part in a transaction, and by how many dollars the balance of each changes.
+/// The participants of a transaction, each with its balance change in dollars.
 pub type Changes = SortedMap<NodeId, i64>;
 
-/// What a transaction is for.
+/// The kind of transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Task {
-    /// It moves money.
+    /// Moves money.
     Transfer,
-    /// It changes nothing and adds up the balances that come with the votes.
+    /// Changes nothing, and sums the balances that the votes carry.
     Audit,
 }
 
-/// How a transaction ends.
+/// The outcome of a transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Decision {
-    /// Everywhere.
+    /// Apply the changes at every participant.
     Commit,
-    /// Nowhere.
+    /// Apply no changes.
     Abort,
 }
 
@@ -60,11 +61,11 @@ impl fmt::Display for Decision {
 pub enum Record {
     /// Coordinator: votes are being collected.
     Begin { tx: Tx, task: Task, changes: Changes },
-    /// Participant: it will commit or abort, as it is told.
+    /// Participant: has promised to commit or abort as the coordinator decides.
     Prepared { tx: Tx, change: i64, peers: Vec<NodeId> },
-    /// Participant: it will not prepare, and aborts by itself.
+    /// Participant: has refused to prepare and aborts unilaterally.
     Refused { tx: Tx },
-    /// Three-phase: every node has voted yes, and is told so before any node commits.
+    /// Three-phase: every node has voted yes. All nodes are notified of that before any commits.
     Precommit { tx: Tx },
     /// Committed. At the coordinator: the commit point.
     Commit { tx: Tx },
@@ -75,19 +76,20 @@ pub enum Record {
     /// Without a protocol and in a saga: a debit or a credit is done, or the balance was read for
     /// an audit.
     Moved { tx: Tx, change: i64 },
-    /// Saga: its step is undone by this change. Without a change, the step was never done here, and
+    /// Saga: the step is undone by `change`. If `change` is 0, the step was never done here and
     /// never will be.
     Compensated { tx: Tx, change: i64 },
-    /// Saga: what it was given can be spent, because no compensation will come.
+    /// Saga: the pending credit can be spent, because no compensation will come.
     Released { tx: Tx },
-    /// Replicated coordinator: it will ignore lower ballots.
+    /// Replicated coordinator: has promised to ignore lower ballots.
     Promised { tx: Tx, ballot: u16 },
-    /// Replicated coordinator: it keeps this decision, which is final when a majority does.
+    /// Replicated coordinator: has accepted this decision, which is final once a majority accepts
+    /// it.
     Accepted { tx: Tx, ballot: u16, decision: Decision },
 }
 
 impl Record {
-    /// The transaction it is about.
+    /// Returns the transaction that this record belongs to.
     pub fn tx(&self) -> Tx {
         match self {
             Record::Begin { tx, .. }
@@ -105,7 +107,7 @@ impl Record {
         }
     }
 
-    /// The decision that it records, if any.
+    /// Returns the decision that this record represents, if any.
     pub fn decision(&self) -> Option<Decision> {
         match self {
             Record::Commit { .. } | Record::Moved { .. } => Some(Decision::Commit),
@@ -151,33 +153,33 @@ impl fmt::Display for Record {
     }
 }
 
-/// How a record is written.
+/// The write mode of a record.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Writing {
-    /// The node waits until it is durable.
+    /// The node waits until the record is durable (fsync).
     Forced,
-    /// It becomes durable with the next forced write, and the node goes on.
+    /// The node continues, and the record becomes durable with the next forced write.
     Lazy,
 }
 
-/// A record in a log.
+/// A log record with its write mode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Line {
-    /// What it says.
+    /// The record.
     pub record: Record,
-    /// How it was written.
+    /// The write mode.
     pub writing: Writing,
 }
 
 /// A log: a durable part, and a tail in memory.
 ///
-/// Records keep their numbers, from 1, also when others before them have been removed.
+/// Records are numbered from 1 and keep their numbers when earlier records are removed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     lines: Vec<(u32, Line)>,
     durable: u32,
-    /// What the last forced writes made superfluous. It is in the log no more, and is kept for a
-    /// moment only to say what those writes were.
+    /// Records that the latest forced writes made obsolete. They are no longer part of the log, and
+    /// are kept briefly only so that those writes can be described.
     removed: Vec<(u32, Line)>,
 }
 
@@ -194,14 +196,15 @@ impl Log {
         self.append(record, Writing::Lazy);
     }
 
-    /// Appends `record` and forces it, with everything before it. The write is named by the
-    /// number of the record, so no two have one name.
+    /// Appends `record` and forces it to disk, along with all earlier records. The write's token is
+    /// the record's number, which is unique.
     pub fn force<P: Protocol>(&mut self, record: Record, io: &mut Context<'_, P>) {
         let number = self.append(record, Writing::Forced);
         io.force(u64::from(number));
     }
 
-    /// The write called `token` is durable, and with it all before it. What was waited for.
+    /// Marks the write `token` and all earlier records as durable. Returns the forced records that
+    /// have just become durable.
     pub fn forced(&mut self, token: u64) -> Vec<Record> {
         let upto = u32::try_from(token).expect("a log of fewer than 2^32 records");
         let before = self.durable;
@@ -211,8 +214,8 @@ impl Log {
         waited.map(|(_, line)| line.record.clone()).collect()
     }
 
-    /// Removes every record of the transactions of which a durable record `ends` all there is to
-    /// do.
+    /// Removes all records of each transaction that has a durable record for which `ends` returns
+    /// true.
     pub fn forget(&mut self, ends: impl Fn(&Record) -> bool) {
         let over: SortedSet<Tx> =
             self.durable().filter(|record| ends(record)).map(Record::tx).collect();
@@ -223,13 +226,15 @@ impl Log {
         self.removed.extend::<Vec<(u32, Line)>>(removed);
     }
 
-    /// The last forced writes have been told.
+    /// Discards the records that `forget` removed, once the latest forced writes have been
+    /// reported.
     pub fn drop_removed(&mut self) {
         self.removed.clear();
     }
 
-    /// What the forced write called `token` brought to the disk, if it is there: the lazy records
-    /// just before its own, and that; also those that it made superfluous.
+    /// Returns the records that the forced write `token` made durable, or `None` if it has not
+    /// completed. These are its own record and the lazy ones directly before it, including any that
+    /// it made obsolete.
     pub fn brought(&self, token: u64) -> Option<Vec<Record>> {
         let mut all: Vec<&(u32, Line)> = self.lines.iter().chain(&self.removed).collect();
         sort_by_key(&mut all, |(number, _)| *number);
@@ -238,7 +243,7 @@ impl Log {
         let mut first = *number;
         let mut written = vec![last.record.clone()];
         while let Some((number, line)) = all.pop() {
-            // What is missing between two numbers was on the disk before.
+            // A gap in the numbers is a removed record, which was already durable.
             if line.writing == Writing::Forced || number + 1 != first {
                 break;
             }
@@ -249,7 +254,7 @@ impl Log {
         Some(written)
     }
 
-    /// What committing `tx` changes here, if it was ever prepared.
+    /// Returns the balance change of `tx` at this node, if it was ever prepared.
     pub fn prepared(&self, tx: Tx) -> Option<i64> {
         self.records().find_map(|record| match record {
             Record::Prepared { tx: prepared, change, .. } if *prepared == tx => Some(*change),
@@ -257,7 +262,7 @@ impl Log {
         })
     }
 
-    /// What a crash leaves.
+    /// Returns the part of the log that survives a crash.
     pub fn survivor(&self) -> Log {
         let durable = self.lines.iter().filter(|(number, _)| *number <= self.durable);
         Log { lines: durable.cloned().collect(), durable: self.durable, removed: Vec::new() }

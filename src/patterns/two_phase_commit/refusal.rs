@@ -28,28 +28,28 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         })
     };
     match now.step.event {
-        // The cause of a forced write is the step that asked for it.
+        // A forced write's cause is the step that requested it.
         Some(Event::Forced { node, .. }) if node == who => {
             let answers_question = asked_at(&|step| Some(step) == now.step.cause);
             if answers_question {
                 return Some(Refusal::Asked);
             }
         }
-        // A vote that is repeated does not show which of the two reasons came first.
+        // A repeated vote does not show which of the two reasons came first.
         _ if asked_at(&|_| true) => return None,
         _ => {}
     }
     let change = *now.world.history().deed(tx)?.changes.get(&who)?;
-    lacked(now.protocol, now.world.node(who).journal(), tx, change)
+    shortfall(now.protocol, now.world.node(who).journal(), tx, change)
 }
 
-/// Returns what the account lacked for `change` when the node wrote REFUSED for `tx`.
-fn lacked(lesson: &TwoPhaseCommit, log: &Log, tx: Tx, change: i64) -> Option<Refusal> {
+/// Returns why the account could not cover `change` when the node wrote REFUSED for `tx`.
+fn shortfall(lesson: &TwoPhaseCommit, log: &Log, tx: Tx, change: i64) -> Option<Refusal> {
     let position = log.records().position(|record| *record == Record::Refused { tx })?;
     let mut earlier = Log::default();
     log.records().take(position).for_each(|record| earlier.write(record.clone()));
     let bank = lesson.recovered(earlier);
-    let spendable = lesson.to_spend(&bank);
+    let spendable = lesson.spendable_balance(&bank);
     if bank.balance + change < 0 {
         Some(Refusal::Balance)
     } else {

@@ -1,7 +1,7 @@
-//! The transfer's story: what happens by itself, when each part is told, and its questions.
+//! The story: the scripted interventions, the trigger of each story part, and the questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
-//! `text.rs`.
+//! A part depends only on the events of the run, so it can narrate any run. Its wording is in
+//! `text`.
 
 use super::algorithm::{Line, missed, switched_off};
 use super::guarantees::{is_committed, opening, view};
@@ -22,42 +22,43 @@ use crate::sim::{Event, Fault, Intervention, NodeId, Outcome, Status, Time};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
 
-/// When the customers come.
-const ASKED: Time = Time(5_000);
+/// The time at which the scripted transfers are requested.
+const REQUEST_TIME: Time = Time(5_000);
 
-/// What happens by default: the same transfer, so many times at once. With two accounts it goes
-/// from A to B; with more A pays all others in equal parts, so that every node takes part.
+/// Returns the default script: `concurrent` identical transfers at the same time. With two accounts
+/// they go from A to B. With more, A pays all others in equal parts, so that every node
+/// participates.
 pub(super) fn script(lesson: &TwoPhaseCommit) -> Vec<Cue<TwoPhaseCommit>> {
     let (from, amount) = (NodeId(1), lesson.amount);
     let command = match lesson.participants {
         2 => Command::Transfer { from, to: NodeId(2), amount },
         _ => Command::Share { from, amount },
     };
-    let cue = |_| Cue::at(ASKED, Intervention::Command(COORDINATOR, command.clone()));
+    let cue = |_| Cue::at(REQUEST_TIME, Intervention::Command(COORDINATOR, command.clone()));
     (0..lesson.concurrent).map(cue).collect()
 }
 
-/// The parts that may come under these settings.
+/// Returns the story parts that can occur under these settings.
 pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     let votes = lesson.votes();
     let is_saga = lesson.variant == Variant::Saga;
     let has_rules = votes || is_saga;
-    let asks_majority = lesson.is_replicated() && lesson.keeps(Line::AskMajority);
-    let undoes = [Line::UndoDone, Line::UndoOnce].into_iter().all(|line| lesson.keeps(line));
+    let asks_majority = lesson.is_replicated() && lesson.is_enabled(Line::AskMajority);
+    let undoes = [Line::UndoDone, Line::UndoOnce].into_iter().all(|line| lesson.is_enabled(line));
     let asks_peers = matches!(lesson.variant, Variant::Cooperative | Variant::ThreePhase);
-    let locks = votes && lesson.keeps(Line::Lock);
+    let locks = votes && lesson.is_enabled(Line::Lock);
     let is_three_phase = lesson.variant == Variant::ThreePhase;
     let all = [
         (true, part("accounts", accounts)),
         (true, part("order", order).asking(text::WHAT_FIRST, some_are_up, done_first)),
         (lesson.variant == Variant::None, part("debit", debit)),
         (is_saga, part("step", saga::step)),
-        (is_saga && lesson.keeps(Line::Pending), part("pending", saga::pending)),
+        (is_saga && lesson.is_enabled(Line::Pending), part("pending", saga::pending)),
         (is_saga, part("complete", saga::complete)),
         (votes, part("prepare", prepare)),
         (votes, part("yes", yes).asking(text::HOW_WILL_THE_VOTE_END, vote_is_open, vote_ended)),
         (true, part("no", no)),
-        (is_saga && lesson.keeps(Line::TurnBack), part("turn-back", saga::turn_back)),
+        (is_saga && lesson.is_enabled(Line::TurnBack), part("turn-back", saga::turn_back)),
         (is_saga && undoes, part("undone", saga::undone)),
         (votes, part("votes", votes_are_in).asking(text::WHEN_COMMITTED, waits_for_disk, decided)),
         (lesson.is_replicated(), part("proposal", replicas::proposal)),
@@ -83,7 +84,8 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     all.into_iter().filter_map(|(can_come, part)| can_come.then_some(part)).collect()
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// For each question, runs in which another answer is correct, opened at the moment of the
+/// question.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
@@ -108,26 +110,26 @@ const BINDING: [Line; 6] = [
     Line::LockAgain,
 ];
 
-/// Whether every rule is on that makes a decision final under these settings.
+/// Whether all rules that make a decision final are enabled under these settings.
 pub(super) fn binds(lesson: &TwoPhaseCommit) -> bool {
     let deciding: &[Line] = match lesson.is_replicated() {
         true => &[Line::ByMajority, Line::AskMajority],
         false => &[Line::CommitPoint],
     };
-    BINDING.iter().chain(deciding).all(|line| lesson.keeps(*line))
+    BINDING.iter().chain(deciding).all(|line| lesson.is_enabled(*line))
 }
 
-// What has just happened.
+// Queries about the current step.
 
-/// The first announcement of this step for which `say` has something to say.
-pub(super) fn noted<'m, T>(
+/// Returns the first result of `say` that is not `None`, over the notes of this step.
+pub(super) fn find_note<'m, T>(
     now: &Now<'m>,
     say: impl Fn(NodeId, &'m Note) -> Option<T>,
 ) -> Option<T> {
     now.notes().find_map(|(who, note)| say(who, note))
 }
 
-/// The records that became durable in this step, and whose.
+/// Returns the node whose forced write completed in this step, and the records that became durable.
 fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     let Some(Event::Forced { node, token }) = &now.step.event else { return None };
     if now.step.applied.outcome != Outcome::Done {
@@ -151,7 +153,7 @@ fn in_doubt(now: &Now) -> Vec<NodeId> {
     now.protocol.banks().filter(is_it).collect()
 }
 
-// A transfer, when all goes well.
+// The normal course of a transfer.
 
 fn accounts(now: &Now) -> Option<String> {
     let text = || text::accounts(now.protocol.participants, now.protocol.balance);
@@ -160,7 +162,7 @@ fn accounts(now: &Now) -> Option<String> {
 
 fn order(now: &Now) -> Option<String> {
     let (_, command) = now.command()?;
-    let concerned = noted(now, |_, note| match note {
+    let concerned = find_note(now, |_, note| match note {
         Note::Begun { task: Task::Transfer, changes, .. } => Some(changes.len()),
         _ => None,
     })?;
@@ -168,7 +170,7 @@ fn order(now: &Now) -> Option<String> {
     let begins = match now.protocol.variant {
         _ if now.step.applied.crashed.is_some() && sent.count() < concerned => Begins::Crashes,
         Variant::None => Begins::Debits,
-        Variant::Saga if now.protocol.keeps(Line::LogThenStep) => Begins::Plans,
+        Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => Begins::Plans,
         Variant::Saga => Begins::Hurries,
         _ => Begins::Asks,
     };
@@ -183,7 +185,7 @@ fn done_first(now: &Now) -> Option<usize> {
     const PROMISES: usize = 0;
     const CHANGES: usize = 1;
     const REFUSES: usize = 2;
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Preparing { .. } => Some(PROMISES),
         Note::Moved { .. } => Some(CHANGES),
         Note::Voted { vote: Vote::No, .. }
@@ -196,7 +198,7 @@ fn done_first(now: &Now) -> Option<usize> {
 fn debit(now: &Now) -> Option<String> {
     let coordinator = now.world.slot(COORDINATOR);
     let desk = coordinator.node.desk().filter(|_| coordinator.status != Status::Down);
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
             let is_known = desk.is_some_and(|desk| desk.deals.contains_key(tx));
             Some(text::debit(who, &name(now, *tx), -change, is_known))
@@ -206,7 +208,7 @@ fn debit(now: &Now) -> Option<String> {
 }
 
 fn prepare(now: &Now) -> Option<String> {
-    noted(now, |who, note| {
+    find_note(now, |who, note| {
         let Note::Preparing { tx, locks } = note else { return None };
         let bank = now.world.node(who).bank()?;
         let can = match bank.held.get(tx)?.change {
@@ -220,25 +222,25 @@ fn prepare(now: &Now) -> Option<String> {
             &name(now, *tx),
             can,
             *locks,
-            now.protocol.keeps(Line::LogThenVote),
+            now.protocol.is_enabled(Line::LogThenVote),
         ))
     })
 }
 
 fn yes(now: &Now) -> Option<String> {
     let waits = match now.protocol.variant {
-        Variant::ThreePhase if now.protocol.keeps(Line::NonePrecommitted) => Waits::ForOthers,
+        Variant::ThreePhase if now.protocol.is_enabled(Line::NonePrecommitted) => Waits::ForOthers,
         Variant::ThreePhase => Waits::InDoubt,
-        _ if !now.protocol.keeps(Line::NeverGuess) => Waits::NotForLong,
+        _ if !now.protocol.is_enabled(Line::NeverGuess) => Waits::NotForLong,
         _ => Waits::ForDecision,
     };
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), waits)),
         _ => None,
     })
 }
 
-/// The first yes that was sent: whose, and on what.
+/// Returns the sender and transaction of the first yes vote.
 fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
     now.flights.iter().find_map(|flight| match flight.message {
         Message::Yes { tx, .. } => Some((flight.name.from, tx)),
@@ -260,7 +262,7 @@ fn vote_ended(now: &Now) -> Option<usize> {
     if last_yes(now) == Some(asked) {
         return Some(ALL_YES);
     }
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Voted { tx, vote: Vote::No } if *tx == asked => Some(A_NO),
         Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == asked => Some(TIMED_OUT),
         _ => None,
@@ -279,7 +281,7 @@ fn votes_are_in(now: &Now) -> Option<String> {
 }
 
 fn waits_for_disk(now: &Now) -> bool {
-    now.protocol.keeps(Line::CommitPoint) && !now.protocol.is_replicated()
+    now.protocol.is_enabled(Line::CommitPoint) && !now.protocol.is_replicated()
 }
 
 fn decided(now: &Now) -> Option<usize> {
@@ -288,15 +290,15 @@ fn decided(now: &Now) -> Option<usize> {
         let mut others = deed(now, tx)?.decisions.iter().filter(|(who, _)| **who != COORDINATOR);
         others.all(|(_, decision)| *decision != Decision::Commit).then_some(ON_DISK)
     };
-    let told = noted(now, |_, note| match note {
+    let narrated = find_note(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => forced(now).and(by_disk(*tx)),
         _ => None,
     });
-    told.or_else(|| by_disk(finished_in_crash(now)?))
+    narrated.or_else(|| by_disk(finished_in_crash(now)?))
 }
 
 fn commit_point(now: &Now) -> Option<String> {
-    let told = noted(now, |who, note| match note {
+    let narrated = find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
             let desk = now.world.node(COORDINATOR).desk()?;
             let point = match now.protocol.variant {
@@ -318,10 +320,11 @@ fn commit_point(now: &Now) -> Option<String> {
         }
         _ => None,
     });
-    told.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
+    narrated.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
 }
 
-/// The coordinator crashes, and its disk finishes the record that decides this.
+/// Returns the transaction whose deciding record the disk finished writing as the coordinator
+/// crashed.
 fn finished_in_crash(now: &Now) -> Option<Tx> {
     crashed(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().deeds();
@@ -331,7 +334,7 @@ fn finished_in_crash(now: &Now) -> Option<Tx> {
     all.find(is_it).map(|(tx, _)| tx)
 }
 
-/// Who has committed `tx` all the same.
+/// Returns where `tx` is committed, for the narration of an abort.
 pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
     let Some(deed) = deed(now, tx) else { return Commits::None };
     let mut all = deed.decisions.iter();
@@ -344,11 +347,11 @@ pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
 }
 
 fn abort(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             Some(text::aborted(&name(now, *tx), *why, commits(now, *tx)))
         }
-        // A coordinator that lost its memory does not announce what it presumes.
+        // A coordinator that lost its memory does not report a presumed abort as a decision.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
@@ -359,7 +362,7 @@ fn abort(now: &Now) -> Option<String> {
 }
 
 fn no(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
             let has_promised = deed(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
             Some(text::no(who, &name(now, *tx), refusal::reason(now, who, *tx), has_promised))
@@ -371,13 +374,14 @@ fn no(now: &Now) -> Option<String> {
 }
 
 fn carried_out(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Applied { tx, decision, why, balance } if *why != Why::OwnWill => {
-            // What was prepared was locked, unless that rule is off.
-            let keeps = [Line::Lock, Line::LockAgain].into_iter().all(|it| now.protocol.keeps(it));
+            // A prepared transaction held the lock, unless a locking rule is disabled.
+            let keeps =
+                [Line::Lock, Line::LockAgain].into_iter().all(|it| now.protocol.is_enabled(it));
             let unlocks = keeps && now.world.node(who).journal().prepared(*tx).is_some();
             let hides = match decision {
-                Decision::Commit => hides(now, *tx),
+                Decision::Commit => locked_until_applied(now, *tx),
                 Decision::Abort => Vec::new(),
             };
             Some(text::carried_out(who, &name(now, *tx), *decision, unlocks, *balance, &hides))
@@ -386,9 +390,9 @@ fn carried_out(now: &Now) -> Option<String> {
     })
 }
 
-/// Who has not changed its account yet for a transfer that another node has committed. There are
-/// none unless all of them are bound to commit, and keep their accounts locked until then.
-fn hides(now: &Now, tx: Tx) -> Vec<NodeId> {
+/// Returns the participants that have not yet applied a transfer that another node has committed.
+/// Empty unless all of them are bound to commit and keep their accounts locked until then.
+fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
     let is_final = now.protocol.variant != Variant::ThreePhase && binds(now.protocol);
     let transfer = deed(now, tx).filter(|deed| is_final && deed.task == Task::Transfer);
     let all = transfer.into_iter().flat_map(|deed| deed.changes.keys());
@@ -400,10 +404,10 @@ fn hides(now: &Now, tx: Tx) -> Vec<NodeId> {
     }
 }
 
-/// The end of a transfer; an audit moves no money.
+/// Narrates the end of a transfer. Audits are skipped, because they move no money.
 fn end(now: &Now) -> Option<String> {
     let is_transfer = |tx: &Tx| deed(now, *tx).is_some_and(|deed| deed.task == Task::Transfer);
-    let ended = noted(now, |_, note| match note {
+    let ended = find_note(now, |_, note| match note {
         Note::Ended { tx, .. } if is_transfer(tx) => Some(*tx),
         _ => None,
     })?;
@@ -420,15 +424,15 @@ fn end(now: &Now) -> Option<String> {
 }
 
 fn audit(now: &Now) -> Option<String> {
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Audited { sum, .. } => Some(text::audit(*sum, opening(now.protocol))),
         _ => None,
     })
 }
 
-// When a node is silent, slow or down.
+// Silent, slow or crashed nodes.
 
-/// An event comes to a line that is off, and goes on without it.
+/// Narrates an event that reaches a disabled line and continues without it.
 fn broken_rule(now: &Now) -> Option<String> {
     let line = missed(now.protocol, now.step.applied.lines)?;
     let who = match &now.step.event {
@@ -447,7 +451,7 @@ fn crash(now: &Now) -> Option<String> {
     Some(text::crash(who, &doubt) + &left)
 }
 
-/// Whether the coordinator leaves nodes in doubt, and no decision is on its way to them.
+/// Whether the coordinator's crash leaves nodes in doubt, with no decision in flight to them.
 fn leaves_doubt(now: &Now) -> bool {
     let is_told = now.flights.iter().any(|flight| {
         flight.journey.is_in_flight()
@@ -463,7 +467,7 @@ fn done_in_doubt(now: &Now) -> Option<usize> {
     if now.world.is_up(COORDINATOR) {
         return None;
     }
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::InDoubt { .. } => Some(ASK),
         Note::Applied { why: Why::OwnWill, .. } => None,
         Note::Applied { decision: Decision::Abort, .. } => Some(ABORT),
@@ -473,7 +477,7 @@ fn done_in_doubt(now: &Now) -> Option<usize> {
 }
 
 fn doubt(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::InDoubt { tx, peers } => {
             // A crash can come between the record and the vote.
             let has_voted = deed(now, *tx)?.votes.contains_key(&who);
@@ -505,7 +509,7 @@ fn responded(now: &Now) -> Option<usize> {
     const TAKES_OVER: usize = 2;
     const ALL_IN_DOUBT: usize = 3;
     let asked = first_ask(now)?;
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Applied { tx, why: Why::Told(by), .. } if (who, *tx) == asked => {
             Some(if *by == COORDINATOR { THE_COORDINATOR } else { ANOTHER_NODE })
         }
@@ -516,22 +520,22 @@ fn responded(now: &Now) -> Option<usize> {
 }
 
 fn all_in_doubt(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Blocked { tx } => Some(text::all_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
 
-/// Three-phase: the others may still take over.
+/// Three-phase: narrates a restarted participant that is blocked. The others may still take over.
 fn back_in_doubt(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Blocked { tx } => Some(text::back_in_doubt(who, &name(now, *tx))),
         _ => None,
     })
 }
 
 fn peer_knows(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Applied { tx, decision, why: Why::Told(peer), .. } if *peer != COORDINATOR => {
             Some(text::peer_knows(*peer, who, &name(now, *tx), *decision))
         }
@@ -540,21 +544,21 @@ fn peer_knows(now: &Now) -> Option<String> {
 }
 
 fn takes_over(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
         _ => None,
     })
 }
 
 fn waits(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Queued { tx, behind } => Some(text::waits(who, &name(now, *tx), &name(now, *behind))),
         _ => None,
     })
 }
 
 fn lock_free(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Preparing { tx, .. } => {
             let waited = deed(now, *tx)?.queued.get(&who)?.until(now.step.time);
             Some(text::lock_free(who, &name(now, *tx), waited))
@@ -564,7 +568,7 @@ fn lock_free(now: &Now) -> Option<String> {
 }
 
 fn restart(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Recovered { .. } if who == COORDINATOR && !now.protocol.reads_log() => {
             Some(text::RESTARTS_UNREAD.to_string())
         }
@@ -578,8 +582,8 @@ fn restart(now: &Now) -> Option<String> {
     })
 }
 
-/// What is said of a step where the general sentence would not do: a customer orders something, or
-/// a forced write is told by what it says instead of by its number.
+/// Returns the caption for a step that the generic caption does not fit: a customer's request, a
+/// timer, or a forced write, which is described by its records instead of its number.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(command));

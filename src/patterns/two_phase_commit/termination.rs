@@ -1,17 +1,18 @@
-//! In doubt: prepared, and no word of the decision. Ask the coordinator; then, if the protocol
-//! allows it and the time for votes is over, the peers; and in three-phase commit decide by what
-//! those say that answer.
+//! The termination protocols for a participant in doubt: one that is prepared and has not learned
+//! the decision. It asks the coordinator first and, if the protocol allows it and the vote timeout
+//! has passed, its peers. In three-phase commit it decides from the states of the peers that reply.
 //!
 //! ```text
-//!  a peer has committed            → commit
-//!  a peer has aborted              → abort
-//!  a peer has not voted yet        → it aborts, and never votes yes; abort
-//!  all are prepared                → blocked; in three-phase commit: abort
-//!  three-phase: one is precommitted → all are made so, then commit
+//!  a peer has committed             → commit
+//!  a peer has aborted               → abort
+//!  a peer has not voted yet         → abort; that peer aborts too and never votes yes
+//!  all are prepared                 → blocked; in three-phase commit: abort
+//!  three-phase: one is precommitted → precommit all, then commit
 //! ```
 //!
-//! The last two lines take silence for a crash. When it is a partition, the other side may decide
-//! otherwise (Skeen 1981; the termination protocol of Bernstein, Hadzilacos and Goodman 1987).
+//! The last two rules treat silence as a crash. If the cause is a partition, the other side may
+//! decide differently (Skeen 1981; the termination protocol of Bernstein, Hadzilacos and Goodman
+//! 1987).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -22,17 +23,18 @@ use super::{TwoPhaseCommit, Variant};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, Span};
 
-/// Three-phase: what a participant that took over has heard.
+/// Three-phase: the replies collected by a participant that took over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tally {
-    /// The stages of those that answered.
+    /// The stage of each peer that replied.
     pub heard: SortedMap<NodeId, Stage>,
-    /// Who has been told to get ready and has not said so; `None` while states are awaited.
+    /// The peers that were sent PRECOMMIT and have not replied READY. `None` while their states are
+    /// still being collected.
     pub readying: Option<SortedSet<NodeId>>,
 }
 
 impl Hold {
-    /// Who else takes part.
+    /// Returns the other participants.
     fn others(&self, me: NodeId) -> Vec<NodeId> {
         self.peers.iter().copied().filter(|peer| *peer != me).collect()
     }
@@ -43,8 +45,9 @@ impl Hold {
 }
 
 impl TwoPhaseCommit {
-    /// Asks, and will ask again. A timeout while prepared decides nothing.
-    pub(super) fn still_in_doubt(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Requests the decision and arms a timer to retry. A prepared participant never decides on a
+    /// timeout.
+    pub(super) fn request_decision(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let me = io.me();
         if bank.held.contains_key(&tx) && !io.line(Line::NeverGuess) {
             return self.abort(bank, tx, Why::Impatience, io);
@@ -71,11 +74,11 @@ impl TwoPhaseCommit {
                 io.send(backup, Message::Ask { tx });
             }
         }
-        // A peer that is asked before it has voted aborts. It is not asked while its vote may still
-        // count, so a transfer that waits for a lock there is not given up before its time.
+        // A peer that is asked before it has voted aborts. Wait out the vote timeout first, so that
+        // a transfer queued for that peer's lock is not aborted prematurely.
         let wait = match (self.variant, peers) {
             (Variant::Cooperative, false) => self.vote_timeout.max(self.retry),
-            // Nor is a coordinator replaced that may still wait for votes.
+            // Likewise, do not replace a coordinator that may still be waiting for votes.
             _ if self.is_replicated() && !asks_backups => self.vote_timeout.max(self.retry),
             _ => self.retry,
         };
@@ -83,9 +86,9 @@ impl TwoPhaseCommit {
         io.arm(Timer::Ask(tx), wait);
     }
 
-    /// A peer asks. Who has not voted yet aborts, so that it cannot vote yes later, and answers
-    /// when that is durable.
-    pub(super) fn say_state(
+    /// Answers a peer's decision request. A participant that has not voted aborts, so that it
+    /// cannot vote yes later, and replies once the abort is durable.
+    pub(super) fn answer_peer(
         &self,
         bank: &mut Bank,
         tx: Tx,
@@ -98,16 +101,16 @@ impl TwoPhaseCommit {
         if let Some(hold) = bank.held.get_mut(&tx) {
             match hold.stage {
                 Stage::Precommitted if ready => io.send(from, Message::Ready { tx }),
-                // What is not on the disk is not said; who asks will ask again.
+                // Do not report a state that is not durable. The peer will retry.
                 Stage::Precommitted => return,
                 Stage::Prepared => io.send(from, Message::Uncertain { tx }),
-                // It votes in a moment; who asks will ask again.
+                // The vote is about to be sent. The peer will retry.
                 Stage::Preparing => return,
             }
             if three && from != COORDINATOR {
                 hold.backup = Some(from);
                 if hold.since == Since::Vote && hold.tally.is_none() {
-                    self.bear_silence(bank, tx, io);
+                    self.arm_silence_timer(bank, tx, io);
                 }
             }
             return;
@@ -127,8 +130,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// A peer says how far it is.
-    pub(super) fn heard(
+    /// Handles a peer's report of its stage.
+    pub(super) fn on_peer_stage(
         &self,
         bank: &mut Bank,
         tx: Tx,
@@ -147,13 +150,13 @@ impl TwoPhaseCommit {
                     }
                     if waiting.is_empty() {
                         io.line(Line::OnePrecommitted);
-                        self.settle_for(bank, tx, Decision::Commit, io);
+                        self.decide_and_broadcast(bank, tx, Decision::Commit, io);
                     }
                 }
                 None => {
                     tally.heard.insert(from, stage);
                     if hold.others(me).iter().all(|peer| hold.heard_from(*peer)) {
-                        self.conclude(bank, tx, io);
+                        self.apply_termination_rule(bank, tx, io);
                     }
                 }
             }
@@ -168,8 +171,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: every node has voted yes. Who has answered a node that took over does not
-    /// listen to the old coordinator any more.
+    /// Three-phase: handles PRECOMMIT, which means that every node voted yes. A participant that
+    /// has replied to a new coordinator ignores the old one.
     pub(super) fn precommit(
         &self,
         bank: &mut Bank,
@@ -194,12 +197,12 @@ impl TwoPhaseCommit {
                 io.note(Note::Precommitted { tx });
             }
             Stage::Precommitted if ready => io.send(from, Message::Ready { tx }),
-            // It says so as soon as that is on the disk.
+            // READY is sent once the record is durable.
             Stage::Precommitted => {}
         }
     }
 
-    pub(super) fn say_ready(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    pub(super) fn send_ready(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         io.line(Line::OnPrecommit);
         let Some(hold) = bank.held.get(&tx) else { return };
         match (&hold.tally, hold.backup) {
@@ -208,18 +211,19 @@ impl TwoPhaseCommit {
             (None, None) => io.send(COORDINATOR, Message::Ready { tx }),
         }
         if hold.tally.is_none() && hold.since == Since::Vote {
-            self.bear_silence(bank, tx, io);
+            self.arm_silence_timer(bank, tx, io);
         }
     }
 
-    /// Three-phase: who comes first in the list of participants takes over first.
-    pub(super) fn bear_silence(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Three-phase: arms the timeout for a silent coordinator. It is staggered, so that
+    /// participants take over in list order.
+    pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(hold) = bank.held.get(&tx) else { return };
         let rank = hold.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;
         io.arm(Timer::Silence(tx), Span(self.patience().0 + self.retry.0 * 2 * rank));
     }
 
-    /// Three-phase: the coordinator is taken for dead; the others are asked how far they are.
+    /// Three-phase: presumes that the coordinator has failed, and asks the peers for their stages.
     pub(super) fn take_over(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let me = io.me();
         let Some(hold) = bank.held.get_mut(&tx) else { return };
@@ -232,31 +236,36 @@ impl TwoPhaseCommit {
             io.send(*peer, Message::Ask { tx });
         }
         match others.is_empty() {
-            true => self.conclude(bank, tx, io),
+            true => self.apply_termination_rule(bank, tx, io),
             false => io.arm(Timer::Tally(tx), self.retry),
         }
     }
 
-    /// Three-phase: the termination rule, for those that answered.
-    pub(super) fn conclude(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Three-phase: applies the termination rule to the peers that replied.
+    pub(super) fn apply_termination_rule(
+        &self,
+        bank: &mut Bank,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
         let Some(hold) = bank.held.get_mut(&tx) else { return };
         let Some(tally) = &mut hold.tally else { return };
         if tally.readying.is_some() {
             io.line(Line::OnePrecommitted);
-            return self.settle_for(bank, tx, Decision::Commit, io);
+            return self.decide_and_broadcast(bank, tx, Decision::Commit, io);
         }
         let mine = hold.stage == Stage::Precommitted;
         let is_one = mine || tally.heard.values().any(|stage| *stage == Stage::Precommitted);
         if !is_one || !io.line(Line::OnePrecommitted) {
             if io.line(Line::NonePrecommitted) {
-                self.settle_for(bank, tx, Decision::Abort, io);
+                self.decide_and_broadcast(bank, tx, Decision::Abort, io);
             }
             return;
         }
         let behind = tally.heard.iter().filter(|(_, stage)| **stage == Stage::Prepared);
         let behind: SortedSet<NodeId> = behind.map(|(who, _)| *who).collect();
         if behind.is_empty() {
-            return self.settle_for(bank, tx, Decision::Commit, io);
+            return self.decide_and_broadcast(bank, tx, Decision::Commit, io);
         }
         for who in &behind {
             io.send(*who, Message::Precommit { tx });
@@ -270,8 +279,14 @@ impl TwoPhaseCommit {
         io.arm(Timer::Tally(tx), self.retry);
     }
 
-    /// Three-phase: decides, and tells every node.
-    fn settle_for(&self, bank: &mut Bank, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
+    /// Three-phase: decides, and sends the decision to every node.
+    fn decide_and_broadcast(
+        &self,
+        bank: &mut Bank,
+        tx: Tx,
+        decision: Decision,
+        io: &mut Context<'_, Self>,
+    ) {
         let Some(hold) = bank.held.get(&tx) else { return };
         let mut others = hold.others(io.me());
         others.push(COORDINATOR);

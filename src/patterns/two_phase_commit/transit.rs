@@ -1,5 +1,5 @@
-//! Money that messages carry. It is not missing until they are lost, even if the coordinator has
-//! forgotten the transfer.
+//! Accounting for money in flight. Money that a message carries counts as missing only once the
+//! message is lost, even if the coordinator has forgotten the transfer.
 
 use super::guarantees::{audited, open_sagas, opening, view};
 use super::message::Message;

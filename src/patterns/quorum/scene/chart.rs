@@ -1,4 +1,4 @@
-//! The words for a patient's chart.
+//! Labels for a patient's chart.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::patterns::kit::words::listed;
@@ -29,7 +29,7 @@ pub(super) fn version(copy: &Copy) -> String {
     }
 }
 
-/// Returns a version of at most a few characters.
+/// Returns a version label of at most a few characters.
 pub(super) fn short_version(copy: &Copy) -> String {
     match copy.items() {
         [_] => version(copy),
@@ -37,13 +37,13 @@ pub(super) fn short_version(copy: &Copy) -> String {
     }
 }
 
-/// Returns "Penicillin, v2".
+/// Returns the value and version, such as "Penicillin, v2".
 pub(super) fn contents(copy: &Copy) -> String {
     format!("{}, {}", capitalized(&allergies(copy)), version(copy))
 }
 
-/// Returns the first wording that fits into `room`, or nothing. Values are typed by users, so even
-/// the shortest may be too long.
+/// Returns the first wording that fits in `room`, or an empty string. Values are typed by users, so
+/// even the shortest may be too long.
 pub(super) fn fitting(wordings: &[String], room: f64) -> String {
     wordings.iter().find(|words| text::width(words, MIN_SIZE) <= room).cloned().unwrap_or_default()
 }

@@ -67,7 +67,7 @@ fn furnishings(set: &Set<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     vec![clipboard(set, id, walls.part(5.0, 11.0, 100.0, 52.0)), entrance]
 }
 
-/// Returns whether `copy` holds the latest write that has left.
+/// Returns whether `copy` holds the latest write that has been sent.
 pub(super) fn is_current(set: &Set<'_>, copy: &Copy) -> bool {
     let latest = set.requests.write.as_ref().and_then(|write| write.version);
     latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, set.lesson.conflict))

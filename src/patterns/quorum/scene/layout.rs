@@ -5,7 +5,7 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::quorum::message::Ask;
 use crate::sim::NodeId;
 
-/// The smaller rooms hold this many clinics.
+/// Maximum number of clinics in the smaller layouts.
 const SMALL_ROOM_MAX: u16 = 9;
 
 pub(super) struct Layout {
@@ -46,7 +46,7 @@ impl Layout {
         Rect::around(Point::new(x, top + height / 2.0), step - gap, height)
     }
 
-    /// Returns the box below a clinic in a row of the ground.
+    /// Returns the cell below a clinic in a row of the inset.
     pub(super) fn cell(&self, node: NodeId, row: usize) -> Rect {
         let clinic = self.clinic(node);
         let (margin, pitch, height) = match self.room {

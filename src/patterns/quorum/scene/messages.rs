@@ -37,8 +37,8 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
         }
         if flight.progress == Progress::Arrived && cargo.color == Some(Color::Bad) {
             scene.send(flight, track, cargo);
-        } else if is_aside(set, flight, sent.message) {
-            let label = aside(set, &sent);
+        } else if is_obsolete(set, flight, sent.message) {
+            let label = obsolete_label(set, &sent);
             scene.deliver(flight, track, Cargo { color: cargo.color, ..label });
         } else {
             scene.deliver(flight, track, cargo);
@@ -46,9 +46,9 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the label of a message that no longer counts. It has one only if it explains a stale
+/// Returns the label of an obsolete message. The label is empty unless the message explains a stale
 /// chart: the latest write, or a reply that would have changed the answer.
-fn aside(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
+fn obsolete_label(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     let latest = |ask: Ask, op: &OpId| set.requests.latest(ask).filter(|it| it.op == *op);
     match sent.message {
         Message::Write { op, .. } if latest(Ask::Write, op).is_some() => {
@@ -66,9 +66,9 @@ fn aside(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     }
 }
 
-/// Returns whether a message no longer matters: a reply that comes too late to count, or part of a
-/// request that another one has followed.
-fn is_aside(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
+/// Returns whether a message is obsolete: a reply that comes too late to count, or part of a
+/// request that a newer request has replaced.
+fn is_obsolete(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
     let active = set.requests.latest(set.requests.active());
     let is_open = |op: &OpId| {
         let mut entries = set.shot.world.history().entries();
@@ -84,8 +84,8 @@ fn is_aside(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
     is_moot && matches!(flight.progress, Progress::Moving(_))
 }
 
-/// Messages of a seated request run between its coordinator and a clinic. All others run from
-/// clinic to clinic.
+/// Returns a message's track. Messages of a request whose coordinator is drawn run between that
+/// coordinator and a clinic. All others run from clinic to clinic.
 fn track(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Track {
     let is_shown = |ask: Ask| set.layout.is_wide() || ask == set.requests.active();
     let at_home = |ask: Ask, home: NodeId| {

@@ -1,18 +1,18 @@
 //! The scene: two doctors with their coordinators, a row of clinics, and the quorums below them.
 //!
-//! The left seat belongs to the latest write and is purple; the right seat belongs to the latest
-//! read and is teal.
+//! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
+//! teal.
 
 mod chart;
 mod clinic;
-mod ground;
+mod doctor;
+mod inset;
 mod layout;
 mod messages;
 mod poster;
 mod remedy;
 mod repair;
 mod requests;
-mod seat;
 mod setup;
 #[cfg(test)]
 mod tests;
@@ -51,7 +51,7 @@ fn color(ask: Ask) -> Color {
     }
 }
 
-/// A moment of the pattern, with its layout and its latest requests.
+/// The inputs for drawing one moment: the run's state, the layout and the latest requests.
 struct Set<'s> {
     lesson: &'s Quorum,
     shot: &'s Shot<'s, Quorum>,
@@ -79,9 +79,11 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
         messages::add_tracks(&set, &mut scene);
         messages::add_messages(&set, &mut scene);
     }
-    scene.items.extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| seat::items(&set, ask)));
+    scene
+        .items
+        .extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| doctor::items(&set, ask)));
     scene.items.extend(set.nodes().map(|id| clinic::clinic(&set, id)));
-    scene.items.extend(ground::items(&set));
+    scene.items.extend(inset::items(&set));
     scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&set)));
     scene.summary = set.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
@@ -118,10 +120,10 @@ impl Set<'_> {
             let outage = things::outage(self.shot.status(id));
             format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
         };
-        let says = |(ask, doctor): (Ask, &str)| {
+        let says = |(ask, name): (Ask, &str)| {
             Some(format!(
-                "{doctor} says: {}",
-                seat::speech(self, ask)?.wordings[0].replace('\n', " ")
+                "{name} says: {}",
+                doctor::speech(self, ask)?.wordings[0].replace('\n', " ")
             ))
         };
         let doctors = [(Ask::Write, "Doctor 1"), (Ask::Read, "Doctor 2")].into_iter();

@@ -16,7 +16,7 @@ pub(super) struct WriteBack {
 }
 
 impl WriteBack {
-    /// Works out the write-back, and changes the latest read to match.
+    /// Computes the write-back, and changes the latest read to match.
     pub(super) fn apply(requests: &mut Requests, conflict: Conflict) -> Option<WriteBack> {
         let (earlier, read) = (requests.earlier_read.as_ref()?, requests.read.as_mut()?);
         let copy = earlier.answer()?.clone();

@@ -10,10 +10,10 @@ use crate::patterns::quorum::record::{Copy, Version};
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, OpId};
 
-/// How far a request has come.
+/// The progress of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum State {
-    /// A write asks for the newest version first.
+    /// A write is querying for the newest version.
     Asking,
     /// The coordinator waits for replies.
     Waiting,
@@ -31,9 +31,9 @@ pub(super) struct Request {
     pub(super) state: State,
     /// The value of a write.
     pub(super) value: String,
-    /// The version of a write that has left.
+    /// The version of a write that has been sent.
     pub(super) version: Option<Version>,
-    /// The number of replies that it waits for.
+    /// The number of replies that the request waits for.
     pub(super) needs: u16,
     /// The clinics whose replies were counted, in order, each with the copy that it sent to a read.
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
@@ -56,7 +56,7 @@ impl Requests {
         let newest_first = || shot.notes().iter().rev().map(|(.., note)| note);
         let write = newest_first().find_map(|note| match note {
             Note::Asking { op, .. } => Some(*op),
-            Note::Writing { op, .. } if !lesson.keeps(Line::AskFirst) => Some(*op),
+            Note::Writing { op, .. } if !lesson.is_enabled(Line::AskFirst) => Some(*op),
             _ => None,
         });
         let mut reads = newest_first().filter_map(|note| match note {
@@ -82,7 +82,7 @@ impl Requests {
         }
     }
 
-    /// Returns the seat of the request that began last.
+    /// Returns whether the most recently started request is the read or the write.
     pub(super) fn active(&self) -> Ask {
         let began = |ask| self.latest(ask).map(|request| request.began);
         if began(Ask::Read) > began(Ask::Write) { Ask::Read } else { Ask::Write }
@@ -152,7 +152,7 @@ impl Request {
             // A fallback node replies on behalf of other clinics, so it may count several times.
             let is_repeat = lesson.is_replica(sent.from) && self.counts(sent.from);
             let has_room = self.counted.len() < usize::from(self.needs);
-            if has_room && !(is_repeat && lesson.keeps(Line::CountOnce)) {
+            if has_room && !(is_repeat && lesson.is_enabled(Line::CountOnce)) {
                 self.counted.push(reply);
             }
         }
@@ -178,7 +178,7 @@ impl Request {
         self.counted.iter().any(|(from, _)| *from == node)
     }
 
-    /// Returns whether a read was answered without a write that was confirmed before it began.
+    /// Returns whether this read missed a write that was confirmed before it began.
     pub(super) fn is_stale(&self, lesson: &Quorum, shot: &Shot<'_, Quorum>) -> bool {
         let history = shot.world.history();
         let entry = history.entries().find(|(op, _)| *op == self.op);

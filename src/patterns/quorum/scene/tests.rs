@@ -1,4 +1,4 @@
-//! Checks the pictures that state a setup or a remedy, and the smaller rooms.
+//! Tests of the scenes that show a setup or a remedy, and of the smaller layouts.
 
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;

@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Tests that the pseudocode matches the engine.
 
 use super::run;
 use crate::lesson::Lesson;
@@ -24,9 +24,9 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Quorum>(&RULES);
 }
 
-/// Links that name a mistake mean what they meant: a line that is off.
+/// Existing links that name a mistake keep their meaning: the matching line is switched off.
 #[test]
-fn a_mistake_is_a_line_that_is_off() {
+fn a_mistake_is_equivalent_to_a_disabled_line() {
     rules::old_words_mean_the_same::<Quorum>(
         &RULES,
         &["workload=busy&clients=4&latency=exponential&dup=20%", "handoff=hints"],
@@ -34,7 +34,7 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let first = |is: fn(&Record) -> bool| {
         trace.records.iter().position(is).expect("it happens in the default story") as u32
@@ -49,7 +49,7 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
-/// The values of the parameters stand in the lines, and the lines say what the settings do.
+/// The pseudocode shows the parameter values and reflects the settings.
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<Quorum>;

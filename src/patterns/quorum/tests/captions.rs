@@ -1,6 +1,7 @@
-//! Captions that used to be false: what a writer had read, why a read is stale, and plurals.
+//! Regression tests for captions: the writer's earlier reads, the cause of a stale read, and
+//! plurals.
 
-use super::{run, told};
+use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::text;
@@ -13,13 +14,13 @@ fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
     let slow = "read_repair=off&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex";
     for (read, has_read) in [("~12ms.read.B", true), ("~12ms.read.C", false), ("", false)] {
         let trace = run(&format!("{THREE}&{slow}{read}~30ms.write.B.iodine"));
-        let text = told(&trace, "at-once").expect("latex is lost");
+        let text = part_text(&trace, "at-once").expect("latex is lost");
         assert_eq!(text.contains("Clinic B had read “latex”"), has_read, "{text}");
         assert!(!text.contains("seen"), "{text}");
     }
 }
 
-/// The model has no client context, so no text may say that siblings go by what a doctor has read.
+/// The model has no client context, so no text may claim that siblings depend on a doctor's reads.
 #[test]
 fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
     let query = format!(
@@ -41,17 +42,17 @@ fn a_stale_read_is_not_blamed_on_a_rule_that_played_no_part() {
     let sloppy = "n=3&handoff=sloppy&skip=all&\
                   do=1ms.split.A,D,E.B,C~5ms.write.A.penicillin~60ms.read.B";
     for query in [clock, sloppy] {
-        let whole = told(&run(query), "answer").expect("the read is answered");
+        let whole = part_text(&run(query), "answer").expect("the read is answered");
         assert!(whole.contains("is missing"), "{whole}");
-        assert_eq!(told(&run(&format!("{query}&off=save-first")), "answer"), Some(whole));
+        assert_eq!(part_text(&run(&format!("{query}&off=save-first")), "answer"), Some(whole));
     }
 }
 
 #[test]
-fn the_overlap_is_counted_in_the_right_number() {
+fn the_overlap_caption_uses_the_correct_plural() {
     for (quorums, overlap) in [("r=2&w=2", "1 clinic is in"), ("r=3&w=2", "2 clinics are in")] {
         let trace = run(&format!("{THREE}&{quorums}&do=5ms.write.A.latex~40ms.read.B"));
-        let text = told(&trace, "answer").expect("the read is answered");
+        let text = part_text(&trace, "answer").expect("the read is answered");
         assert!(text.contains(overlap), "{text}");
     }
 }

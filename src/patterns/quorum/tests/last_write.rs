@@ -1,5 +1,6 @@
-//! With quorums that meet, a read returns the latest confirmed write: judged by when writes were
-//! asked for and confirmed, and by what they said. Nothing here knows how versions are ordered.
+//! Tests that with overlapping quorums a read returns the latest confirmed write. The oracle uses
+//! only the values of writes and the events at which they were invoked and confirmed. It is
+//! independent of how versions are ordered.
 
 use crate::lesson::{AnyLesson, Entry, Moment};
 use crate::link::Link;
@@ -11,12 +12,12 @@ use crate::sim::OpId;
 use crate::sim::random::below;
 use std::collections::BTreeMap;
 
-/// A write: the events at which it was asked for and confirmed.
+/// For each written value, the events at which its write was invoked and confirmed.
 type Writes = BTreeMap<String, (u32, Option<u32>)>;
 
-/// Random settings that keep R + W > N, true clocks, and up to 24 requests among other trouble.
-/// Every write says something else.
-fn drawn(quorum: &dyn AnyLesson, number: u64) -> Link {
+/// Returns a random link with R + W > N, accurate clocks, faults and up to 24 requests. Every write
+/// has a distinct value.
+fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = chance(0x1a57, number);
     let n = 1 + below(&mut rng, 6);
     let w = 1 + below(&mut rng, n);
@@ -41,17 +42,17 @@ fn drawn(quorum: &dyn AnyLesson, number: u64) -> Link {
 }
 
 #[derive(Default)]
-struct Judge {
-    /// When each operation was asked for, and what it writes.
+struct Oracle {
+    /// The event at which each operation was invoked, and the value that it writes.
     asked: BTreeMap<OpId, (u32, String)>,
     writes: Writes,
-    /// How many reads could have missed a write, and the first that did.
+    /// Number of reads that could have missed a write. `missed` describes the first that did.
     reads: u32,
     missed: Option<String>,
 }
 
-impl Judge {
-    fn see(&mut self, now: &Moment<'_, Quorum>) {
+impl Oracle {
+    fn observe(&mut self, now: &Moment<'_, Quorum>) {
         let event = now.step.index;
         for (_, note) in now.notes() {
             match note {
@@ -74,8 +75,8 @@ impl Judge {
 
     fn read(&mut self, op: OpId, value: &str) {
         let began = self.asked[&op].0;
-        // When the write that was returned was over: the record as it was at first always is, and
-        // what was never confirmed may take effect at any time.
+        // The event at which the returned write completed. The initial record is complete from the
+        // start, and an unconfirmed write may take effect at any time.
         let over = match value {
             "none" => Some(0),
             _ => self.writes.get(value).and_then(|(_, confirmed)| *confirmed),
@@ -92,32 +93,32 @@ impl Judge {
     }
 }
 
-fn judge(link: &Link) -> Judge {
-    let mut judge = Judge::default();
-    watch::<Quorum>(link, |now| judge.see(now));
-    judge
+fn oracle(link: &Link) -> Oracle {
+    let mut oracle = Oracle::default();
+    watch::<Quorum>(link, |now| oracle.observe(now));
+    oracle
 }
 
 #[test]
 fn a_read_returns_the_last_confirmed_write_or_a_later_one() {
     let (quorum, mut reads) = (Entry::<Quorum>::new(), 0);
     for number in 0..2_000 {
-        let link = drawn(&quorum, number);
-        let judged = judge(&link);
-        assert_eq!(judged.missed, None, "{number}: {link}");
-        reads += judged.reads;
+        let link = random_link(&quorum, number);
+        let checked = oracle(&link);
+        assert_eq!(checked.missed, None, "{number}: {link}");
+        reads += checked.reads;
     }
     assert!(reads > 2_000, "only {reads} reads could have missed a write");
 }
 
-/// The same judge finds what a wrong clock does: nothing is proved by one that finds nothing.
+/// Shows that the oracle is not vacuous: it detects a write lost to clock skew.
 #[test]
 fn a_wrong_clock_loses_the_last_write() {
     let late = "do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~\
                 60ms.read.A";
     let missed = |more: &str| {
-        judge(&Link::parse(&format!("quorum?skip=all&latency=constant{more}&{late}"))).missed
+        oracle(&Link::parse(&format!("quorum?skip=all&latency=constant{more}&{late}"))).missed
     };
     assert_eq!(missed("").as_deref(), Some("latex, not iodine"));
-    assert_eq!(missed("&write_back=on"), None, "who asks first needs no clock");
+    assert_eq!(missed("&write_back=on"), None, "a write that queries first needs no clock");
 }

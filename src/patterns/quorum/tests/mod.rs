@@ -1,5 +1,5 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
-//! Claims that need statistics are asserted over many seeds.
+//! One test per claim: each runs the claim's experiment and asserts the expected result.
+//! Statistical claims are asserted over many seeds.
 
 mod algorithm;
 mod captions;
@@ -25,8 +25,8 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<Quorum>(query)
 }
 
-/// The run of the experiment of this id.
-fn shown(id: &str) -> Trace {
+/// Runs the experiment with this id.
+fn run_experiment(id: &str) -> Trace {
     run(experiment::<Quorum>(id))
 }
 
@@ -34,13 +34,13 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<Quorum>(query, name, seeds)
 }
 
-/// What the part of this id says, if it came.
-fn told(trace: &Trace, id: &str) -> Option<String> {
+/// Returns the text of the story part with this id, if it occurred.
+fn part_text(trace: &Trace, id: &str) -> Option<String> {
     let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
     part.map(|part| part.text.clone())
 }
 
-/// What doctors were shown, in the order of the answers.
+/// Returns the values that reads returned, in order of completion.
 fn answers(query: &str) -> Vec<String> {
     let all = notes::<Quorum>(query).into_iter();
     let shown = all.filter_map(|(_, _, note)| match note {
@@ -52,7 +52,7 @@ fn answers(query: &str) -> Vec<String> {
 
 #[test]
 fn claim_1_confirmed_with_two_clinics_down() {
-    let trace = shown("two-down");
+    let trace = run_experiment("two-down");
     assert_eq!(metric(&trace, "writes"), Some(1.0));
     assert_eq!(badges(&trace), ["v2", "v2", "v2", "v1", "v1"]);
     let confirmed = |note: &Note| matches!(note, Note::Saved { needs: 3, .. });
@@ -70,12 +70,12 @@ fn claim_2_refused_in_time_and_indeterminate() {
     assert_eq!(failed, Some((Time(106_000), 2, 3, true)), "in time: 6 ms + 20 delays of 5 ms");
     assert_eq!(answers(query), ["penicillin"], "it shows later all the same");
     let trace = run(query);
-    assert_eq!(told(&trace, "write-fails"), Some(text::write_fails(2, 3, true)));
+    assert_eq!(part_text(&trace, "write-fails"), Some(text::write_fails(2, 3, true)));
     assert_eq!(metric(&trace, "writes"), Some(0.0));
 }
 
 #[test]
-fn claim_3_no_stale_read_when_quorums_meet() {
+fn claim_3_no_stale_read_when_quorums_overlap() {
     for seed in 0..300 {
         for quorum in ["r=3&w=3", "r=1&w=5", "r=5&w=1", "r=2&w=4&write_back=on"] {
             let query = format!(
@@ -88,25 +88,25 @@ fn claim_3_no_stale_read_when_quorums_meet() {
             assert_eq!(metric(&trace, "stale_reads"), Some(0.0));
         }
     }
-    holds(&shown("busy"), FRESH);
+    holds(&run_experiment("busy"), FRESH);
 }
 
 #[test]
 fn claim_4_stale_reads_happen_as_often_as_theory_says() {
-    breaks(&shown("stale"), FRESH);
-    breaks(&shown("one-asked"), FRESH);
+    breaks(&run_experiment("stale"), FRESH);
+    breaks(&run_experiment("one-asked"), FRESH);
     // C(N−W, R) / C(N, R), for quorums contacted at random.
     for (n, r, w, expected) in
         [(3, 1, 1, 0.6667), (3, 1, 2, 0.3333), (5, 2, 2, 0.3), (5, 2, 3, 0.1), (3, 2, 2, 0.0)]
     {
         let query = format!("n={n}&r={r}&w={w}&workload=probe&contact=quorum&read_repair=off");
         let missed = 1.0 - mean(&query, "fresh", 6_000);
-        // Three standard deviations of a share over 6,000 runs are at most .0194.
+        // Three standard deviations of a proportion over 6,000 runs are at most 0.0194.
         assert!((missed - expected).abs() < 0.0195, "{query}: {missed} ≠ {expected}");
     }
 }
 
-/// Who sets the sliders so that quorums need not meet is told, also when nothing went wrong.
+/// If the settings do not guarantee an overlap, the story says so even when the read is fresh.
 #[test]
 fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let quorum = |n, r, w| {
@@ -117,20 +117,23 @@ fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let version = Version { time: None, counter: 2, clinic: 1 };
     let new = Copy::of(Item { version, value: "penicillin".to_string(), past: SortedSet::new() });
     let old = Copy::default();
-    assert_eq!(told(&run(""), "answer"), Some(text::answer(&quorum(5, 3, 3), &new, None, false)));
     assert_eq!(
-        told(&run("r=1&w=1"), "answer"),
+        part_text(&run(""), "answer"),
+        Some(text::answer(&quorum(5, 3, 3), &new, None, false))
+    );
+    assert_eq!(
+        part_text(&run("r=1&w=1"), "answer"),
         Some(text::answer(&quorum(5, 1, 1), &new, None, false))
     );
     assert_eq!(
-        told(&shown("stale"), "answer"),
+        part_text(&run_experiment("stale"), "answer"),
         Some(text::answer(&quorum(3, 1, 1), &old, Some(text::Miss::NotHeard(1)), false))
     );
 }
 
 #[test]
 fn claim_4_within_k_versions() {
-    // 1 − p^k, the chance to see one of the last k versions, for N = 3 and R = W = 1.
+    // 1 − p^k, the probability of reading one of the last k versions, for N = 3 and R = W = 1.
     let query = "n=3&r=1&w=1&workload=probe&contact=quorum&read_repair=off&writes=5";
     let behind: Vec<f64> = (0..6_000)
         .filter_map(|seed| metric(&run(&format!("{query}&seed={seed}")), "versions_behind"))
@@ -143,7 +146,7 @@ fn claim_4_within_k_versions() {
 }
 
 #[test]
-fn claim_5_read_repair_brings_copies_up() {
+fn claim_5_read_repair_updates_stale_copies() {
     let query = experiment::<Quorum>("read-repair");
     let e_had_the_old = |note: &Note| match note {
         Note::Stale { owner: NodeId(4), had, newest } => *had == Copy::default() && had != newest,
@@ -157,7 +160,7 @@ fn claim_5_read_repair_brings_copies_up() {
 
 #[test]
 fn claim_6_all_copies_converge() {
-    let trace = shown("split");
+    let trace = run_experiment("split");
     holds(&trace, CONVERGED);
     assert_eq!(badges(&trace), ["v2"; 5]);
     let before = trace.stage().cards(trace.event_at(Time(90_000)) - 1);
@@ -174,21 +177,21 @@ fn claim_7_larger_quorums_cost_latency() {
     for pair in all.windows(2) {
         assert!(pair[0].0 < pair[1].0 && pair[0].1 < pair[1].1, "{all:?}");
     }
-    let (slow, fast) = (shown("wait-for-all"), shown("wait-for-one"));
+    let (slow, fast) = (run_experiment("wait-for-all"), run_experiment("wait-for-one"));
     assert!(metric(&slow, "write_latency_ms") > metric(&fast, "write_latency_ms"));
 }
 
 #[test]
 fn claim_8_a_sloppy_quorum_reads_stale() {
     assert_eq!(answers(experiment::<Quorum>("sloppy")), ["none"]);
-    let trace = shown("sloppy");
+    let trace = run_experiment("sloppy");
     breaks(&trace, FRESH);
     assert_eq!(badges(&trace)[..3], ["v2"; 3], "the hints are replayed in the end");
 }
 
 #[test]
 fn claim_9_concurrent_writes() {
-    assert_eq!(metric(&shown("last-writer-wins"), "writes"), Some(2.0));
+    assert_eq!(metric(&run_experiment("last-writer-wins"), "writes"), Some(2.0));
     assert_eq!(answers(experiment::<Quorum>("last-writer-wins")), ["latex"]);
     assert_eq!(
         answers(experiment::<Quorum>("siblings")),
@@ -200,12 +203,12 @@ fn claim_9_concurrent_writes() {
 #[test]
 fn claim_10_one_read_sees_it_and_the_next_does_not() {
     assert_eq!(answers(experiment::<Quorum>("new-then-old")), ["penicillin", "none"]);
-    let trace = shown("new-then-old");
+    let trace = run_experiment("new-then-old");
     breaks(&trace, LINEARIZABLE);
     holds(&trace, FRESH);
-    let mended = shown("write-back");
-    holds(&mended, LINEARIZABLE);
-    assert_eq!(metric(&mended, "reads"), Some(2.0));
+    let fixed = run_experiment("write-back");
+    holds(&fixed, LINEARIZABLE);
+    assert_eq!(metric(&fixed, "reads"), Some(2.0));
     let busy = "workload=busy&clients=4&latency=exponential&timeout=2s&loss=5%&dup=5%&n=3";
     let broken = |more: &str| {
         let linearizable = |seed| {
@@ -220,10 +223,10 @@ fn claim_10_one_read_sees_it_and_the_next_does_not() {
 
 #[test]
 fn claim_11_hints() {
-    assert_eq!(badges(&shown("hint")), ["v2"; 3]);
+    assert_eq!(badges(&run_experiment("hint")), ["v2"; 3]);
     let delivered = |note: &Note| matches!(note, Note::HandedOver { owner: NodeId(2), .. });
     assert!(notes::<Quorum>(experiment::<Quorum>("hint")).iter().any(|it| delivered(&it.2)));
-    assert_eq!(badges(&shown("hint-lost")), ["v2", "v2", "v1"]);
+    assert_eq!(badges(&run_experiment("hint-lost")), ["v2", "v2", "v1"]);
 }
 
 #[test]
@@ -234,7 +237,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("keep-newest", FRESH),
         ("save-first", DURABLE),
     ] {
-        let trace = shown(id);
+        let trace = run_experiment(id);
         breaks(&trace, guarantee);
         assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
         let link = experiment::<Quorum>(id);
@@ -243,8 +246,8 @@ fn every_broken_rule_breaks_a_guarantee() {
     }
 }
 
-/// PBS (VLDB 2012), N = 3 and R = W = 1: the chance that a read at the moment of the commit is
-/// fresh, and the 99.9th percentiles of the latencies in ms.
+/// Reproduces PBS (VLDB 2012) for N = 3 and R = W = 1: the probability that a read at commit time
+/// is fresh, and the 99.9th-percentile latencies in ms.
 #[test]
 fn measured_latencies_are_those_of_pbs() {
     const RUNS: u64 = 120_000;
@@ -302,19 +305,19 @@ fn the_default_story_is_the_scenario() {
     assert!(answers.iter().all(Option::is_some), "{answers:?}");
 }
 
-/// Copies compared every 5 ms are never all arrived when a message takes 100 ms; the run ends all
-/// the same.
+/// With anti-entropy every 5 ms and a delay of 100 ms, some message is always in flight. The run
+/// must still end.
 #[test]
-fn a_run_ends_while_copies_are_still_compared() {
+fn a_run_ends_with_anti_entropy_in_flight() {
     let trace = run("anti_entropy=5ms&n=9&delay=100ms");
     assert_eq!(trace.end, crate::sim::End::Settled);
     assert!(trace.in_flight(trace.last()).count() > 0, "some are still on their way");
 }
 
-/// A write is asked for and answered over one round trip; with write-back over two. Who waits for
-/// the slow clinic waits no longer in messages.
+/// A write takes one round trip, or two with write-back. Waiting for the slow clinic adds time, but
+/// no message delays.
 #[test]
-fn message_delays_are_counted_from_the_asking() {
+fn message_delays_are_counted_from_the_request() {
     for (query, operations, delays) in [
         ("", 2, 4),
         ("write_back=on", 2, 8),

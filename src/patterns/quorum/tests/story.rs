@@ -1,7 +1,7 @@
-//! What the story says is true. In random runs, every fact that a part states is worked out again,
-//! from messages and copies alone, and the sentence made of it must be the one that was told.
+//! Tests that the story is accurate. In random runs, an oracle recomputes every fact that a part
+//! states from messages and copies alone, and the resulting sentence must match the one shown.
 
-use super::{run, told};
+use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::quorum::message::{Command, Message, Note, Timer};
@@ -24,31 +24,32 @@ struct Write {
     confirmed: Option<Time>,
 }
 
-/// What is known of a run from its messages, and what may be said of its present moment.
+/// An oracle that derives facts from a run's messages, and lists the texts that are true of the
+/// current step.
 #[derive(Default)]
 struct Facts {
     asked: BTreeMap<OpId, Time>,
     writes: BTreeMap<OpId, Write>,
     acks: BTreeMap<OpId, Vec<NodeId>>,
     answers: BTreeMap<OpId, Vec<NodeId>>,
-    /// Every copy that a clinic answered with.
+    /// Every read reply: coordinator, replica and copy.
     had: Vec<(NodeId, NodeId, Copy)>,
     /// The last answer of each clinic to each request.
     heard: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
-    /// Versions that a stand-in has acknowledged.
+    /// Versions that a fallback node has acknowledged.
     hinted: BTreeSet<Version>,
     copies: Vec<Copy>,
-    /// Every answered read: where, what it returned, and at which step.
+    /// Every completed read: coordinator, returned version and step.
     read: Vec<(NodeId, Version, u32)>,
     /// The step at which each request was made.
     asked_at: BTreeMap<OpId, u32>,
-    true_now: Vec<(&'static str, String)>,
+    valid_texts: Vec<(&'static str, String)>,
 }
 
-/// Clinics, or messages where a second one of the same clinic counts.
+/// Counts distinct senders, or all messages if duplicates count.
 fn count(quorum: &Quorum, all: Option<&Vec<NodeId>>) -> u16 {
     let all = all.map(Vec::as_slice).unwrap_or_default();
-    match quorum.keeps(Line::CountOnce) {
+    match quorum.is_enabled(Line::CountOnce) {
         true => all.iter().collect::<BTreeSet<_>>().len() as u16,
         false => all.len() as u16,
     }
@@ -64,11 +65,11 @@ fn copy_at(now: &Moment<'_, Quorum>, id: NodeId) -> Copy {
 }
 
 impl Facts {
-    fn see(&mut self, now: &Moment<'_, Quorum>) {
-        self.true_now.clear();
+    fn observe(&mut self, now: &Moment<'_, Quorum>) {
+        self.valid_texts.clear();
         let quorum = now.protocol;
         match &now.step.event {
-            Some(Event::Start) => self.say("record", text::record(quorum)),
+            Some(Event::Start) => self.allow("record", text::record(quorum)),
             Some(Event::Command { node, command }) => self.command(now, *node, command),
             Some(Event::Timer { node, timer: Timer::Deadline(number) }) => {
                 let op = OpId { at: *node, number: *number };
@@ -77,7 +78,7 @@ impl Facts {
                     true => (count(quorum, self.acks.get(&op)), quorum.w),
                     false => (count(quorum, self.answers.get(&op)), quorum.answers_needed()),
                 };
-                self.say("write-fails", text::write_fails(had, needs, sent));
+                self.allow("write-fails", text::write_fails(had, needs, sent));
             }
             _ => {}
         }
@@ -91,22 +92,22 @@ impl Facts {
                 (true, true) => vec![Loses::Nothing],
                 (true, false) => vec![Loses::Copy],
             };
-            loses.into_iter().for_each(|loses| self.say("crash", text::crash(who, loses)));
+            loses.into_iter().for_each(|loses| self.allow("crash", text::crash(who, loses)));
         }
         if let Some(who) = restarted(now) {
             let copy = &now.world.node(who).copy;
             let saved = self.copies.get(who.index()) == Some(copy);
-            self.say("restart", text::restart(who, copy, saved));
+            self.allow("restart", text::restart(who, copy, saved));
             if *copy == Copy::default() {
-                self.say("restart", text::restart(who, copy, false));
+                self.allow("restart", text::restart(who, copy, false));
             }
         }
         self.compare(now);
         self.copies = now.world.nodes().map(|(_, clinic)| clinic.copy.clone()).collect();
     }
 
-    fn say(&mut self, part: &'static str, text: String) {
-        self.true_now.push((part, text));
+    fn allow(&mut self, part: &'static str, text: String) {
+        self.valid_texts.push((part, text));
     }
 
     fn command(&mut self, now: &Moment<'_, Quorum>, who: NodeId, command: &Command) {
@@ -115,14 +116,15 @@ impl Facts {
         self.asked.entry(op).or_insert(now.step.time);
         self.asked_at.entry(op).or_insert(now.step.index);
         if *command == Command::Read && crashed(now) == Some(who) {
-            self.say("read", text::read_crashes(who));
+            self.allow("read", text::read_crashes(who));
         } else if *command == Command::Read {
             let own = now.protocol.is_replica(who).then_some(&clinic.copy);
-            self.say("read", text::read(now.protocol, who, own));
+            self.allow("read", text::read(now.protocol, who, own));
         }
     }
 
-    /// A write is a version that its sender has sent for the first time.
+    /// Processes the messages sent in this step. The first `Write` message of an operation marks a
+    /// new write.
     fn sent(&mut self, now: &Moment<'_, Quorum>) {
         let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
         let sent: Vec<_> = sent.filter(|it| it.copy_of.is_none()).collect();
@@ -135,7 +137,7 @@ impl Facts {
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
                     let text = text::write(op.at, &write.value, version, to as u16, acks);
-                    self.say("write", text);
+                    self.allow("write", text);
                     if acks == 0 {
                         self.confirm(now, *op);
                     }
@@ -145,7 +147,7 @@ impl Facts {
                     let had = self.had.iter().filter(|(at, of, _)| (*at, *of) == (reader, owner));
                     let texts: Vec<String> =
                         had.map(|(.., had)| text::repair(reader, owner, had, copy)).collect();
-                    texts.into_iter().for_each(|text| self.say("repair", text));
+                    texts.into_iter().for_each(|text| self.allow("repair", text));
                 }
                 _ => {}
             }
@@ -153,7 +155,7 @@ impl Facts {
     }
 
     fn arrived(&mut self, now: &Moment<'_, Quorum>) {
-        // That a read misses a write is judged in `last_write.rs`.
+        // `last_write.rs` tests the detection of missed writes.
         let history = now.world.history();
         let answered = now.notes().any(|(_, note)| matches!(note, Note::Answered { .. }));
         match now.arrived() {
@@ -180,15 +182,17 @@ impl Facts {
                 None => vec![None],
             };
             for miss in misses {
-                self.say("answer", text::answer(now.protocol, copy, miss, wrong));
+                self.allow("answer", text::answer(now.protocol, copy, miss, wrong));
             }
-            // Where nothing is off or wrong, quorums that meet miss nothing.
-            let sound = now.protocol.keeps_overlap() && now.protocol.handoff != Handoff::Sloppy;
+            // With all rules enabled and accurate clocks, overlapping quorums miss no write.
+            let sound =
+                now.protocol.overlap_rules_enabled() && now.protocol.handoff != Handoff::Sloppy;
             assert!(missed.is_empty() || !now.protocol.quorums_meet() || !sound || wrong);
         }
     }
 
-    /// The true accounts of how the read `op`, which returned `copy`, has missed `version`.
+    /// Returns the valid explanations of how the read `op`, which returned `copy`, missed
+    /// `version`.
     fn misses(
         &self,
         quorum: &Quorum,
@@ -199,17 +203,18 @@ impl Facts {
         let covers = |copy: &&Copy| copy.covers(version, quorum.conflict);
         let heard = &self.heard[&op];
         let lacking = heard.len() - heard.values().filter(covers).count();
-        let is_explained = !quorum.quorums_meet() || !quorum.keeps_overlap();
+        let is_explained = !quorum.quorums_meet() || !quorum.overlap_rules_enabled();
         let all = [
             (covers(&copy), Miss::Outranked),
-            (lacking < heard.len() && !quorum.keeps(Line::NewestCopy), Miss::Ignored),
+            (lacking < heard.len() && !quorum.is_enabled(Line::NewestCopy), Miss::Ignored),
             (!covers(&copy) && self.hinted.contains(&version), Miss::Hinted(lacking)),
             (!covers(&copy) && is_explained, Miss::NotHeard(lacking)),
         ];
         all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, miss)| Some(miss)).collect()
     }
 
-    /// The clinic of the write `op` and the value of `other`, if a read there returned it before.
+    /// Returns the clinic of the write `op` and the value of `other`, if an earlier read at that
+    /// clinic returned `other`.
     fn read_before<'w>(&self, op: &OpId, other: &'w Write) -> Option<(NodeId, &'w str)> {
         let has_read = self.read.iter().any(|(at, version, step)| {
             (*at, *version) == (op.at, other.version) && *step < self.asked_at[op]
@@ -233,13 +238,13 @@ impl Facts {
             .map(|it| it.name.to)
             .filter(|to| now.protocol.is_replica(*to) && now.world.is_up(*to) && lacks(to))
             .min();
-        self.say(
+        self.allow(
             "confirmed",
             text::confirmed(op.at, version, now.protocol.acks_needed(), lack, late),
         );
     }
 
-    /// What copies and clocks say of two writes, and whether all copies are equal.
+    /// Adds the texts about concurrent writes, clock skew and convergence that are true now.
     fn compare(&mut self, now: &Moment<'_, Quorum>) {
         let quorum = now.protocol;
         let newest: Vec<Version> =
@@ -263,12 +268,12 @@ impl Facts {
         if newest[0] != OPENING && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
             texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
         }
-        self.true_now.extend(texts);
+        self.valid_texts.extend(texts);
     }
 }
 
 #[test]
-fn what_is_told_is_true() {
+fn story_texts_match_the_facts_of_the_run() {
     let quorum = Entry::<Quorum>::new();
     let known = stories(&quorum);
     let mut seen = BTreeMap::new();
@@ -289,15 +294,15 @@ fn what_is_told_is_true() {
         let trace = quorum.run(&link);
         let mut facts = Facts::default();
         watch::<Quorum>(&link, |now| {
-            facts.see(now);
+            facts.observe(now);
             for part in trace.beats.iter().filter(|part| part.at == Some(now.step.index)) {
                 *seen.entry(part.name).or_insert(0) += 1;
-                let true_now = facts.true_now.iter().filter(|(name, _)| *name == part.name);
-                let true_now: Vec<&String> = true_now.map(|(_, text)| text).collect();
+                let valid_texts = facts.valid_texts.iter().filter(|(name, _)| *name == part.name);
+                let valid_texts: Vec<&String> = valid_texts.map(|(_, text)| text).collect();
                 let (name, at) = (part.name, now.step.index);
                 assert!(
-                    true_now.contains(&&part.text),
-                    "{link}\n{name} at {at}: {}\n{true_now:#?}",
+                    valid_texts.contains(&&part.text),
+                    "{link}\n{name} at {at}: {}\n{valid_texts:#?}",
                     part.text
                 );
             }
@@ -306,19 +311,19 @@ fn what_is_told_is_true() {
     let parts = Quorum::phrases().parts;
     let idle: Vec<&str> =
         parts.iter().map(|part| part.id).filter(|id| !seen.contains_key(id)).collect();
-    assert!(idle.is_empty(), "never told: {idle:?}");
+    assert!(idle.is_empty(), "never narrated: {idle:?}");
 }
 
-/// A write with too few acknowledgements may be read later; one that was not sent may not.
+/// A write with too few acknowledgments may be read later; one that was never sent cannot be.
 #[test]
 fn a_write_that_failed_has_an_unknown_outcome() {
     let unsent = run("write_back=on&n=3&skip=all&do=1ms.crash.B~2ms.crash.C~6ms.write.A.latex");
-    assert_eq!(told(&unsent, "write-fails"), Some(text::write_fails(1, 2, false)));
+    assert_eq!(part_text(&unsent, "write-fails"), Some(text::write_fails(1, 2, false)));
     let sent = run("n=3&skip=all&do=1ms.crash.B~2ms.crash.C~6ms.write.A.latex");
-    assert_eq!(told(&sent, "write-fails"), Some(text::write_fails(1, 2, true)));
+    assert_eq!(part_text(&sent, "write-fails"), Some(text::write_fails(1, 2, true)));
 }
 
-/// A part says nothing of other clinics where there are none, or where none lacks the write.
+/// The part mentions other clinics only if some of them lack the write.
 #[test]
 fn the_story_says_how_many_lack_a_write() {
     let version = Version { time: None, counter: 2, clinic: 1 };
@@ -326,11 +331,11 @@ fn the_story_says_how_many_lack_a_write() {
         [("", 3, 2), ("n=3&w=3&skip=all&do=5ms.write.A.penicillin", 3, 0), ("n=1", 1, 0)]
     {
         let text = text::confirmed(NodeId(0), version, w, lack, (lack > 0).then_some(NodeId(3)));
-        assert_eq!(told(&run(query), "confirmed"), Some(text), "{query}");
+        assert_eq!(part_text(&run(query), "confirmed"), Some(text), "{query}");
     }
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
@@ -366,15 +371,15 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted another answer can open a run in which that answer is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::answers_are_elsewhere::<Quorum>();
 }
 
-/// With `contact=quorum` a request goes to as many clinics as have to answer, else to all.
+/// With `contact=quorum` a request goes only to R or W clinics. Otherwise it goes to all.
 #[test]
-fn a_request_is_sent_to_whom_the_settings_say() {
+fn the_contact_setting_selects_the_recipients() {
     let quorum = Entry::<Quorum>::new();
     for (contact, to) in [("all", (5, 5)), ("quorum", (2, 4))] {
         let query = "r=2&w=4&read_repair=off&skip=all&do=5ms.write.A.latex~60ms.read.B&contact=";
@@ -389,11 +394,11 @@ fn a_request_is_sent_to_whom_the_settings_say() {
     }
 }
 
-/// A crash in the middle of a step takes back what was not sent: no note, no part.
+/// A crash in the middle of a step discards the unsent output, so no note or story part appears.
 #[test]
-fn nothing_is_told_of_what_a_crash_prevented() {
+fn a_write_prevented_by_a_crash_is_not_narrated() {
     let query = "skip=all&do=1ms.crash.A.0~5ms.write.A.latex";
     let all = crate::patterns::testing::notes::<Quorum>(query);
     assert!(!all.iter().any(|(_, _, note)| matches!(note, Note::Writing { .. })), "{all:?}");
-    assert_eq!(told(&run(query), "write"), None);
+    assert_eq!(part_text(&run(query), "write"), None);
 }

@@ -1,16 +1,16 @@
-//! Which of two writes is the last, what is lost of them, and that events say what cards show.
+//! Tests of version ordering, lost updates, and the agreement of event captions with cards.
 
-use super::{answers, breaks, holds, metric, promised, run, told};
+use super::{answers, breaks, holds, metric, part_text, promised, run};
 use crate::patterns::quorum::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
 use crate::patterns::quorum::record::Version;
 use crate::patterns::quorum::{Quorum, text};
 use crate::patterns::testing::{experiment, moments};
 use crate::sim::NodeId;
 
-/// “latex” is confirmed at 15 ms, and the first message of it comes to Clinic A at 45 ms.
+/// “latex” is confirmed at 15 ms, but first reaches Clinic A at 45 ms.
 const LATER: &str = "do=0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~60ms.read.A";
 
-/// The version that is drawn as v2A, v2B, …
+/// Returns the version displayed as v2A, v2B, …
 fn second(clinic: u16) -> Version {
     Version { time: None, counter: 2, clinic }
 }
@@ -22,7 +22,7 @@ fn a_write_that_begins_after_a_confirmed_one_wins() {
         assert!(answers(&query).ends_with(&["iodine".to_string()]), "{more}");
         let trace = run(&query);
         holds(&trace, FRESH);
-        assert_eq!(told(&trace, "at-once"), None, "one came after the other");
+        assert_eq!(part_text(&trace, "at-once"), None, "one came after the other");
     }
 }
 
@@ -37,8 +37,8 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     );
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
     let (iodine, latex) = (("iodine", second(1)), ("latex", second(3)));
-    assert_eq!(told(&trace, "clocks"), Some(text::clocks(iodine, latex)));
-    // A clock that is ahead wins over every later write.
+    assert_eq!(part_text(&trace, "clocks"), Some(text::clocks(iodine, latex)));
+    // A write stamped by a clock that is ahead beats every later write.
     let ahead = format!(
         "skip=all&latency=constant&do=1ms.clock.C.1s,100%~{}",
         LATER.trim_start_matches("do=")
@@ -47,7 +47,7 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     breaks(&run(&ahead), FRESH);
 }
 
-/// Who has asked a read quorum knows the newest number and needs no clock.
+/// A writer that has queried a read quorum knows the highest counter and needs no clock.
 #[test]
 fn with_write_back_no_clock_matters() {
     let busy = "workload=busy&clients=4&latency=exponential&timeout=2s&n=3&write_back=on";
@@ -66,7 +66,7 @@ fn with_write_back_no_clock_matters() {
     }
 }
 
-/// Whatever clocks show, copies agree on who wins.
+/// Replicas agree on the winning write regardless of clock skew.
 #[test]
 fn copies_converge_under_wrong_clocks() {
     for seed in 0..50 {
@@ -79,7 +79,7 @@ fn copies_converge_under_wrong_clocks() {
 }
 
 #[test]
-fn what_is_lost_of_two_writes_at_once_is_told() {
+fn the_story_reports_a_lost_concurrent_write() {
     for (query, kept, have) in [
         (
             "n=3&latency=constant&skip=all&do=5ms.write.B.latex~7ms.write.A.penicillin~60ms.read.C",
@@ -113,19 +113,19 @@ fn what_is_lost_of_two_writes_at_once_is_told() {
         };
         let lost = if kept == "latex" { "penicillin" } else { "latex" };
         let (lost, kept) = ((lost, writer(lost)), (kept, writer(kept)));
-        let story = told(&trace, "at-once").expect(query);
+        let story = part_text(&trace, "at-once").expect(query);
         let all = (have..=usize::from(n)).map(|have| text::at_once(lost, kept, (have, n), None));
         assert!(all.into_iter().any(|text| text == story), "{story}");
         let both = format!("conflict=siblings&{query}");
         assert!(answers(&both)[0].contains(" | "), "the setting that it names keeps both");
-        assert_eq!(told(&run(&both), "at-once"), None);
+        assert_eq!(part_text(&run(&both), "at-once"), None);
     }
-    // One after the other: the first is replaced, as its doctor's colleague meant it.
+    // Sequential writes: the second replaces the first on purpose, so nothing is lost.
     let trace = run("skip=all&do=5ms.write.A.latex~200ms.write.B.penicillin~400ms.read.C");
-    assert_eq!(told(&trace, "at-once"), None);
+    assert_eq!(part_text(&trace, "at-once"), None);
 }
 
-/// What an event says of a clinic's own copy is what its card shows then.
+/// An event's caption and the clinic's card show the same copy.
 #[test]
 fn events_and_cards_agree() {
     let mut seen = 0;

@@ -1,5 +1,5 @@
-//! A backup: it keeps decisions, and when a node in doubt asks it, finds out what may have been
-//! decided and finishes that.
+//! A backup coordinator: stores decisions as a Paxos acceptor. When a participant in doubt asks it,
+//! it takes over as proposer, finds any decision that may have been chosen, and completes it.
 
 use super::{Backup, Lead};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -19,8 +19,9 @@ impl TwoPhaseCommit {
         match input {
             Input::Boot if backup.boot == Boot::Again => io.note(Note::Recovered { open: 0 }),
             Input::Boot | Input::Command(_) => {}
-            Input::Message { from, message } => self.backup_hears(backup, from, message, io),
-            // What was begun has come to nothing: others may have crashed, or a higher ballot won.
+            Input::Message { from, message } => self.backup_receive(backup, from, message, io),
+            // The previous attempt has stalled: other nodes may have crashed, or a higher ballot
+            // won.
             Input::Timer(Timer::Silence(tx) | Timer::Resend(tx)) => self.take_lead(backup, tx, io),
             Input::Timer(_) => {}
             Input::Forced(token) => {
@@ -31,7 +32,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn backup_hears(
+    fn backup_receive(
         &self,
         backup: &mut Backup,
         from: NodeId,
@@ -44,24 +45,30 @@ impl TwoPhaseCommit {
             return io.send(from, Message::of(decision, tx));
         }
         match message {
-            Message::Ask { tx } => self.asked_by(backup, tx, from, io),
+            Message::Ask { tx } => self.on_decision_request(backup, tx, from, io),
             Message::Ballot { tx, ballot } => self.promise(&mut backup.log, tx, ballot, io),
             Message::Promise { tx, ballot, had } => {
-                self.hears_promise(backup, (tx, ballot), had, from, io);
+                self.on_promise(backup, (tx, ballot), had, from, io);
             }
             Message::Accept { tx, ballot, decision } => {
                 self.accept(&mut backup.log, (tx, ballot, decision), io);
             }
-            Message::Accepted { tx, ballot } => self.hears_accepted(backup, tx, ballot, from, io),
-            Message::Commit { tx } => self.learns(backup, tx, Decision::Commit, from, io),
-            Message::Abort { tx } => self.learns(backup, tx, Decision::Abort, from, io),
+            Message::Accepted { tx, ballot } => self.on_accepted(backup, tx, ballot, from, io),
+            Message::Commit { tx } => self.on_decision(backup, tx, Decision::Commit, from, io),
+            Message::Abort { tx } => self.on_decision(backup, tx, Decision::Abort, from, io),
             _ => {}
         }
     }
 
-    /// A node is in doubt, and the coordinator has not answered it. The backups take over one after
-    /// the other, so that they do not outbid each other.
-    fn asked_by(&self, backup: &mut Backup, tx: Tx, from: NodeId, io: &mut Context<'_, Self>) {
+    /// Handles a decision request that the coordinator has not answered. The backups take over at
+    /// staggered times, to avoid dueling proposers.
+    fn on_decision_request(
+        &self,
+        backup: &mut Backup,
+        tx: Tx,
+        from: NodeId,
+        io: &mut Context<'_, Self>,
+    ) {
         if let Some(decision) = backup.log.decided(tx) {
             return io.send(from, Message::of(decision, tx));
         }
@@ -75,7 +82,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Takes over, with a ballot above all that it has seen.
+    /// Takes over with a ballot higher than any that this node has seen.
     fn take_lead(&self, backup: &mut Backup, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(lead) = backup.leads.get_mut(&tx) else { return };
         let rank = io.me().0 - self.participants;
@@ -87,9 +94,9 @@ impl TwoPhaseCommit {
         *lead = Lead { asked: std::mem::take(&mut lead.asked), ballot, ..Lead::default() };
         io.line(Line::TakeLead);
         io.note(Note::TakesOver { tx });
-        io.arm(Timer::Resend(tx), self.patience_with_peers());
+        io.arm(Timer::Resend(tx), self.ballot_timeout());
         if !io.line(Line::AskMajority) {
-            // Without that rule it goes by its own log alone.
+            // With the rule disabled, the backup consults only its own log.
             let own = backup.log.accepted(tx).map_or(Decision::Abort, |(_, decision)| decision);
             return self.propose(backup, tx, own, io);
         }
@@ -99,8 +106,8 @@ impl TwoPhaseCommit {
         backup.log.force(Record::Promised { tx, ballot }, io);
     }
 
-    /// Longer than two round trips with a forced write each.
-    fn patience_with_peers(&self) -> Span {
+    /// The timeout for a ballot: longer than two round trips with a forced write each.
+    fn ballot_timeout(&self) -> Span {
         Span(self.retry.0 * 2)
     }
 
@@ -108,7 +115,7 @@ impl TwoPhaseCommit {
         std::iter::once(COORDINATOR).chain(self.backups()).filter(move |who| *who != me)
     }
 
-    fn hears_promise(
+    fn on_promise(
         &self,
         backup: &mut Backup,
         (tx, ballot): (Tx, u16),
@@ -123,7 +130,8 @@ impl TwoPhaseCommit {
         lead.promised.insert(from);
         lead.found = lead.found.max(had);
         if lead.promised.len() >= self.majority() {
-            // What a majority may have accepted before is among what this one has.
+            // Majorities intersect, so the promises include any decision that a majority may have
+            // accepted.
             let choice = lead.found.map_or(Decision::Abort, |(_, decision)| decision);
             self.propose(backup, tx, choice, io);
         }
@@ -140,7 +148,7 @@ impl TwoPhaseCommit {
         self.accept(&mut backup.log, (tx, ballot, decision), io);
     }
 
-    fn hears_accepted(
+    fn on_accepted(
         &self,
         backup: &mut Backup,
         tx: Tx,
@@ -156,12 +164,12 @@ impl TwoPhaseCommit {
             for who in self.other_coordinators(io.me()) {
                 io.send(who, Message::of(decision, tx));
             }
-            self.closes(backup, tx, decision, io);
+            self.finish_lead(backup, tx, decision, io);
         }
     }
 
-    /// Another one has found out.
-    fn learns(
+    /// Records a decision that another node has reported.
+    fn on_decision(
         &self,
         backup: &mut Backup,
         tx: Tx,
@@ -171,12 +179,19 @@ impl TwoPhaseCommit {
     ) {
         if backup.log.decided(tx).is_none() {
             io.note(Note::Verdict { tx, decision, why: Why::Told(from) });
-            self.closes(backup, tx, decision, io);
+            self.finish_lead(backup, tx, decision, io);
         }
     }
 
-    /// It is final: who has asked is told. The record may be lost, since it can be found out again.
-    fn closes(&self, backup: &mut Backup, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
+    /// Logs the final decision and sends it to the participants that asked. The record is not
+    /// forced, because the decision can be determined again.
+    fn finish_lead(
+        &self,
+        backup: &mut Backup,
+        tx: Tx,
+        decision: Decision,
+        io: &mut Context<'_, Self>,
+    ) {
         backup.log.write(match decision {
             Decision::Commit => Record::Commit { tx },
             Decision::Abort => Record::Abort { tx },
@@ -195,12 +210,12 @@ impl TwoPhaseCommit {
         match record {
             Record::Promised { tx, ballot } if self.owner(*ballot) == me => {
                 let had = backup.log.accepted(*tx);
-                self.hears_promise(backup, (*tx, *ballot), had, me, io);
+                self.on_promise(backup, (*tx, *ballot), had, me, io);
             }
             Record::Accepted { tx, ballot, .. } if self.owner(*ballot) == me => {
-                self.hears_accepted(backup, *tx, *ballot, me, io);
+                self.on_accepted(backup, *tx, *ballot, me, io);
             }
-            _ => self.keeps_record(&backup.log, record, io),
+            _ => self.reply_to_proposer(&backup.log, record, io),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! The coordinator when its decision is kept by several nodes: it proposes COMMIT with the lowest
-//! ballot, and tells the participants when a majority has accepted.
+//! The coordinator's role when its decision is replicated: it proposes COMMIT with the lowest
+//! ballot, and notifies the participants once a majority has accepted.
 
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
@@ -10,34 +10,34 @@ use crate::patterns::two_phase_commit::record::{Decision, Log, Record, Tx};
 use crate::sim::{Context, NodeId};
 
 /// The ballot of the coordinator. It is the lowest, so nothing can have been accepted before it.
-const FIRST: u16 = 0;
+const FIRST_BALLOT: u16 = 0;
 
 impl TwoPhaseCommit {
-    /// Every vote is a yes: all coordinators are to keep COMMIT.
+    /// Proposes COMMIT to all coordinators, once every participant has voted yes.
     pub(crate) fn propose_commit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.why = deal.consent();
+        deal.why = deal.commit_reason();
         deal.phase = Phase::Proposing;
         deal.answered.clear();
         io.disarm(Timer::Deadline(tx));
-        self.accept(&mut desk.log, (tx, FIRST, Decision::Commit), io);
-        self.propose_again(desk, tx, io);
-        if self.misses(Line::ByMajority, io) {
-            self.is_accepted(desk, tx, io);
+        self.accept(&mut desk.log, (tx, FIRST_BALLOT, Decision::Commit), io);
+        self.send_proposal(desk, tx, io);
+        if self.skips_rule(Line::ByMajority, io) {
+            self.commit_chosen(desk, tx, io);
         }
     }
 
-    /// Sends the proposal to those that have not accepted it.
-    pub(crate) fn propose_again(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Sends the proposal to the backups that have not accepted it.
+    pub(crate) fn send_proposal(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         io.line(Line::SendAccept);
         for who in self.backups().filter(|who| !deal.answered.contains(who)) {
-            io.send(who, Message::Accept { tx, ballot: FIRST, decision: Decision::Commit });
+            io.send(who, Message::Accept { tx, ballot: FIRST_BALLOT, decision: Decision::Commit });
         }
         io.arm(Timer::Resend(tx), self.retry);
     }
 
-    pub(crate) fn hears_accepted_first(
+    pub(crate) fn on_first_ballot_accepted(
         &self,
         desk: &mut Desk,
         (tx, ballot): (Tx, u16),
@@ -45,22 +45,24 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase == Phase::Proposing && ballot == FIRST {
+        if deal.phase == Phase::Proposing && ballot == FIRST_BALLOT {
             deal.answered.insert(from);
             if deal.answered.len() >= self.majority() {
-                self.light(Line::ByMajority, io);
-                self.is_accepted(desk, tx, io);
+                self.highlight(Line::ByMajority, io);
+                self.commit_chosen(desk, tx, io);
             }
         }
     }
 
-    /// The commit point: whoever takes over finds COMMIT. The record only spares asking.
-    fn is_accepted(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// The commit point: any node that takes over will find COMMIT. The record only saves asking
+    /// again.
+    fn commit_chosen(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         desk.log.write(Record::Commit { tx });
-        self.tell(desk, tx, Decision::Commit, io);
+        self.send_decision(desk, tx, Decision::Commit, io);
     }
 
-    /// A record of a ballot is on the disk of the coordinator; whether it was one.
+    /// Handles a Paxos record that became durable at the coordinator. Returns false for any other
+    /// record.
     pub(crate) fn ballot_is_durable(
         &self,
         desk: &mut Desk,
@@ -68,21 +70,22 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) -> bool {
         match record {
-            Record::Accepted { tx, ballot: FIRST, .. } => {
-                self.hears_accepted_first(desk, (*tx, FIRST), COORDINATOR, io);
+            Record::Accepted { tx, ballot: FIRST_BALLOT, .. } => {
+                self.on_first_ballot_accepted(desk, (*tx, FIRST_BALLOT), COORDINATOR, io);
             }
             Record::Accepted { .. } | Record::Promised { .. } => {
-                self.keeps_record(&desk.log, record, io);
+                self.reply_to_proposer(&desk.log, record, io);
             }
             _ => return false,
         }
         true
     }
 
-    /// A promise or an acceptance is on disk, so the owner of the ballot may count on it.
-    pub(crate) fn keeps_record(&self, log: &Log, record: &Record, io: &mut Context<'_, Self>) {
+    /// Replies to the owner of a ballot, once the promise or acceptance is durable and can be
+    /// relied on.
+    pub(crate) fn reply_to_proposer(&self, log: &Log, record: &Record, io: &mut Context<'_, Self>) {
         match record {
-            Record::Promised { tx, ballot } => self.say_promised(log, *tx, *ballot, io),
+            Record::Promised { tx, ballot } => self.send_promise(log, *tx, *ballot, io),
             Record::Accepted { tx, ballot, .. } => {
                 io.send(self.owner(*ballot), Message::Accepted { tx: *tx, ballot: *ballot });
             }

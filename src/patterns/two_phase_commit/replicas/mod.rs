@@ -1,20 +1,20 @@
-//! A coordinator that is replicated: its decision is final when a majority of several nodes has it
-//! on disk. So another one can find out what may have been decided, and finish it.
+//! A replicated coordinator, whose decision is final once a majority of the coordinators has it on
+//! disk. A backup can therefore find any decision that may have been made, and complete it.
 //!
 //! ```text
-//!  C ──ACCEPT COMMIT──▶ N3 N4    ballot 0 belongs to the coordinator, which asks no one before
+//!  C ──ACCEPT COMMIT──▶ N3 N4    ballot 0 belongs to the coordinator and needs no phase 1
 //!  C ◀──ACCEPTED─────── N3 N4    a majority has it, the coordinator included: the commit point
 //!
 //!  N3 ──BALLOT 1──▶ C N4         a node in doubt has asked: N3 takes over with a higher ballot
-//!  N3 ◀──PROMISE 1─ C N4         what each has accepted; from now on it ignores lower ballots
+//!  N3 ◀──PROMISE 1─ C N4         each reports what it accepted and now ignores lower ballots
 //!  N3 ──ACCEPT …──▶ C N4         the decision of the highest ballot among them, or else ABORT
 //! ```
 //!
-//! This is one instance of consensus for each transfer (Lamport 1998). Only the coordinator can
-//! propose COMMIT, and only after every yes. Until it has, it may abort alone: then no other node
-//! can find a COMMIT either. After a restart it does not know whether it has, so it leaves what is
-//! open to the others. Paxos Commit (Gray and Lamport 2006) saves the first round trip, because
-//! there the votes go to all these nodes at once.
+//! Each transfer is one instance of Paxos (Lamport 1998). Only the coordinator can propose COMMIT,
+//! and only after every participant has voted yes. Before proposing, it may abort on its own,
+//! because no other node can find a COMMIT. After a restart it does not know whether it has
+//! proposed, so it leaves open transactions to the backups. Paxos Commit (Gray and Lamport 2006)
+//! saves the first round trip by sending the votes directly to all acceptors.
 
 mod backup;
 mod coordinator;
@@ -28,31 +28,32 @@ use super::record::{Decision, Log, Record, Tx};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, World};
 
-/// A node that keeps the coordinator's decisions, too, and can take over.
+/// The state of a backup coordinator, which replicates the coordinator's decisions and can take
+/// over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Backup {
-    /// Whether it is back after a crash.
+    /// Whether the backup has restarted after a crash.
     pub boot: Boot,
-    /// Its log.
+    /// The write-ahead log.
     pub log: Log,
-    /// What it has been asked for and does not know yet. In memory.
+    /// The transactions whose decision was requested but is not known yet. Volatile.
     pub leads: SortedMap<Tx, Lead>,
 }
 
-/// A transfer that a backup finds out about.
+/// A backup's proposer state for one transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lead {
     /// Participants that wait for the decision.
     pub asked: SortedSet<NodeId>,
-    /// Its ballot; 0 before it has taken over.
+    /// The backup's ballot; 0 before it has taken over.
     pub ballot: u16,
-    /// Who has promised to ignore lower ballots.
+    /// The acceptors that have promised to ignore lower ballots.
     pub promised: SortedSet<NodeId>,
-    /// What was accepted with the highest ballot, of what it has heard.
+    /// The accepted proposal with the highest ballot among the promises received.
     pub found: Option<(u16, Decision)>,
-    /// What it proposes.
+    /// The proposed decision.
     pub choice: Option<Decision>,
-    /// Who has accepted that.
+    /// The acceptors that have accepted the proposal.
     pub accepted: SortedSet<NodeId>,
 }
 
@@ -68,7 +69,7 @@ impl Log {
         ballots.max().unwrap_or(0)
     }
 
-    /// What was accepted last for `tx`, with its ballot.
+    /// Returns the last ballot and decision accepted for `tx`.
     pub fn accepted(&self, tx: Tx) -> Option<(u16, Decision)> {
         self.proposals(tx).last()
     }
@@ -111,22 +112,23 @@ pub(super) fn is_chosen(world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
 }
 
 impl TwoPhaseCommit {
-    /// The nodes that keep the coordinator's decisions besides itself.
+    /// Returns the backup coordinators.
     pub fn backups(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.participants + 1..self.participants + self.coordinators).map(NodeId)
     }
 
-    /// Whether more nodes than the coordinator keep its decisions.
+    /// Whether the coordinator has backups.
     pub(crate) fn is_replicated(&self) -> bool {
         self.coordinators > 1
     }
 
-    /// So many of them are a majority.
+    /// Number of coordinators that form a majority.
     pub(crate) fn majority(&self) -> usize {
         usize::from(self.coordinators) / 2 + 1
     }
 
-    /// Whose ballot this is. Every ballot has one owner, so no two propose with the same.
+    /// Returns the owner of a ballot. Every ballot has exactly one, so no two nodes propose with
+    /// the same ballot.
     fn owner(&self, ballot: u16) -> NodeId {
         match ballot % self.coordinators {
             0 => COORDINATOR,
@@ -134,25 +136,25 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Somebody wants to take over: it is told what was accepted here, when the promise to ignore
-    /// lower ballots is on disk.
+    /// Handles Paxos phase 1a from a node that takes over. The reply, with the proposal accepted
+    /// here, is sent once the promise to ignore lower ballots is durable.
     pub(crate) fn promise(&self, log: &mut Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
         let promised = Record::Promised { tx, ballot };
         if ballot > log.promised(tx) {
             log.force(promised, io);
         } else if ballot == log.promised(tx) && log.has_durably(&promised) {
-            self.say_promised(log, tx, ballot, io);
+            self.send_promise(log, tx, ballot, io);
         }
     }
 
-    fn say_promised(&self, log: &Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
+    fn send_promise(&self, log: &Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
         // A higher ballot may have been accepted while the promise was being written. It must not
         // hide an earlier proposal, which may be chosen.
         let had = log.proposals(tx).filter(|(before, _)| *before < ballot).last();
         io.send(self.owner(ballot), Message::Promise { tx, ballot, had });
     }
 
-    /// Accepts what is proposed, unless a higher ballot was promised.
+    /// Accepts a proposal, unless a higher ballot was promised.
     pub(crate) fn accept(
         &self,
         log: &mut Log,

@@ -1,15 +1,15 @@
-//! The parts of the story that only a replicated coordinator has.
+//! The story parts specific to a replicated coordinator.
 
 use super::is_chosen;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::coordinator::Phase;
 use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
-use crate::patterns::two_phase_commit::story::{Now, binds, commits, name, noted};
+use crate::patterns::two_phase_commit::story::{Now, binds, commits, find_note, name};
 use crate::patterns::two_phase_commit::text::replicas as text;
 use crate::sim::Event;
 
-/// The coordinator proposes its decision.
+/// Narrates the coordinator's proposal.
 pub(crate) fn proposal(now: &Now) -> Option<String> {
     let desk = now.world.node(COORDINATOR).desk()?;
     let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
@@ -23,7 +23,8 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
         .then(|| text::proposal(&name(now, tx), now.protocol.coordinators, now.protocol.majority()))
 }
 
-/// The first event after which a majority has COMMIT on disk. A node learns of it only later.
+/// Narrates the commit point: the first event after which a majority has COMMIT on disk. The nodes
+/// learn of it only later.
 pub(crate) fn commit_point(now: &Now) -> Option<String> {
     // A disk may also finish a write when its node crashes.
     if !matches!(now.step.event, Some(Event::Forced { .. })) && crashed(now).is_none() {
@@ -34,14 +35,14 @@ pub(crate) fn commit_point(now: &Now) -> Option<String> {
 }
 
 pub(crate) fn takes_over(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::TakesOver { tx } => Some(text::takes_over(who, &name(now, *tx))),
         _ => None,
     })
 }
 
 pub(crate) fn found_out(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Verdict { tx, decision, why: Why::Majority } => {
             Some(text::found_out(who, &name(now, *tx), *decision, commits(now, *tx)))
         }

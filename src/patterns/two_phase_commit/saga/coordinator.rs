@@ -1,4 +1,5 @@
-//! The coordinator of a saga: the next step when one is done, compensations when one fails.
+//! The saga coordinator: starts each step when the previous one is done, and sends compensations
+//! when one fails.
 
 use crate::lesson::algorithm::SECOND_PLACE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -9,7 +10,7 @@ use crate::patterns::two_phase_commit::record::{Decision, Record, Tx};
 use crate::sim::{Context, NodeId};
 
 impl Deal {
-    /// The steps of a saga with their changes: who pays comes first.
+    /// Returns the steps of a saga with their changes, debits first.
     pub(crate) fn steps(&self) -> Vec<(NodeId, i64)> {
         let steps = |pays: bool| {
             let all = self.changes.iter().map(|(who, change)| (*who, *change));
@@ -25,9 +26,10 @@ impl Deal {
 }
 
 impl Desk {
-    /// What has to be undone of `tx`, the last step first: all that was asked for and not rejected.
-    /// A coordinator that has crashed since does not know how far it had come, so it takes all.
-    fn to_undo(&self, tx: Tx) -> Vec<(NodeId, i64)> {
+    /// Returns the steps of `tx` to compensate, in reverse order: all that were requested and not
+    /// rejected. A coordinator that has crashed since does not know how far it got, so it
+    /// compensates every step.
+    fn steps_to_compensate(&self, tx: Tx) -> Vec<(NodeId, i64)> {
         let Some(deal) = self.deals.get(&tx) else { return Vec::new() };
         let mut steps = deal.steps();
         if tx.0 > self.before {
@@ -41,14 +43,14 @@ impl Desk {
 }
 
 impl TwoPhaseCommit {
-    /// All steps are on disk before the first one: only the log knows where money belongs that has
-    /// left one account and is in no other.
+    /// Forces the list of steps to disk before the first one starts, because only the log records
+    /// where money in transit belongs.
     pub(crate) fn plan_steps(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         io.line(Line::Plan);
         deal.phase = Phase::Planning;
         let begin = Record::Begin { tx, task: deal.task, changes: deal.changes.clone() };
-        match self.misses(Line::LogThenStep, io) {
+        match self.skips_rule(Line::LogThenStep, io) {
             true => {
                 desk.log.write(begin);
                 self.take_step(desk, tx, io);
@@ -57,7 +59,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// The next step, or the end when all are done.
+    /// Starts the next step, or commits if all are done.
     fn take_step(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         deal.phase = Phase::Stepping;
@@ -76,7 +78,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    pub(crate) fn step_is_done(
+    pub(crate) fn on_step_done(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -90,7 +92,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    pub(crate) fn step_is_rejected(
+    pub(crate) fn on_step_rejected(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -100,29 +102,29 @@ impl TwoPhaseCommit {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         if deal.phase == Phase::Stepping {
             deal.no.insert(from);
-            self.turn_back(desk, tx, Why::Rejected(from), io);
+            self.abort_saga(desk, tx, Why::Rejected(from), io);
         }
     }
 
-    /// Whether the step is done nobody knows; so it is undone as well.
-    pub(crate) fn step_is_late(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    /// Handles a step's timeout. The step may or may not have been done, so it is compensated too.
+    pub(crate) fn on_step_timeout(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get(&tx) else { return };
         if let (Phase::Stepping, Some((who, _))) = (deal.phase, deal.next_step()) {
-            self.turn_back(desk, tx, Why::NoAnswer(who), io);
+            self.abort_saga(desk, tx, Why::NoAnswer(who), io);
         }
     }
 
-    fn turn_back(&self, desk: &mut Desk, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
+    fn abort_saga(&self, desk: &mut Desk, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
         if io.line(Line::TurnBack) {
             return self.write_outcome(desk, tx, Decision::Abort, why, io);
         }
-        // Without that rule what is done stays done.
+        // With the rule disabled, completed steps are never compensated.
         io.note(Note::Verdict { tx, decision: Decision::Abort, why });
         self.close_saga(desk, tx, Decision::Abort, io);
     }
 
-    /// Which way it goes from here on is on disk before any node hears of it, or a restart could
-    /// turn back what is complete.
+    /// Forces the outcome to disk before any node learns it. Otherwise a restart could compensate a
+    /// saga that is complete.
     fn write_outcome(
         &self,
         desk: &mut Desk,
@@ -156,18 +158,18 @@ impl TwoPhaseCommit {
         let Some(deal) = desk.deals.get(&tx) else { return };
         match deal.phase {
             Phase::Planning => {
-                self.light(Line::LogThenStep, io);
+                self.highlight(Line::LogThenStep, io);
                 self.take_step(desk, tx, io);
             }
             Phase::Deciding(decision) if record.decision() == Some(decision) => {
-                self.follow(desk, tx, decision, io);
+                self.apply_outcome(desk, tx, decision, io);
             }
             _ => {}
         }
     }
 
-    /// A coordinator is back, and its log says that this is open.
-    pub(crate) fn take_up_saga(
+    /// Resumes a saga that a restarted coordinator found open in its log.
+    pub(crate) fn resume_saga(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -175,13 +177,19 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         match phase {
-            Phase::Deciding(decision) => self.follow(desk, tx, decision, io),
+            Phase::Deciding(decision) => self.apply_outcome(desk, tx, decision, io),
             _ => self.take_step(desk, tx, io),
         }
     }
 
-    /// The outcome is on disk: what was given can be spent, or what was done is undone.
-    fn follow(&self, desk: &mut Desk, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
+    /// Acts on the durable outcome: releases the pending credits, or compensates the steps.
+    fn apply_outcome(
+        &self,
+        desk: &mut Desk,
+        tx: Tx,
+        decision: Decision,
+        io: &mut Context<'_, Self>,
+    ) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         io.note(Note::Verdict { tx, decision, why: deal.why });
         deal.phase = match decision {
@@ -191,43 +199,44 @@ impl TwoPhaseCommit {
             }
             Decision::Abort => Phase::Undoing(0),
         };
-        if self.open_acks(desk, tx).is_empty() {
+        if self.unacknowledged(desk, tx).is_empty() {
             return self.close_saga(desk, tx, decision, io);
         }
-        if !self.misses(Line::RepeatUndo, io) {
-            return self.saga_again(desk, tx, io);
+        if !self.skips_rule(Line::RepeatUndo, io) {
+            return self.resend_saga(desk, tx, io);
         }
-        // Without that rule each is told once, and the coordinator forgets the transfer.
-        for (who, message) in self.open_acks(desk, tx) {
+        // With the rule disabled, each message is sent once and the coordinator forgets the
+        // transfer.
+        for (who, message) in self.unacknowledged(desk, tx) {
             io.send(who, message);
         }
         self.close_saga(desk, tx, decision, io);
     }
 
-    /// Who has not acknowledged how the saga ends, and what each is told.
-    fn open_acks(&self, desk: &Desk, tx: Tx) -> Vec<(NodeId, Message)> {
+    /// Returns the nodes that have not acknowledged the outcome, each with the message to send it.
+    fn unacknowledged(&self, desk: &Desk, tx: Tx) -> Vec<(NodeId, Message)> {
         let Some(deal) = desk.deals.get(&tx) else { return Vec::new() };
         let (steps, undoes) = match deal.phase {
-            Phase::Releasing if self.keeps(Line::Pending) => (deal.steps(), false),
-            Phase::Undoing(_) => (desk.to_undo(tx), true),
+            Phase::Releasing if self.is_enabled(Line::Pending) => (deal.steps(), false),
+            Phase::Undoing(_) => (desk.steps_to_compensate(tx), true),
             _ => return Vec::new(),
         };
         let open = steps
             .into_iter()
             .filter(|(who, change)| (undoes || *change > 0) && !deal.answered.contains(who));
-        let told = open.map(|(who, change)| match undoes {
+        let to_send = open.map(|(who, change)| match undoes {
             true => (who, Message::Compensate { tx, change: -change }),
             false => (who, Message::Release { tx }),
         });
-        told.collect()
+        to_send.collect()
     }
 
-    /// No answer for a while: what was sent is sent again. The next compensation does not wait for
-    /// a node that is down.
-    pub(crate) fn saga_again(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let open = self.open_acks(desk, tx);
+    /// Resends the unanswered messages. Also sends the next compensation, which does not wait for a
+    /// node that is down.
+    pub(crate) fn resend_saga(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+        let open = self.unacknowledged(desk, tx);
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        let told = match deal.phase {
+        let to_send = match deal.phase {
             Phase::Stepping => return self.ask_for_step(deal, tx, io),
             Phase::Releasing => open.len(),
             Phase::Undoing(sent) => {
@@ -238,13 +247,13 @@ impl TwoPhaseCommit {
             }
             _ => return,
         };
-        for (who, message) in open.into_iter().take(told) {
+        for (who, message) in open.into_iter().take(to_send) {
             io.send(who, message);
         }
         io.arm(Timer::Resend(tx), self.retry);
     }
 
-    pub(crate) fn saga_acknowledged(
+    pub(crate) fn on_saga_ack(
         &self,
         desk: &mut Desk,
         tx: Tx,
@@ -257,18 +266,18 @@ impl TwoPhaseCommit {
             Phase::Undoing(sent) => (Decision::Abort, sent),
             _ => return,
         };
-        self.light(Line::RepeatUndo, io);
+        self.highlight(Line::RepeatUndo, io);
         io.line(SECOND_PLACE);
         let is_new = deal.answered.insert(from);
         let answered = deal.answered.len();
-        if self.open_acks(desk, tx).is_empty() {
+        if self.unacknowledged(desk, tx).is_empty() {
             self.close_saga(desk, tx, decision, io);
         } else if is_new && answered == usize::from(sent) {
-            self.saga_again(desk, tx, io);
+            self.resend_saga(desk, tx, io);
         }
     }
 
-    /// No node has anything left to do for it. No node waits for that record.
+    /// Ends a saga that has no work left. END is not forced, since no node waits for it.
     fn close_saga(&self, desk: &mut Desk, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
         desk.log.write(Record::End { tx });
         desk.deals.remove(&tx);

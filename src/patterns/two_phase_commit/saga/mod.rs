@@ -1,5 +1,5 @@
-//! A saga (Garcia-Molina and Salem 1987): no votes and no locks. Every node commits its step at
-//! once; when a later step fails, compensations undo those that are done.
+//! A saga (Garcia-Molina and Salem 1987), which has no votes and no locks. Every node commits its
+//! step immediately. If a later step fails, compensations undo the completed ones.
 //!
 //! ```text
 //!  BEGIN ═▶ log   C ──DEBIT──▶ N1 ──DONE──▶ C ──CREDIT──▶ N2 ──DONE──▶ C    COMMIT ═▶ log
@@ -8,13 +8,13 @@
 //!                                                 C ──COMPENSATE──▶ N2, then N1
 //! ```
 //!
-//! Debits come before credits, so no money is handed out that has not been paid. A credit is
-//! pending until no compensation can come any more: others see it, but cannot spend it. Such a
-//! semantic lock (Frank and Zahle 1998) is why a compensation never fails, and why the others need
-//! not wait for a node that is down.
+//! Debits come before credits, so no money is credited that has not been paid. A credit stays
+//! pending as long as it may be compensated: other transactions see it, but cannot spend it. This
+//! semantic lock (Frank and Zahle 1998) ensures that a compensation never fails, and that the other
+//! nodes need not wait for a node that is down.
 //!
-//! BEGIN has all steps. As a node does a step once, however often it is asked, a coordinator that
-//! restarts begins with the first one again.
+//! The BEGIN record lists all steps. Steps are idempotent, so a restarted coordinator simply starts
+//! again from the first one.
 
 mod coordinator;
 mod participant;

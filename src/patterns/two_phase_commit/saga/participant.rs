@@ -1,5 +1,5 @@
-//! A participant of a saga: what it has done it can undo, once; what it has not done by then, it
-//! never does.
+//! A saga participant: compensates a completed step at most once, and never executes a step that
+//! arrives after its compensation.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Message, Note};
@@ -10,7 +10,7 @@ use crate::patterns::two_phase_commit::{TwoPhaseCommit, Variant};
 use crate::sim::Context;
 use crate::sim::sorted::SortedMap;
 
-/// Which other transaction has used the account since `tx` did its step here.
+/// Returns another transaction that has used the account since `tx` did its step here.
 fn seen_by(log: &Log, tx: Tx) -> Option<Tx> {
     let is_step = |record: &Record| matches!(record, Record::Moved { .. });
     let mut later = log.records().skip_while(|record| !(is_step(record) && record.tx() == tx));
@@ -21,10 +21,10 @@ fn seen_by(log: &Log, tx: Tx) -> Option<Tx> {
 }
 
 impl TwoPhaseCommit {
-    /// What the account was given and a compensation may still take back, by its log.
+    /// Returns the credits that a compensation may still take back, according to the log.
     pub(crate) fn pending(&self, bank: &Bank) -> SortedMap<Tx, i64> {
         let mut pending = SortedMap::new();
-        if self.variant != Variant::Saga || !self.keeps(Line::Pending) {
+        if self.variant != Variant::Saga || !self.is_enabled(Line::Pending) {
             return pending;
         }
         for record in bank.log.records() {
@@ -41,20 +41,20 @@ impl TwoPhaseCommit {
         pending
     }
 
-    /// What of the balance can be spent.
-    pub(crate) fn to_spend(&self, bank: &Bank) -> i64 {
+    /// Returns the balance minus the pending credits.
+    pub(crate) fn spendable_balance(&self, bank: &Bank) -> i64 {
         bank.balance - self.pending(bank).values().sum::<i64>()
     }
 
-    /// A credit of a saga is pending, unless that rule is off.
+    /// Marks a saga's credit as pending, unless that rule is disabled.
     pub(crate) fn hold_credit(&self, tx: Tx, change: i64, io: &mut Context<'_, Self>) {
         if self.variant == Variant::Saga && change > 0 && io.line(Line::Pending) {
             io.note(Note::Pending { tx, amount: change });
         }
     }
 
-    /// Undoes its step by `change`. A compensation can overtake the step that it is for: then there
-    /// is nothing to undo, and the step must not be done when it arrives.
+    /// Undoes this node's step by applying `change`. If the compensation has overtaken its step,
+    /// there is nothing to undo, and the step must not be executed when it arrives.
     pub(crate) fn compensate(
         &self,
         bank: &mut Bank,
@@ -81,7 +81,7 @@ impl TwoPhaseCommit {
         io.note(Note::Compensated { tx, change, balance: bank.balance, seen });
     }
 
-    /// Every step is done, so what was pending can be spent.
+    /// Makes a pending credit spendable, once every step is done.
     pub(crate) fn release(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         io.line(Line::OnRelease);
         let released = Record::Released { tx };

@@ -1,19 +1,19 @@
-//! The parts of the story that only a saga has.
+//! The story parts specific to a saga.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::guarantees::{on_its_way, opening, view};
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
-use crate::patterns::two_phase_commit::story::{Now, name, noted};
+use crate::patterns::two_phase_commit::story::{Now, find_note, name};
 use crate::patterns::two_phase_commit::text::saga::{self as text, Closes};
 use crate::patterns::two_phase_commit::{refusal, transit};
 use crate::sim::{NodeId, Status};
 
-/// The first debit: money has left an account, and nothing is locked.
+/// Narrates the first debit: money has left an account, and nothing is locked.
 pub(crate) fn step(now: &Now) -> Option<String> {
     let is_alone = now.world.slot(COORDINATOR).status == Status::Down;
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Moved { tx, change: change @ ..0, .. } => {
             Some(text::step(who, &name(now, *tx), -change, is_alone))
         }
@@ -21,7 +21,8 @@ pub(crate) fn step(now: &Now) -> Option<String> {
     })
 }
 
-/// What the coordinator leaves half done when it crashes; nothing when all money is in accounts.
+/// Describes the money that a coordinator crash leaves in transit. Empty if all money is in
+/// accounts.
 pub(crate) fn left_by_crash(now: &Now) -> String {
     let all = on_its_way(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);
@@ -30,16 +31,16 @@ pub(crate) fn left_by_crash(now: &Now) -> String {
     })
 }
 
-/// Returns the money of `tx` that messages in flight are to add to accounts.
+/// Returns the total that in-flight messages of `tx` will credit to accounts.
 fn carried(now: &Now, tx: Tx) -> i64 {
     let all = transit::carried(now.protocol, now.world, now.flights);
     all.iter().filter(|((of, _), change)| *of == tx && **change > 0).map(|(_, it)| it).sum()
 }
 
-/// The coordinator closes `tx`.
+/// Narrates the coordinator closing `tx`.
 pub(crate) fn end(now: &Now, tx: Tx) -> String {
     let is_off =
-        |line: Line| !now.protocol.keeps(line) && now.step.applied.lines.meets(line.into());
+        |line: Line| !now.protocol.is_enabled(line) && now.step.applied.lines.meets(line.into());
     let closes = if is_off(Line::TurnBack) {
         Closes::GivingUp
     } else if is_off(Line::RepeatUndo) {
@@ -52,18 +53,21 @@ pub(crate) fn end(now: &Now, tx: Tx) -> String {
 }
 
 pub(crate) fn pending(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
-        Note::Pending { tx, amount } => {
-            Some(text::pending(who, &name(now, *tx), *amount, now.protocol.keeps(Line::TurnBack)))
-        }
+    find_note(now, |who, note| match note {
+        Note::Pending { tx, amount } => Some(text::pending(
+            who,
+            &name(now, *tx),
+            *amount,
+            now.protocol.is_enabled(Line::TurnBack),
+        )),
         _ => None,
     })
 }
 
 pub(crate) fn complete(now: &Now) -> Option<String> {
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
-            Some(text::complete(&name(now, *tx), now.protocol.keeps(Line::Pending)))
+            Some(text::complete(&name(now, *tx), now.protocol.is_enabled(Line::Pending)))
         }
         _ => None,
     })
@@ -75,14 +79,15 @@ fn steps_done(now: &Now, tx: Tx) -> usize {
     now.protocol.banks().filter(|id| done(*id)).count()
 }
 
-/// A node has rejected its step.
+/// Narrates a node's rejection of its step.
 pub(crate) fn rejected(now: &Now, tx: Tx, by: NodeId) -> String {
     text::rejected(&name(now, tx), by, refusal::reason(now, by, tx), steps_done(now, tx))
 }
 
-/// A step fails; when the first one is rejected, there is nothing to turn back from.
+/// Narrates a failed step that requires compensation. If the first step is rejected, there is
+/// nothing to compensate.
 pub(crate) fn turn_back(now: &Now) -> Option<String> {
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             let may_undo = steps_done(now, *tx) > 0 || !matches!(why, Why::Rejected(_));
             may_undo.then(|| text::turn_back(&name(now, *tx), *why))
@@ -92,7 +97,7 @@ pub(crate) fn turn_back(now: &Now) -> Option<String> {
 }
 
 pub(crate) fn undone(now: &Now) -> Option<String> {
-    noted(now, |who, note| match note {
+    find_note(now, |who, note| match note {
         Note::Compensated { tx, change, balance, seen } if *change != 0 => {
             let seen = seen.map(|by| name(now, by));
             Some(text::undone(who, &name(now, *tx), *change, *balance, seen.as_deref()))

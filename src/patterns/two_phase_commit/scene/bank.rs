@@ -8,7 +8,7 @@ use crate::patterns::two_phase_commit::participant::{Bank, Stage};
 use crate::patterns::two_phase_commit::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};
 
-/// All money in the bank is this many banknotes.
+/// Number of banknotes that represent all money in the bank.
 const NOTES: i64 = 10;
 
 /// Returns the color of a participant.
@@ -154,7 +154,7 @@ fn banknotes(set: &Set<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     (0..now.max(then)).map(note).collect()
 }
 
-/// A bank without banknotes, as narrow as 66 units.
+/// Draws a bank without banknotes, which can be as narrow as 66 units.
 fn small(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
     let (heights, size) = match set.layout.room {
         Room::Wide => ([32.0, 52.0], 26.0),

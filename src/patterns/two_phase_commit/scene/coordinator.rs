@@ -59,7 +59,7 @@ pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
     Some(things::chip("no-credit", at, "No CREDIT arrived", Color::Bad, Some(Sign::Cross)))
 }
 
-/// Returns a label across the tracks that says what the nodes depend on.
+/// Returns a label across the tracks that shows the nodes' dependence on the coordinator.
 pub(super) fn dependence(set: &Set<'_>) -> Item {
     let frame = set.layout.coordinator();
     let below = if set.layout.room == Room::Presenting { 20.0 } else { 34.0 };
@@ -103,7 +103,7 @@ fn has_presumed_abort(set: &Set<'_>) -> bool {
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
-/// Returns what the coordinator is collecting, and each node's answer: yes, no or none yet.
+/// Returns the title of the coordinator's tally, and each node's answer: yes, no or none yet.
 fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     let has_votes = !deal.yes.is_empty() || !deal.no.is_empty();
     let title = match deal.phase {
@@ -175,7 +175,7 @@ fn pips(deal: &Deal, left: Point) -> Vec<Item> {
     (0..).zip(answers).map(pip).collect()
 }
 
-/// Returns a node that keeps the coordinator's decisions.
+/// Draws a backup coordinator.
 pub(super) fn backup(set: &Set<'_>, id: NodeId) -> Item {
     let (frame, status) = (set.layout.node(id), set.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];

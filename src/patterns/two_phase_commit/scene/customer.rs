@@ -1,4 +1,4 @@
-//! The customer, who says what the latest transfer means to her.
+//! The customer, whose speech bubble reacts to the latest transfer.
 
 use super::{DEPENDS, Set};
 use crate::draw::things::{self, Mood, Outfit, Tail};

@@ -5,9 +5,9 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::sim::NodeId;
 
-/// A phone has room for this many nodes besides the coordinator.
+/// Maximum number of nodes besides the coordinator on a phone.
 const NARROW_MAX: u16 = 6;
-/// A projector has room for this many.
+/// Maximum number of nodes besides the coordinator on a projector.
 const PRESENTING_MAX: u16 = 10;
 
 pub(super) struct Layout {
@@ -99,7 +99,7 @@ impl Layout {
             let bend = Point::new(start.x + side * 20.0, end.y);
             return Track::from(start).curve_to(start.offset(0.0, 100.0), bend, end);
         }
-        // It ends in a straight drop, so that the capsules for all nodes rest side by side.
+        // The track ends in a straight drop, so that the capsules for all nodes rest side by side.
         let end = self.roof(node);
         let knee = Point::new(end.x, start.y + (end.y - start.y) * 0.5);
         let bend = (knee.y - start.y) * 0.7;
@@ -121,7 +121,7 @@ impl Layout {
         frame.at(frame.width / 2.0 + spread * (share - 0.5), frame.height)
     }
 
-    /// Returns a point on the wall of one of two banks that faces the other, from its top (0) down.
+    /// Returns a point on the inner wall of one of two banks, from its top (0) down.
     fn wall(&self, node: NodeId, share: f64) -> Point {
         let frame = self.node(node);
         frame.at(if node.0 == 1 { frame.width } else { 0.0 }, frame.height * share)

@@ -1,5 +1,5 @@
-//! The tail of a node's log. Records that are only in memory are dashed, and a label says where the
-//! newest one is.
+//! The tail of a node's log. Records that are only in memory are dashed, and a label shows whether
+//! the newest one is on disk.
 
 use super::Set;
 use crate::draw::text::MIN_SIZE;
@@ -63,7 +63,7 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     items
 }
 
-/// Like [`tail`], but says so when the disk is empty.
+/// Like [`tail`], but shows a label if the disk is empty.
 pub(super) fn tail_or_empty(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     const EMPTY: &str = "nothing on disk";
     let items = tail(set, node, slot);

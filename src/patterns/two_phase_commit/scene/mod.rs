@@ -29,7 +29,7 @@ pub(super) const DEPENDS: &str = "depends";
 /// Cue: show the two ways to avoid blocking in place of the money.
 pub(super) const REMEDIES: &str = "remedies";
 
-/// A moment of the pattern, with its layout.
+/// The inputs for drawing one moment: the run's state and the layout.
 struct Set<'s> {
     lesson: &'s TwoPhaseCommit,
     shot: &'s Shot<'s, TwoPhaseCommit>,

@@ -7,7 +7,7 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
-/// The room for the verdict in the smaller of the two full insets.
+/// The width available for the verdict in the smaller of the two full-size insets.
 const VERDICT_WIDTH: f64 = 228.0;
 
 /// One segment of the bar.
@@ -57,8 +57,8 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
     item.children(bar(set, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
-/// Returns the accounts, the money on its way and the money that is gone. A change that is
-/// committed at one node counts as made at the others, where it is drawn dashed.
+/// Returns the bar's segments: the accounts, the money in transit and the lost money. A change that
+/// is committed at one node counts as applied at the others, where it is drawn dashed.
 fn segments(set: &Set<'_>) -> Vec<Segment> {
     let (lesson, world) = (set.lesson, set.shot.world);
     let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();

@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Tests that the pseudocode matches the engine.
 
 use super::run;
 use crate::patterns::testing::rules;
@@ -39,7 +39,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 }
 
 #[test]
-fn a_mistake_is_a_line_that_is_off() {
+fn a_mistake_is_equivalent_to_a_disabled_line() {
     rules::old_words_mean_the_same::<TwoPhaseCommit>(
         &RULES,
         &[
@@ -50,7 +50,7 @@ fn a_mistake_is_a_line_that_is_off() {
     );
 }
 
-/// At the first event of this time: the lines that ran, and the one to look at.
+/// Returns the lines that ran at the first event at time `us`, and the highlighted one.
 fn at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
     let at = trace.records.partition_point(|record| record.time.0 < us) as u32;
     assert_eq!(trace.record(at).time.0, us);
@@ -58,7 +58,7 @@ fn at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
     for (us, lines, present) in [
@@ -83,7 +83,7 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
     assert_eq!(at(&refused, 25_000), (vec!["check-money"], "check-money"));
 }
 
-/// Every protocol has its own lines, and they say what the settings do.
+/// Every protocol has its own pseudocode, which reflects the settings.
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<TwoPhaseCommit>;

@@ -1,7 +1,7 @@
-//! Captions that used to be false: the commit point of several coordinators, and the reason for a
-//! refusal. `tests/runs/denials` looks for the same faults in random runs.
+//! Regression tests for captions: the commit point of several coordinators, and the reason for a
+//! refusal. `tests/runs/denials` checks for the same errors in random runs.
 
-use super::{N1, N2, SECOND, TRANSFER, run, told};
+use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, standing};
 use crate::patterns::two_phase_commit::guarantees::PROGRESS;
 use crate::patterns::two_phase_commit::refusal::Refusal;
@@ -10,7 +10,7 @@ use crate::run::Trace;
 use crate::run::trace::Standing;
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
-    trace.beats.iter().find(|told| told.name == part)?.at
+    trace.beats.iter().find(|it| it.name == part)?.at
 }
 
 #[test]
@@ -44,20 +44,23 @@ fn a_rejected_step_is_explained_by_the_account_as_it_was() {
         ("3000~0.delay.N2-C.2.200ms~0.drop.N2-C.4", Refusal::Pending(1_000)),
     ] {
         let expected = text::saga::rejected(SECOND, N2, Some(refusal), 0);
-        assert_eq!(told(&run(&format!("{saga}.{rest}")), "no"), Some(expected), "{rest}");
+        assert_eq!(part_text(&run(&format!("{saga}.{rest}")), "no"), Some(expected), "{rest}");
     }
 }
 
 #[test]
 fn a_node_that_refuses_because_it_was_asked_is_not_said_to_lack_money() {
     let poor = "protocol=cooperative&latency=constant&amount=3000";
-    assert_eq!(told(&run(poor), "no"), Some(text::no(N1, TRANSFER, Some(Refusal::Balance), false)));
+    assert_eq!(
+        part_text(&run(poor), "no"),
+        Some(text::no(N1, TRANSFER, Some(Refusal::Balance), false))
+    );
     let asked = run(&format!("{poor}&do=0.drop.C-N1.1~30ms.crash.C"));
-    assert_eq!(told(&asked, "no"), Some(text::no(N1, TRANSFER, Some(Refusal::Asked), false)));
+    assert_eq!(part_text(&asked, "no"), Some(text::no(N1, TRANSFER, Some(Refusal::Asked), false)));
 }
 
 #[test]
 fn a_paused_coordinator_is_not_called_down() {
     let paused = run("protocol=saga&latency=constant&do=20ms.pause.C");
-    assert_eq!(told(&paused, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, false)));
+    assert_eq!(part_text(&paused, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, false)));
 }

@@ -1,4 +1,4 @@
-//! The claims 1 to 10 and 12: what is seen when things go well, and when they do not.
+//! Tests of claims 1 to 10 and 12, with and without failures.
 
 use super::{
     N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
@@ -21,15 +21,15 @@ fn balances(trace: &Trace) -> Vec<String> {
 }
 
 #[track_caller]
-fn figures(trace: &Trace, expected: &[(&str, f64)]) {
+fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
     for (name, value) in expected {
         assert_eq!(metric(trace, name), Some(*value), "{name}");
     }
 }
 
-/// The coordinator aborts, because it has one vote of two when the time is up.
+/// Asserts that the coordinator aborts because it has only one of two votes at the timeout.
 #[track_caller]
-fn aborts_for_want_of_a_vote(query: &str) {
+fn assert_aborts_on_vote_timeout(query: &str) {
     let verdicts = verdicts(query);
     let late = |why| matches!(why, Why::TimedOut { had: 1, of: 2, .. });
     assert!(verdicts.iter().any(|(_, how, why)| *how == Abort && late(*why)), "{verdicts:?}");
@@ -39,9 +39,9 @@ fn aborts_for_want_of_a_vote(query: &str) {
 fn claim_1_both_commit() {
     let trace = run(link("both-yes"));
     assert_eq!(balances(&trace), ["$1,500", "$3,500"]);
-    figures(&trace, &[("committed", 1.0), ("aborted", 0.0), ("money", 5_000.0)]);
-    // Asked at 5 ms; the commit point is at 45 ms, after one round trip and two forced writes.
-    figures(&trace, &[("commit_ms", 40.0), ("everywhere_ms", 50.0), ("in_doubt_ms", 60.0)]);
+    assert_metrics(&trace, &[("committed", 1.0), ("aborted", 0.0), ("money", 5_000.0)]);
+    // Requested at 5 ms; the commit point is at 45 ms, after one round trip and two forced writes.
+    assert_metrics(&trace, &[("commit_ms", 40.0), ("everywhere_ms", 50.0), ("in_doubt_ms", 60.0)]);
     assert_eq!(trace.end, End::Quiet);
     keeps_its_promises(&trace);
 }
@@ -52,7 +52,7 @@ fn claim_2_one_no_stops_it() {
     let trace = run(query);
     assert!(verdicts(query).iter().any(|(_, how, why)| (*how, *why) == (Abort, Why::Refused(N1))));
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
-    figures(&trace, &[("committed", 0.0), ("aborted", 1.0), ("lowest", 2_500.0)]);
+    assert_metrics(&trace, &[("committed", 0.0), ("aborted", 1.0), ("lowest", 2_500.0)]);
     keeps_its_promises(&trace);
 }
 
@@ -61,20 +61,20 @@ fn claim_3_a_crash_between_debit_and_credit() {
     let lost = run(link("no-protocol"));
     assert_eq!(breaks(&lost, MONEY), broken::money_is(4_000, 5_000));
     assert_eq!(balances(&lost), ["$1,500", "$2,500"]);
-    figures(&lost, &[("money", 4_000.0), ("audit", 4_000.0)]);
+    assert_metrics(&lost, &[("money", 4_000.0), ("audit", 4_000.0)]);
     let kept = run(link("same-crash"));
     holds(&kept, MONEY);
     assert_eq!(balances(&kept), ["$1,500", "$3,500"]);
-    figures(&kept, &[("money", 5_000.0), ("audit", 5_000.0)]);
+    assert_metrics(&kept, &[("money", 5_000.0), ("audit", 5_000.0)]);
 }
 
 #[test]
 fn claim_4_a_crash_during_prepare_aborts() {
     for id in ["node-crashes", "vote-never-leaves"] {
         let trace = run(link(id));
-        aborts_for_want_of_a_vote(link(id));
+        assert_aborts_on_vote_timeout(link(id));
         assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
-        figures(&trace, &[("aborted", 1.0), ("undecided", 0.0)]);
+        assert_metrics(&trace, &[("aborted", 1.0), ("undecided", 0.0)]);
         keeps_its_promises(&trace);
     }
     let one_open = Note::Recovered { open: 1 };
@@ -82,12 +82,12 @@ fn claim_4_a_crash_during_prepare_aborts() {
     let yes = |message: &&Message| message.label.starts_with("YES") && message.name.from == N2;
     assert_eq!(between.letters.iter().filter(yes).count(), 0, "Node 2's vote never leaves");
     assert!(announced(link("vote-never-leaves"), &one_open), "the record was forced");
-    // Whether the disk finished the write that was under way is chance: both must end well.
+    // Whether the disk finishes the write in progress is random. Both outcomes must be safe.
     let (mut empty, mut prepared) = (0, 0);
     for seed in 0..40 {
         let query = format!("latency=constant&do=20ms.crash.N2~500ms.restart.N2&seed={seed}");
         let trace = run(&query);
-        figures(&trace, &[("aborted", 1.0), ("undecided", 0.0), ("money", 5_000.0)]);
+        assert_metrics(&trace, &[("aborted", 1.0), ("undecided", 0.0), ("money", 5_000.0)]);
         match announced(&query, &one_open) {
             true => prepared += 1,
             false => empty += 1,
@@ -101,7 +101,7 @@ fn claim_5_in_doubt_and_blocked() {
     let trace = run(link("blocked"));
     assert_eq!(breaks(&trace, TERMINATION), broken::termination(N1, TRANSFER));
     assert!(promised(&trace, TERMINATION).is_err());
-    figures(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
+    assert_metrics(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
     let asks = |note: &&crate::run::trace::Announcement| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
@@ -120,32 +120,32 @@ fn claim_6_the_log_decides() {
     ] {
         let trace = run(link(id));
         assert_eq!(balances(&trace), balance, "{id}");
-        figures(&trace, &[("undecided", 0.0), ("money", 5_000.0)]);
+        assert_metrics(&trace, &[("undecided", 0.0), ("money", 5_000.0)]);
         assert_eq!(trace.end, End::Quiet);
         keeps_its_promises(&trace);
     }
-    // The crash is at 45 ms, with COMMIT durable and nothing sent: no node hears before 400 ms.
+    // The crash is at 45 ms, with COMMIT durable and nothing sent: no node learns it before 400 ms.
     let trace = run(link("none-told"));
     assert_eq!(commit_point(&trace), 45_000);
     assert_eq!(time_of(&trace, "commits"), 410_000);
-    assert_eq!(time_of(&run(link("one-told")), "commits"), 55_000, "Node 1 was told");
+    assert_eq!(time_of(&run(link("one-told")), "commits"), 55_000, "Node 1 got the decision");
 }
 
 #[test]
 fn claim_7_lost_messages() {
     let vote = run(link("lost-vote"));
-    aborts_for_want_of_a_vote(link("lost-vote"));
+    assert_aborts_on_vote_timeout(link("lost-vote"));
     assert_eq!(time_of(&vote, "decides-abort"), 315_000, "at 305 ms, and 10 ms to force it");
-    figures(&vote, &[("aborted", 1.0), ("undecided", 0.0)]);
+    assert_metrics(&vote, &[("aborted", 1.0), ("undecided", 0.0)]);
     let decision = run(link("lost-decision"));
     assert!(announced(link("lost-decision"), &Note::InDoubt { tx: T1, peers: false }));
     assert_eq!(balances(&decision), ["$1,500", "$3,500"]);
-    // A fifth of all messages is lost, and still no node is left in doubt or disagrees.
+    // Even with 20% message loss, no node is left in doubt or disagrees.
     for seed in 0..150 {
         let query = "concurrent=3&participants=3&amount=500&loss=20%&dup=10%";
         let trace = run(&format!("{query}&seed={seed}"));
         keeps_its_promises(&trace);
-        figures(&trace, &[("undecided", 0.0), ("money", 7_500.0)]);
+        assert_metrics(&trace, &[("undecided", 0.0), ("money", 7_500.0)]);
     }
 }
 
@@ -154,7 +154,7 @@ fn claim_8_two_transfers_cannot_overdraw() {
     let trace = run(link("two-transfers"));
     assert!(announced(link("two-transfers"), &Note::Queued { tx: T2, behind: T1 }));
     assert_eq!(balances(&trace), ["$1,000", "$4,000"]);
-    figures(&trace, &[("committed", 1.0), ("aborted", 1.0), ("lowest", 1_000.0)]);
+    assert_metrics(&trace, &[("committed", 1.0), ("aborted", 1.0), ("lowest", 1_000.0)]);
     for seed in 0..300 {
         let query = "latency=exponential&concurrent=4&amount=1000&dup=10%";
         let trace = run(&format!("{query}&seed={seed}"));
@@ -178,8 +178,8 @@ fn claim_9_cooperative_termination() {
     let blocked = run(link("peers-in-doubt"));
     assert!(announced(link("peers-in-doubt"), &Note::Blocked { tx: T1 }));
     breaks(&blocked, TERMINATION);
-    figures(&blocked, &[("undecided", 2.0)]);
-    // Without asking peers both of the first are blocked too.
+    assert_metrics(&blocked, &[("undecided", 2.0)]);
+    // Without cooperative termination, the first two runs block too.
     for query in ["do=20ms.crash.C.1", "do=0.drop.C-N2.1~30ms.crash.C"] {
         breaks(&run(&format!("latency=constant&{query}")), TERMINATION);
     }
@@ -194,13 +194,14 @@ fn claim_10_three_phase() {
     holds(&crash, TERMINATION);
     holds(&crash, AGREEMENT);
     assert_eq!(promised(&crash, TERMINATION), Ok(()));
-    figures(&crash, &[("undecided", 0.0), ("aborted", 1.0)]);
+    assert_metrics(&crash, &[("undecided", 0.0), ("aborted", 1.0)]);
     let split = run(link("three-phase-split"));
     assert_eq!(breaks(&split, AGREEMENT), broken::agreement(TRANSFER, COORDINATOR, N2));
     assert_eq!(promised(&split, AGREEMENT), Err(unless::SILENCE_IS_TRUSTED.to_string()));
     assert_eq!(balances(&split), ["$1,500", "$2,500"]);
     breaks(&split, MONEY);
-    // Whenever its coordinator crashes, and nothing else happens: it agrees, and no node blocks.
+    // A coordinator crash at any time, as the only fault, leaves all nodes in agreement and none
+    // blocked.
     for after_us in (1..24).map(|step| step * 4_000) {
         for nodes in [2, 3] {
             let query = "protocol=three-phase&latency=constant";
@@ -213,7 +214,7 @@ fn claim_10_three_phase() {
             }
         }
     }
-    // And whenever a participant crashes, for a while or for good.
+    // So does a participant crash at any time, whether temporary or permanent.
     for after_us in (1..30).map(|step| step * 4_000) {
         for (nodes, who) in [(2, "N1"), (2, "N2"), (3, "N2")] {
             let query = "protocol=three-phase&latency=constant";
@@ -228,7 +229,7 @@ fn claim_10_three_phase() {
             }
         }
     }
-    // The same crash blocks basic two-phase commit.
+    // For comparison, a coordinator crash blocks basic two-phase commit.
     breaks(&run("latency=constant&do=30ms.crash.C"), TERMINATION);
 }
 

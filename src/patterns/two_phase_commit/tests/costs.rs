@@ -1,12 +1,13 @@
-//! Claim 11: what a transfer costs, counted in runs and compared with the literature.
+//! Claim 11: the cost of a transfer, measured in runs and compared with the literature.
 //!
-//! Mohan, Lindsay and Obermarck (1986), for n participants that all write: a commit takes 4n
-//! messages, one forced write at the coordinator and two at each participant, in basic and in
-//! presumed-abort two-phase commit. In basic an abort is forced wherever a commit is, also by who
-//! votes no, and acknowledged by who voted yes. With presumed abort it is neither.
+//! According to Mohan, Lindsay and Obermarck (1986), a commit with n writing participants takes 4n
+//! messages, one forced write at the coordinator and two at each participant, in both basic and
+//! presumed-abort two-phase commit. In the basic protocol an abort is forced wherever a commit is,
+//! including at a no voter, and the yes voters acknowledge it. With presumed abort it is neither
+//! forced nor acknowledged.
 //!
-//! One difference is meant: here who votes no forces that under presumed abort, too, which is one
-//! forced write more than theirs. `logs` shows what it is good for.
+//! One difference is deliberate: here a no vote is forced under presumed abort too, which adds one
+//! forced write. `a_no_survives_a_crash` in `rules` shows why.
 
 use super::{link, run};
 use crate::lesson::Costs;
@@ -26,7 +27,7 @@ fn costs(protocol: &str, participants: u64, more: &str) -> Costs {
 #[test]
 fn claim_11_a_commit_costs_what_the_literature_says() {
     for n in 2..=6_u64 {
-        // Messages, forced writes, message delays until everybody has acknowledged.
+        // Messages, forced writes, and message delays until every node has acknowledged.
         for (protocol, messages, forced, delays) in [
             ("none", 2 * n, n, 4),
             ("basic", 4 * n, 1 + 2 * n, 4),
@@ -47,11 +48,12 @@ fn claim_11_a_commit_costs_what_the_literature_says() {
     assert_eq!(run(link("three-phase-cost")).costs.messages, 12);
 }
 
-/// Node 1 has too little: PREPARE to n, n votes, then ABORT to the n − 1 that voted yes.
+/// Node 1 has insufficient funds: PREPARE to n, n votes, then ABORT to the n − 1 that voted yes.
 #[test]
 fn claim_11_an_abort_is_cheap_with_presumed_abort() {
     for n in 2..=6_u64 {
-        // PREPARED of n − 1 and the no; in basic also ABORT of the coordinator and of n − 1.
+        // Forced writes: n − 1 PREPARED and the no vote. The basic protocol adds ABORT at the
+        // coordinator and at n − 1 participants.
         for (protocol, messages, forced, delays) in [
             ("basic", 2 * n + 2 * (n - 1), n + 1 + (n - 1), 4),
             ("presumed-abort", 2 * n + (n - 1), n, 2),
@@ -66,16 +68,16 @@ fn claim_11_an_abort_is_cheap_with_presumed_abort() {
     assert_eq!((cheap.costs.messages, cheap.costs.forced_writes), (5, 2));
 }
 
-/// Without a protocol a refusal ends it: one debit, one answer.
+/// Without a protocol, a refusal ends the transfer after one debit and one reply.
 #[test]
 fn a_refused_debit_is_an_operation() {
     let costs = costs("none", 2, "&amount=3000");
     assert_eq!((costs.messages, costs.operations, costs.message_delays), (2, 1, 2));
 }
 
-/// What a crash takes from a log was written all the same: the figure is what the run cost.
+/// A forced write counts toward the run's cost even if a crash loses its record.
 #[test]
-fn forced_writes_are_counted_when_they_are_asked_for() {
+fn forced_writes_are_counted_when_requested() {
     let trace = run("latency=constant&concurrent=2&do=40ms.crash.C~41ms.crash.N2");
     let each = trace.costs.forced_writes as f64 / 2.0;
     assert_eq!(metric(&trace, "forced_writes"), Some(each));
@@ -83,9 +85,9 @@ fn forced_writes_are_counted_when_they_are_asked_for() {
     assert_eq!(trace.costs.forced_writes, 3, "two PREPARED, and a COMMIT that is lost or not");
 }
 
-/// Nothing is nothing, and not the negative zero that a sum of no floats is.
+/// The metrics are positive zero, not the negative zero that an empty float sum yields.
 #[test]
-fn a_run_without_waiting_waits_for_nothing() {
+fn wait_metrics_of_an_empty_run_are_positive_zero() {
     let trace = run("skip=all");
     for name in ["in_doubt_ms", "queued_ms", "longest_doubt_ms", "longest_queued_ms"] {
         let value = metric(&trace, name).expect("a figure");
@@ -93,8 +95,8 @@ fn a_run_without_waiting_waits_for_nothing() {
     }
 }
 
-/// The commit point comes after one round trip and two forced writes, whatever n is; when delays
-/// vary, the slowest of n decides.
+/// The commit point comes after one round trip and two forced writes, for any n. When delays vary,
+/// the slowest of the n round trips determines it.
 #[test]
 fn claim_11_time_is_two_forced_writes_and_the_slowest_round_trip() {
     for force in [0_u32, 10, 50] {
@@ -115,10 +117,9 @@ fn claim_11_time_is_two_forced_writes_and_the_slowest_round_trip() {
     }
 }
 
-/// Five protocols, the same luck: what each gives for its price when the coordinator crashes with
-/// all votes on their way.
+/// Compares five protocols on the same seed, when the coordinator crashes with all votes in flight.
 #[test]
-fn five_protocols_on_the_same_luck() {
+fn five_protocols_on_the_same_seed() {
     for (protocol, undecided, aborted) in [
         ("none", 0.0, 0.0),
         ("basic", 2.0, 0.0),
@@ -134,11 +135,12 @@ fn five_protocols_on_the_same_luck() {
     }
 }
 
-/// Against draws, and against the closed form for two.
+/// Checks `slowest_uniform` against random samples, and against the closed form for n = 2.
 #[test]
 fn the_slowest_of_several_round_trips() {
     assert_eq!(slowest_uniform(1), 2.0);
-    // Of two triangular delays: E|X − Y| / 2 above the mean, and E|X − Y| = 7/15.
+    // The expected maximum of two triangular delays is E|X − Y| / 2 above the mean, and E|X − Y| =
+    // 7/15.
     assert!((slowest_uniform(2) - (2.0 + 7.0 / 30.0)).abs() < 1e-12);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut leg = || 0.5 + below(&mut rng, 1 << 30) as f64 / f64::from(1 << 30);

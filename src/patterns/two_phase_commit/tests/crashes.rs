@@ -1,4 +1,4 @@
-//! A crashed node shows what is on its disk and nothing else: what a restart finds there.
+//! Tests that a crashed node shows exactly the durable state that a restart will find.
 
 use super::run;
 use crate::lesson::{Card, Durability, Tone};
@@ -9,15 +9,15 @@ use crate::sim::NodeId;
 const PROTOCOLS: [&str; 6] =
     ["none", "basic", "presumed-abort", "cooperative", "three-phase", "saga"];
 
-/// The records on a card: number, what it says, whether a crash would take it.
+/// Returns the log records on a card: number, text, durability and tone.
 fn log(card: &Card) -> Vec<(String, String, Durability, Tone)> {
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("every node has a log");
     let cells = row.cells.iter();
     cells.map(|cell| (cell.label.clone(), cell.value.clone(), cell.keep, cell.tone)).collect()
 }
 
-/// Looks at the crash of `node` in this run, and at its restart if it comes; how many records the
-/// disk finished in the crash.
+/// Checks the crash of `node` in this run, and its restart if there is one. Returns the number of
+/// records that the disk finished writing during the crash.
 #[track_caller]
 fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     let down = trace.stretches.iter().find(|stretch| stretch.kind == StretchKind::Down(node));
@@ -34,8 +34,8 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("just read");
     let expected = if says.is_empty() { words::EMPTY.to_string() } else { says.join(", ") };
     assert_eq!(row.value, expected, "{link}: in words as in cells");
-    // What was forced is there, unless the disk finished an END as well. Of the rest only what the
-    // disk was writing, with all before it.
+    // Durable records survive, unless the disk also finished their END. A volatile record survives
+    // only if it was being forced, or precedes one that was.
     let mut finished = 0;
     for (at, (number, what, keep, _)) in before.iter().enumerate() {
         let kept = left.iter().any(|(label, ..)| label == number);
@@ -59,7 +59,7 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     finished
 }
 
-/// A customer asks, all vote, and the coordinator crashes while it forces COMMIT.
+/// A transfer is requested, all nodes vote, and the coordinator crashes while forcing COMMIT.
 #[test]
 fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     let (mut lost, mut finished) = (0, 0);
@@ -77,8 +77,8 @@ fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     assert_eq!((card.badge.as_str(), card.line), ("", words::unfinished(0)));
 }
 
-/// Every protocol and every node, at every moment at which a record is written or reaches the
-/// disk, and a little before and after.
+/// Covers every protocol and node, with crashes just before, at and just after each moment at which
+/// a record is written or becomes durable.
 #[test]
 fn every_crash_around_a_forced_write_leaves_what_was_forced() {
     let mut finished = 0;

@@ -1,4 +1,5 @@
-//! Disks that are set by hand: when every forced write is durable, reckoned a second time.
+//! Tests of disk speed overrides, against an independent calculation of when each forced write is
+//! durable.
 
 use super::run;
 use crate::run::Trace;
@@ -6,26 +7,26 @@ use crate::run::trace::{RecordKind, StretchKind};
 use crate::sim::time::parse_us;
 use crate::sim::{NodeId, Time};
 
-/// How long a forced write takes here unless somebody sets the disk.
-const USUAL_US: u64 = 10_000;
+/// The duration of a forced write without an override.
+const DEFAULT_FORCE_US: u64 = 10_000;
 
-/// What was done to disks, in order: when, whose, and how long a forced write takes from then on.
+/// Parses the disk overrides, in order: time, node, and the new duration of a forced write.
 fn settings(acts: &str) -> Vec<(u64, NodeId, u64)> {
     let one = |act: &str| {
         let parts: Vec<&str> = act.split('.').collect();
         let [time, "disk", code, takes] = parts[..] else { return None };
         let node = if code == "C" { 0 } else { code[1..].parse().expect("N and a number") };
-        let takes = if takes == "normal" { USUAL_US } else { parse_us(takes)? };
+        let takes = if takes == "normal" { DEFAULT_FORCE_US } else { parse_us(takes)? };
         Some((parse_us(time)?, NodeId(node), takes))
     };
     acts.split('~').filter_map(one).collect()
 }
 
-/// When a write that `node` asked for at `asked` is durable.
+/// Returns the time at which a write that `node` requested at `asked` is durable.
 fn durable(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
     let mine = settings.iter().filter(|(_, of, _)| *of == node);
     let before = mine.clone().rfind(|(time, ..)| *time < asked);
-    let mut due = asked + before.map_or(USUAL_US, |(.., takes)| *takes);
+    let mut due = asked + before.map_or(DEFAULT_FORCE_US, |(.., takes)| *takes);
     for (time, _, takes) in mine.filter(|(time, ..)| *time >= asked) {
         if *time < due {
             due = (asked + takes).max(*time);
@@ -40,7 +41,7 @@ fn check(acts: &str, least: usize) -> Trace {
     let settings = settings(acts);
     let mut writes = 0;
     for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
-        let asked = trace.record(record.cause.expect("somebody asked")).time.0;
+        let asked = trace.record(record.cause.expect("a forced write has a cause")).time.0;
         let node = record.node.expect("a disk is at a node");
         assert_eq!(record.time, Time(durable(asked, node, &settings)), "{acts}: asked at {asked}");
         writes += 1;
@@ -52,28 +53,29 @@ fn check(acts: &str, least: usize) -> Trace {
 #[test]
 fn a_forced_write_is_durable_when_its_disk_is_done() {
     check("", 5);
-    // For all that follow, for one under way, shorter, longer, shorter again, and at once.
+    // Overrides that affect later writes or one in progress, that shorten or lengthen it, and that
+    // make it instant.
     check("1ms.disk.N1.50ms", 5);
     check("1ms.disk.N1.0", 5);
     check("17ms.disk.N1.40ms", 5);
     check("17ms.disk.N1.3ms", 5);
     check("17ms.disk.N1.1s~60ms.disk.N1.60ms~65ms.disk.N1.normal", 5);
     check("1ms.disk.C.80ms~90ms.disk.C.normal~1ms.disk.N2.1ms~70ms.disk.N2.30ms", 5);
-    // A restart does not mend a disk.
+    // A restart does not reset a disk's speed.
     check("1ms.disk.N1.50ms~20ms.crash.N1~90ms.restart.N1", 4);
 }
 
 #[test]
-fn a_slow_disk_is_told_and_drawn() {
+fn a_slow_disk_is_reported_and_drawn() {
     let trace = check("1ms.disk.N1.500ms~2ms.disk.N2.0~2ms.disk.C.normal~600ms.disk.N1.normal", 5);
-    let told: Vec<&str> = trace
+    let fault_texts: Vec<&str> = trace
         .records
         .iter()
         .filter(|record| record.kind == RecordKind::Fault)
         .map(|record| record.text.as_str())
         .collect();
     assert_eq!(
-        told,
+        fault_texts,
         [
             "Node 1's disk changes speed: a forced write takes 500\u{a0}ms.",
             "Node 2's disk changes speed: a forced write takes no time.",

@@ -1,4 +1,4 @@
-//! What is a ground for an abort and what is none, note by note.
+//! Unit tests of valid and invalid reasons for an abort, on scripted sequences of notes.
 
 use super::{N1, N2, T1};
 use crate::patterns::two_phase_commit::grounds::{Groundless, Lack};
@@ -8,7 +8,8 @@ use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task};
 use crate::sim::{NodeId, Span, Time};
 
-/// What is wrong with the abort that the last note is, in a transfer from Node 1 to Node 2.
+/// Replays `notes` for a transfer from Node 1 to Node 2, and returns the first abort without a
+/// valid reason.
 fn groundless(notes: &[(NodeId, Note)]) -> Option<Groundless> {
     let mut history = History::default();
     let changes = Changes::from_iter([(N1, -1), (N2, 1)]);
@@ -41,7 +42,7 @@ fn aborts(who: NodeId, why: Why) -> (NodeId, Note) {
 }
 
 #[test]
-fn an_abort_with_a_ground_is_left_alone() {
+fn an_abort_with_a_valid_reason_is_accepted() {
     use Decision::{Abort, Commit};
     let late = Why::TimedOut { had: 1, of: 2, waited: Span(1) };
     let takes_over = (N2, Note::TakesOver { tx: T1 });
@@ -50,13 +51,13 @@ fn an_abort_with_a_ground_is_left_alone() {
         vec![no(N1), aborts(N1, Why::OwnWill)],
         vec![yes(N1), verdict(Abort, late), aborts(N1, Why::Told(COORDINATOR))],
         vec![yes(N1), back(COORDINATOR), verdict(Abort, Why::Recovered)],
-        // It presumes, and announces nothing.
+        // The coordinator presumes abort without reporting a decision.
         vec![yes(N1), back(COORDINATOR), aborts(N1, Why::Told(COORDINATOR))],
         vec![verdict(Abort, late), back(COORDINATOR), verdict(Abort, Why::Logged)],
-        // Its refusal was on the disk when it crashed, and it had not said so.
+        // Node 1 crashed with its refusal on disk but not yet reported.
         vec![yes(N2), back(N1), aborts(N2, Why::Told(N1))],
         vec![yes(N2), takes_over, aborts(N2, Why::Terminated)],
-        // A commit needs no ground.
+        // A commit needs no justification.
         vec![yes(N1), yes(N2), verdict(Commit, Why::AllYes)],
     ] {
         assert_eq!(groundless(&notes), None, "{notes:?}");
@@ -64,10 +65,10 @@ fn an_abort_with_a_ground_is_left_alone() {
 }
 
 #[test]
-fn an_abort_without_a_ground_is_told() {
+fn an_abort_without_a_valid_reason_is_reported() {
     use Decision::{Abort, Commit};
     let in_time = Why::TimedOut { had: 2, of: 2, waited: Span(1) };
-    let told = Why::Told(COORDINATOR);
+    let by_coordinator = Why::Told(COORDINATOR);
     let ready = (N2, Note::Precommitted { tx: T1 });
     let takes_over = (N2, Note::TakesOver { tx: T1 });
     for (notes, who, lack) in [
@@ -78,14 +79,14 @@ fn an_abort_without_a_ground_is_told() {
         ),
         (vec![yes(N1), yes(N2), verdict(Abort, in_time)], COORDINATOR, Lack::AllInTime),
         (vec![yes(N1), yes(N2), verdict(Abort, Why::Recovered)], COORDINATOR, Lack::NoCrash),
-        // It had decided when it crashed.
+        // The coordinator had decided before it crashed.
         (
             vec![verdict(Commit, Why::AllYes), back(COORDINATOR), verdict(Abort, Why::Recovered)],
             COORDINATOR,
             Lack::NoCrash,
         ),
         (
-            vec![verdict(Commit, Why::AllYes), back(COORDINATOR), aborts(N2, told)],
+            vec![verdict(Commit, Why::AllYes), back(COORDINATOR), aborts(N2, by_coordinator)],
             N2,
             Lack::HasCommitted(COORDINATOR),
         ),

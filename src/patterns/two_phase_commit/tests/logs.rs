@@ -1,4 +1,4 @@
-//! Logs: what a crash leaves, and that cards show it beforehand.
+//! Tests of the records that survive a crash, and that cards show their durability beforehand.
 
 use super::{link, run};
 use crate::lesson::{Durability, Tone};
@@ -7,8 +7,8 @@ use crate::patterns::two_phase_commit::guarantees::TERMINATION;
 use crate::patterns::two_phase_commit::record::{Log, Record, Tx};
 use crate::run::trace::Trace;
 
-/// The strip of `node` after event `at`: what it says, whether a crash loses it, and how.
-fn strip(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, Tone)> {
+/// Returns the log cells of `node` after event `at`: text, durability and tone.
+fn log_cells(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, Tone)> {
     let cards = trace.stage().cards(at);
     let row = cards[node].rows.iter().find(|row| row.name == "log").expect("a log");
     row.cells.iter().map(|cell| (cell.value.clone(), cell.keep, cell.tone)).collect()
@@ -20,7 +20,7 @@ fn at(trace: &Trace, us: u64) -> u32 {
 }
 
 #[test]
-fn a_strip_tells_durable_from_forced_and_lazy() {
+fn log_cells_distinguish_durable_forced_and_lazy_records() {
     let trace = run("latency=constant");
     let cell = |what: &str, keep, tone| (what.to_string(), keep, tone);
     let (durable, volatile) = (Durability::Durable, Durability::Volatile);
@@ -46,11 +46,11 @@ fn a_strip_tells_durable_from_forced_and_lazy() {
             ],
         ),
     ] {
-        assert_eq!(strip(&trace, at(&trace, us), node), expected, "at {us} us");
+        assert_eq!(log_cells(&trace, at(&trace, us), node), expected, "at {us} us");
     }
 }
 
-/// Whatever the crash takes, the strip showed as volatile just before; what was durable stays.
+/// A crash loses only records that were shown as volatile just before it. Durable records remain.
 #[test]
 fn a_crash_loses_exactly_the_volatile_cells() {
     for us in [10_000_u64, 30_000, 60_000, 76_000, 90_000] {
@@ -62,16 +62,17 @@ fn a_crash_loses_exactly_the_volatile_cells() {
             let crash = trace.records.iter().position(|r| r.text.contains("crashes"));
             let crash = crash.expect("a crash") as u32;
             let back = trace.records.iter().position(|r| r.text.contains("restarts"));
-            let before = strip(&trace, crash - 1, place);
-            // At its boot a coordinator may write; only what was there before is looked at.
-            let after = strip(&trace, back.expect("a restart") as u32, place);
+            let before = log_cells(&trace, crash - 1, place);
+            // A coordinator may write records at boot, so compare only those from before the crash.
+            let after = log_cells(&trace, back.expect("a restart") as u32, place);
             for (index, (what, keep, tone)) in before.iter().enumerate() {
                 let kept = after
                     .get(index)
                     .is_some_and(|cell| cell.0 == *what && cell.1 == Durability::Durable);
                 match (keep, tone) {
                     (Durability::Durable, _) => assert!(kept, "{query}: {what} was durable"),
-                    // A write under way may have reached the disk, with all before it.
+                    // A write in progress may have reached the disk, along with all earlier
+                    // records.
                     (Durability::Volatile, Tone::Active) => {}
                     (Durability::Volatile, _) => {
                         let forced_behind =
@@ -85,21 +86,21 @@ fn a_crash_loses_exactly_the_volatile_cells() {
 }
 
 #[test]
-fn a_forced_write_takes_everything_before_it_along() {
+fn a_forced_write_makes_earlier_records_durable() {
     let mut log = Log::default();
     log.write(Record::End { tx: Tx(1) });
     log.write(Record::Abort { tx: Tx(2) });
     assert_eq!(log.survivor().records().count(), 0);
-    assert_eq!(log.forced(2), [], "nobody waited for these");
+    assert_eq!(log.forced(2), [], "these records were not forced");
     assert_eq!(log.survivor().records().count(), 2);
     assert_eq!(log.forced(1), [], "an earlier write that ends later changes nothing");
     assert_eq!(log.survivor().records().count(), 2);
 }
 
-/// END is written lazily: a crash before it is durable makes the coordinator tell again, and who
-/// has decided acknowledges again and changes nothing.
+/// END is written lazily. After a crash that loses it, the coordinator resends the decision, and
+/// the participants acknowledge again without changing anything.
 #[test]
-fn a_lost_end_is_told_again() {
+fn the_decision_is_resent_if_end_is_lost() {
     let trace = run("latency=constant&do=80ms.crash.C~200ms.restart.C");
     let commits = trace.records.iter().filter(|r| r.text.contains("receives COMMIT from")).count();
     assert_eq!(commits, 4, "twice to each");
@@ -108,7 +109,8 @@ fn a_lost_end_is_told_again() {
     holds(&trace, TERMINATION);
 }
 
-/// What is in doubt lasts from the vote to the decision, in the middle of everything.
+/// The in-doubt state is drawn as a bar that lasts from the vote to the decision, even amid other
+/// transfers.
 #[test]
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));

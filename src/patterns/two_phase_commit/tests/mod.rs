@@ -1,5 +1,5 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
-//! Claims that need statistics are asserted over many seeds.
+//! One test per claim: each runs the claim's experiment and asserts the expected result.
+//! Statistical claims are asserted over many seeds.
 
 mod algorithm;
 mod captions;
@@ -8,16 +8,16 @@ mod corrections;
 mod costs;
 mod crashes;
 mod disks;
-mod forgets;
 mod grounds;
+mod log_truncation;
 mod logs;
+mod mistakes;
 mod money;
 mod replicas;
 mod rules;
 mod saga;
 mod story;
 mod transit;
-mod wrong;
 
 use super::TwoPhaseCommit;
 use super::message::{Note, Why};
@@ -40,17 +40,17 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<TwoPhaseCommit>(query)
 }
 
-/// The link of the experiment of this id.
+/// Returns the link of the experiment with this id.
 fn link(id: &str) -> &'static str {
     experiment::<TwoPhaseCommit>(id)
 }
 
-/// Whether this was announced in the run of this query.
+/// Whether any node reported `wanted` in the run of this query.
 fn announced(query: &str, wanted: &Note) -> bool {
     notes::<TwoPhaseCommit>(query).iter().any(|(.., note)| note == wanted)
 }
 
-/// When the coordinator decided in the run of this query, how, and why.
+/// Returns the time, outcome and reason of each decision in the run of this query.
 fn verdicts(query: &str) -> Vec<(Time, Decision, Why)> {
     let all = notes::<TwoPhaseCommit>(query).into_iter();
     let verdicts = all.filter_map(|(time, _, note)| match note {
@@ -60,7 +60,7 @@ fn verdicts(query: &str) -> Vec<(Time, Decision, Why)> {
     verdicts.collect()
 }
 
-/// What nodes did by whose word: who, on what, what, and why.
+/// Returns each decision that a participant applied: node, transaction, decision and reason.
 fn applied(query: &str) -> Vec<(NodeId, Tx, Decision, Why)> {
     let all = notes::<TwoPhaseCommit>(query).into_iter();
     let applied = all.filter_map(|(_, who, note)| match note {
@@ -70,7 +70,7 @@ fn applied(query: &str) -> Vec<(NodeId, Tx, Decision, Why)> {
     applied.collect()
 }
 
-/// The time of the first event that announces this fact, in microseconds.
+/// Returns the time of the first event that reports this fact, in microseconds.
 #[track_caller]
 fn time_of(trace: &Trace, fact: &str) -> u64 {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
@@ -78,7 +78,7 @@ fn time_of(trace: &Trace, fact: &str) -> u64 {
     trace.record(found.unwrap_or_else(|| panic!("no node announces {fact}"))).time.0
 }
 
-/// When the first forced write of the coordinator was durable, in microseconds.
+/// Returns the time at which the coordinator's first forced write became durable, in microseconds.
 #[track_caller]
 fn commit_point(trace: &Trace) -> u64 {
     let is_it = |record: &&crate::run::trace::Record| {
@@ -87,8 +87,8 @@ fn commit_point(trace: &Trace) -> u64 {
     trace.records.iter().find(is_it).expect("the coordinator forces a record").time.0
 }
 
-/// What this part of the story says, if it came.
-fn told(trace: &Trace, part: &str) -> Option<String> {
-    let mut parts = trace.beats.iter().filter(|told| told.at.is_some());
-    parts.find(|told| told.name == part).map(|told| told.text.clone())
+/// Returns the text of this story part, if it occurred.
+fn part_text(trace: &Trace, part: &str) -> Option<String> {
+    let mut parts = trace.beats.iter().filter(|it| it.at.is_some());
+    parts.find(|it| it.name == part).map(|it| it.text.clone())
 }

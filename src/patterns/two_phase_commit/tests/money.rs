@@ -1,5 +1,5 @@
-//! Over a thousand random runs with concurrent transfers, crashes, loss and partitions: money is
-//! neither made nor lost, and no balance is below 0. Without a protocol it is lost.
+//! Tests, in over a thousand random runs with concurrent transfers, crashes, loss and partitions,
+//! that money is conserved and no balance is negative. Without a protocol, money is lost.
 
 use super::run;
 use crate::patterns::testing::{holds, metric};
@@ -9,8 +9,9 @@ use crate::patterns::two_phase_commit::guarantees::{
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
 
-/// Transfers in all directions, crashes in the middle of steps, splits, lost and doubled messages.
-pub(super) fn stormy(protocol: &str, number: u64) -> String {
+/// Returns a random query with transfers in all directions, mid-step crashes, partitions, and lost
+/// and duplicated messages.
+pub(super) fn chaos_query(protocol: &str, number: u64) -> String {
     let mut rng = Random::stream(0xba4c, Tag::Test, [number, 0, 0]);
     let mut draw = |sides: u64| below(&mut rng, sides);
     let nodes = 2 + draw(3);
@@ -41,7 +42,8 @@ pub(super) fn stormy(protocol: &str, number: u64) -> String {
         acts.push(format!("{at}ms.split.C,N1.N2"));
         acts.push(format!("{}ms.heal", at + draw(800)));
     }
-    // Whatever fuse still burns: in the end every node is back.
+    // Crash and restart every node at the end, so that all are up even if a deferred crash is still
+    // armed.
     let all = (1..=nodes).map(|node| format!("N{node}")).chain(["C".to_string()]);
     acts.extend(all.map(|who| format!("2.5s.crash.{who}~2.6s.restart.{who}")));
     acts.push("4s.audit.C".to_string());
@@ -60,18 +62,18 @@ fn opening(trace: &Trace) -> Option<f64> {
 }
 
 #[test]
-fn money_is_neither_made_nor_lost_in_a_thousand_stormy_runs() {
+fn money_is_conserved_in_a_thousand_chaos_runs() {
     let (mut committed, mut aborted, mut audits) = (0.0, 0.0, 0);
     for number in 0..1_200 {
         let protocol = ["basic", "presumed-abort", "cooperative"][number as usize % 3];
-        let query = stormy(protocol, number);
+        let query = chaos_query(protocol, number);
         let trace = run(&query);
         for property in
             [MONEY, OVERDRAFT, AGREEMENT, UNANIMITY, GROUNDED, STABILITY, LOGGED, LOCKED]
         {
             holds(&trace, property);
         }
-        // Every node is back and the network is whole: in the end all decide.
+        // Every node is up and the partition has healed, so all nodes eventually decide.
         holds(&trace, TERMINATION);
         assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
         assert_eq!(metric(&trace, "money"), opening(&trace), "{query}");
@@ -90,7 +92,7 @@ fn money_is_neither_made_nor_lost_in_a_thousand_stormy_runs() {
 fn without_a_protocol_money_is_lost_and_the_audit_says_so() {
     let (mut lost, mut found) = (0, 0);
     for number in 0..300 {
-        let trace = run(&stormy("none", number));
+        let trace = run(&chaos_query("none", number));
         holds(&trace, OVERDRAFT);
         let money = metric(&trace, "money");
         lost += u32::from(money < opening(&trace));
@@ -101,8 +103,8 @@ fn without_a_protocol_money_is_lost_and_the_audit_says_so() {
     assert!(found > 10, "{found} audits found less");
 }
 
-/// Node 2 gets the credit after the audit has read its account, and before that is on its disk. The
-/// answer is what was read, also when it has to be given again.
+/// Node 2 gets the credit after the audit has read its account, but before the read is on disk. The
+/// reply carries the balance that was read, even when it is resent.
 #[test]
 fn without_a_protocol_an_audit_adds_up_what_it_has_read() {
     for acts in ["30ms.audit.C", "0.drop.N2-C.1~30ms.audit.C"] {

@@ -1,6 +1,6 @@
-//! Claim 15: when several nodes keep the decision, another one takes over and finishes it.
+//! Claim 15: if the decision is replicated, a backup takes over and completes it.
 
-use super::money::stormy;
+use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};
 use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric};
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, TERMINATION};
@@ -22,7 +22,7 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
     assert_eq!(time_of(&trace, "takes-over"), 435_000);
     assert_eq!(badges(&trace)[1..3], ["$2,500", "$2,500"]);
     keeps_its_promises(&trace);
-    // It had proposed COMMIT when it crashed, and had told no node.
+    // The coordinator crashed after proposing COMMIT, before notifying any participant.
     let query = link("commit-is-found");
     let trace = run(query);
     for who in [N1, N2] {
@@ -33,7 +33,7 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
 }
 
 #[test]
-fn claim_15_what_copies_cost() {
+fn claim_15_cost_of_replication() {
     for (copies, protocol) in [(0, "basic"), (2, "basic"), (2, "presumed-abort"), (4, "basic")] {
         let coordinators = copies + 1;
         let query = format!("protocol={protocol}&coordinators={coordinators}&latency=constant");
@@ -46,9 +46,9 @@ fn claim_15_what_copies_cost() {
     }
 }
 
-/// Whoever crashes, and whenever: all agree, and nobody waits for a repair.
+/// Whichever coordinator crashes, and at any time, all nodes agree and none waits for a restart.
 #[test]
-fn one_crash_of_anybody_blocks_nobody() {
+fn one_coordinator_crash_blocks_no_participant() {
     for protocol in ["basic", "presumed-abort"] {
         for at in (1..40).map(|step| step * 3) {
             for who in ["C", "N3", "N4"] {
@@ -64,11 +64,12 @@ fn one_crash_of_anybody_blocks_nobody() {
 }
 
 #[test]
-fn nothing_is_broken_in_stormy_runs_with_copies() {
+fn guarantees_hold_in_chaos_runs_with_backups() {
     let mut committed = 0.0;
     for number in 0..400 {
         let protocol = ["basic", "presumed-abort"][number as usize % 2];
-        let query = format!("coordinators={}&{}", 3 + 2 * (number % 2), stormy(protocol, number));
+        let query =
+            format!("coordinators={}&{}", 3 + 2 * (number % 2), chaos_query(protocol, number));
         let trace = run(&query);
         keeps_its_promises(&trace);
         assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
@@ -78,6 +79,6 @@ fn nothing_is_broken_in_stormy_runs_with_copies() {
 }
 
 #[test]
-fn who_takes_over_without_asking_may_decide_otherwise() {
+fn a_takeover_without_a_majority_can_break_agreement() {
     breaks(&run(link("ask-majority")), AGREEMENT);
 }

@@ -1,4 +1,5 @@
-//! Single rules, handler by handler where a run would not show them alone.
+//! Tests of individual rules. They call the handlers directly where a full run would not isolate
+//! the rule.
 
 use super::{N1, N2, T1, announced, applied, run, time_of, verdicts};
 use crate::lesson::{Durability, Lesson};
@@ -13,24 +14,24 @@ use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;
 use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};
 
-/// One node, and nobody else.
-struct Alone {
+/// A harness that runs one node in isolation.
+struct Harness {
     protocol: TwoPhaseCommit,
     me: NodeId,
     node: Node,
     forcing: Vec<u64>,
 }
 
-impl Alone {
-    fn new(protocol: &str, me: NodeId) -> Alone {
+impl Harness {
+    fn new(protocol: &str, me: NodeId) -> Harness {
         let words = [("protocol".to_string(), protocol.to_string())];
         let (values, complaints) = TwoPhaseCommit::params().resolve(&words);
         assert_eq!(complaints, []);
         let protocol = TwoPhaseCommit::new(&values);
-        Alone { node: protocol.boot(me, None), protocol, me, forcing: Vec::new() }
+        Harness { node: protocol.boot(me, None), protocol, me, forcing: Vec::new() }
     }
 
-    /// What it sends in answer.
+    /// Feeds `input` to the node and returns the messages that it sends.
     fn step(&mut self, input: Input<TwoPhaseCommit>) -> Vec<Message> {
         let mut random = Random::Seeded(Random::stream(0, Tag::Test, [0; 3]));
         let mut io = Context::new(self.me, LocalTime(0), &mut random);
@@ -46,20 +47,20 @@ impl Alone {
         sent
     }
 
-    fn hears(&mut self, from: NodeId, message: Message) -> Vec<Message> {
+    fn receive(&mut self, from: NodeId, message: Message) -> Vec<Message> {
         self.step(Input::Message { from, message })
     }
 
-    /// The oldest write under way becomes durable.
+    /// Completes the oldest pending forced write.
     fn forced(&mut self) -> Vec<Message> {
         let token = self.forcing.remove(0);
         self.step(Input::Forced(token))
     }
 
-    fn prepared(protocol: &str) -> Alone {
-        let mut node = Alone::new(protocol, N2);
+    fn prepared(protocol: &str) -> Harness {
+        let mut node = Harness::new(protocol, N2);
         let peers = vec![N1, N2];
-        assert_eq!(node.hears(COORDINATOR, Message::Prepare { tx: T1, change: 1, peers }), []);
+        assert_eq!(node.receive(COORDINATOR, Message::Prepare { tx: T1, change: 1, peers }), []);
         assert!(matches!(node.forced()[..], [Message::Yes { tx: T1, .. }]));
         node
     }
@@ -69,23 +70,27 @@ impl Alone {
 fn a_decision_is_acknowledged_when_it_is_durable_and_only_that_one() {
     use Decision::{Abort, Commit};
     for (protocol, done, other) in [("basic", Commit, Abort), ("basic", Abort, Commit)] {
-        let mut node = Alone::prepared(protocol);
-        assert_eq!(node.hears(COORDINATOR, Message::of(done, T1)), [], "not before it is durable");
-        assert_eq!(node.hears(COORDINATOR, Message::of(done, T1)), [], "nor when it is told again");
+        let mut node = Harness::prepared(protocol);
+        assert_eq!(
+            node.receive(COORDINATOR, Message::of(done, T1)),
+            [],
+            "not before it is durable"
+        );
+        assert_eq!(node.receive(COORDINATOR, Message::of(done, T1)), [], "nor for a duplicate");
         assert_eq!(node.forced(), [Message::Ack { tx: T1, decision: done }]);
-        let again = node.hears(COORDINATOR, Message::of(done, T1));
+        let again = node.receive(COORDINATOR, Message::of(done, T1));
         assert_eq!(again, [Message::Ack { tx: T1, decision: done }]);
-        assert_eq!(node.hears(COORDINATOR, Message::of(other, T1)), [], "it did not do that");
+        assert_eq!(node.receive(COORDINATOR, Message::of(other, T1)), [], "it did not do that");
     }
 }
 
-/// No node can be told to commit what it has not prepared: one that does not know the transfer
-/// has forgotten a promise, and its silence keeps the coordinator from closing the file.
+/// A node is only asked to commit what it has prepared, so one that does not know the transfer has
+/// forgotten a promise. Its silence keeps the transaction open at the coordinator.
 #[test]
 fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     for protocol in ["basic", "presumed-abort", "cooperative", "three-phase"] {
-        let mut node = Alone::new(protocol, N2);
-        assert_eq!(node.hears(COORDINATOR, Message::Commit { tx: T1 }), [], "{protocol}");
+        let mut node = Harness::new(protocol, N2);
+        assert_eq!(node.receive(COORDINATOR, Message::Commit { tx: T1 }), [], "{protocol}");
         assert_eq!(node.forcing, Vec::<u64>::new(), "{protocol}: nothing is done, either");
     }
     for query in [
@@ -95,81 +100,83 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
         let query = format!("latency=constant&{query}");
         let trace = run(&query);
         assert!(!announced(&query, &Note::Ended { tx: T1, decision: Decision::Commit }), "{query}");
-        let told = |letter: &&trace::Message| letter.label == "COMMIT T1" && letter.name.to == N2;
-        let told = trace.letters.iter().filter(told).count();
-        assert!(told > 3, "{query}: told {told} times");
+        let is_commit =
+            |letter: &&trace::Message| letter.label == "COMMIT T1" && letter.name.to == N2;
+        let commits = trace.letters.iter().filter(is_commit).count();
+        assert!(commits > 3, "{query}: sent {commits} times");
     }
 }
 
-/// The coordinator has closed the file on T1, and the next forced write takes END to the disk.
+/// The coordinator has ended T1, and the next forced write makes END durable.
 #[test]
-fn what_is_forgotten_is_answered_by_presumption() {
+fn a_forgotten_transaction_is_presumed_aborted() {
     let transfer = || Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 });
     for protocol in ["basic", "presumed-abort", "cooperative"] {
-        let mut desk = Alone::new(protocol, COORDINATOR);
+        let mut desk = Harness::new(protocol, COORDINATOR);
         for tx in [T1, Tx(2)] {
             desk.step(transfer());
             for who in [N1, N2] {
-                desk.hears(who, Message::Yes { tx, balance: 0 });
+                desk.receive(who, Message::Yes { tx, balance: 0 });
             }
             if tx == T1 {
                 desk.forced();
                 for who in [N1, N2] {
-                    desk.hears(who, Message::Ack { tx, decision: Decision::Commit });
+                    desk.receive(who, Message::Ack { tx, decision: Decision::Commit });
                 }
             }
         }
         let ask = Message::Ask { tx: T1 };
-        assert_eq!(desk.hears(N1, ask.clone()), [Message::Commit { tx: T1 }], "END is in memory");
+        assert_eq!(desk.receive(N1, ask.clone()), [Message::Commit { tx: T1 }], "END is in memory");
         desk.forced();
-        assert_eq!(desk.hears(N1, ask), [Message::Abort { tx: T1 }], "{protocol}");
+        assert_eq!(desk.receive(N1, ask), [Message::Abort { tx: T1 }], "{protocol}");
     }
 }
 
-/// Three-phase: who commits by itself says so before that is on its disk. That is no
-/// acknowledgement, or the coordinator could forget what is still asked for.
+/// Three-phase: a participant that commits on its own announces the commit before it is durable.
+/// That must not count as an acknowledgment, or the coordinator could forget a decision that is
+/// still needed.
 #[test]
-fn a_commit_that_is_only_told_is_not_acknowledged() {
-    let mut desk = Alone::new("three-phase", COORDINATOR);
+fn a_commit_message_does_not_count_as_an_ack() {
+    let mut desk = Harness::new("three-phase", COORDINATOR);
     desk.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
     for who in [N1, N2] {
-        desk.hears(who, Message::Yes { tx: T1, balance: 0 });
+        desk.receive(who, Message::Yes { tx: T1, balance: 0 });
     }
     desk.forced();
     for who in [N1, N2] {
-        desk.hears(who, Message::Ready { tx: T1 });
+        desk.receive(who, Message::Ready { tx: T1 });
     }
     assert_eq!(desk.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
-    desk.hears(N1, Message::Ack { tx: T1, decision: Decision::Commit });
-    desk.hears(N2, Message::Commit { tx: T1 });
+    desk.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
+    desk.receive(N2, Message::Commit { tx: T1 });
     assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
 }
 
-/// An acknowledgement of the opposite is none: the coordinator goes on telling.
+/// An acknowledgment of the opposite decision does not count, so the coordinator keeps resending.
 #[test]
 fn the_coordinator_counts_no_acknowledgement_of_the_opposite() {
-    let mut desk = Alone::new("basic", COORDINATOR);
+    let mut desk = Harness::new("basic", COORDINATOR);
     desk.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
     for who in [N1, N2] {
-        desk.hears(who, Message::Yes { tx: T1, balance: 0 });
+        desk.receive(who, Message::Yes { tx: T1, balance: 0 });
     }
     assert_eq!(desk.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
-    desk.hears(N1, Message::Ack { tx: T1, decision: Decision::Commit });
-    desk.hears(N2, Message::Ack { tx: T1, decision: Decision::Abort });
+    desk.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
+    desk.receive(N2, Message::Ack { tx: T1, decision: Decision::Abort });
     assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
-    desk.hears(N2, Message::Ack { tx: T1, decision: Decision::Commit });
+    desk.receive(N2, Message::Ack { tx: T1, decision: Decision::Commit });
     assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [], "it is over");
 }
 
 #[test]
-fn ready_is_said_when_it_is_durable() {
-    let mut node = Alone::prepared("three-phase");
+fn ready_is_sent_once_precommit_is_durable() {
+    let mut node = Harness::prepared("three-phase");
     for _ in 0..2 {
-        assert_eq!(node.hears(COORDINATOR, Message::Precommit { tx: T1 }), [], "not yet");
+        assert_eq!(node.receive(COORDINATOR, Message::Precommit { tx: T1 }), [], "not yet");
     }
-    assert_eq!(node.hears(N1, Message::Ask { tx: T1 }), [], "nor to a peer that asks");
+    assert_eq!(node.receive(N1, Message::Ask { tx: T1 }), [], "nor to a peer that asks");
     assert_eq!(node.forced(), [Message::Ready { tx: T1 }]);
-    assert_eq!(node.hears(N1, Message::Ask { tx: T1 }), [Message::Ready { tx: T1 }]);
+    assert_eq!(node.receive(N1, Message::Ask { tx: T1 }), [Message::Ready { tx: T1 }]);
 }
 
 #[test]
@@ -179,14 +186,14 @@ fn nothing_moves_from_an_account_to_itself() {
     assert!(announced(query, &Note::Pointless { bank: N1 }));
     assert_eq!((trace.costs.messages, trace.costs.forced_writes), (0, 0));
     assert_eq!(metric(&trace, "committed"), Some(0.0));
-    // No number is used up: the next transfer is the first.
+    // No transaction id is consumed: the next transfer is T1.
     let changes = Changes::from_iter([(N1, -1_000), (N2, 1_000)]);
     let first = Note::Begun { tx: T1, task: Task::Transfer, changes };
     assert!(announced("do=1ms.transfer.C.N2.N2.5", &first));
 }
 
-/// Node 1 refuses $3,000 and crashes. Node 3 gives it $1,000, and the old request comes again: it
-/// could pay by now, and its no holds.
+/// Node 1 refuses $3,000 and crashes. It then receives $1,000 from Node 3, and the old request is
+/// redelivered. Node 1 could now pay, but its no vote stands.
 #[test]
 fn a_no_survives_a_crash() {
     for protocol in ["basic", "presumed-abort", "cooperative"] {
@@ -204,29 +211,29 @@ fn a_no_survives_a_crash() {
     }
 }
 
-/// The coordinator lost its memory before the last yes came: that yes is answered by presumption,
-/// and no node has to wait until a timeout asks.
+/// The coordinator lost its memory before the last yes arrived. It answers that vote with a
+/// presumed abort, so the node need not wait for its retry timer.
 #[test]
-fn a_late_yes_on_what_is_forgotten_is_answered() {
+fn a_late_yes_on_a_forgotten_transaction_is_answered() {
     for protocol in ["basic", "presumed-abort", "cooperative"] {
         let query = format!(
             "protocol={protocol}&latency=constant&retry=10s&\
              do=0.delay.N2-C.1.200ms~60ms.crash.C.0~41ms.crash.C~100ms.restart.C"
         );
         let trace = run(&query);
-        let told = |(_, _, how, why): &(_, _, Decision, Why)| {
+        let is_presumed = |(_, _, how, why): &(_, _, Decision, Why)| {
             (*how, *why) == (Decision::Abort, Why::Told(COORDINATOR))
         };
-        assert!(applied(&query).iter().any(told), "{protocol}");
+        assert!(applied(&query).iter().any(is_presumed), "{protocol}");
         assert_eq!(time_of(&trace, "aborts"), 235_000);
         keeps_its_promises(&trace);
     }
 }
 
-/// T2 is prepared at Node 1 and waits behind T1 at Node 2, which the decision does not reach for a
-/// while. The coordinator is there: Node 1 does not make Node 2 give T2 up before its time.
+/// T2 is prepared at Node 1 and queued behind T1 at Node 2, where the decision on T1 is delayed.
+/// The coordinator is up, so Node 1 must not cause Node 2 to abort T2 prematurely.
 #[test]
-fn a_transfer_that_waits_is_not_given_up_because_a_peer_asks() {
+fn a_peer_does_not_abort_a_queued_transfer_early() {
     let trace = run("protocol=cooperative&latency=constant&concurrent=2&vote_timeout=400ms&\
                      do=40ms.cut.C-N2~290ms.heal");
     assert_eq!(metric(&trace, "committed"), Some(2.0));
@@ -235,7 +242,7 @@ fn a_transfer_that_waits_is_not_given_up_because_a_peer_asks() {
     assert_eq!(trace.letters.iter().filter(asked).count(), 0);
 }
 
-/// The bar of these words at Node 1: when it begins and when it ends.
+/// Returns the start and end time of Node 1's bar with this label.
 fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
     let time = |event: u32| trace.records[event as usize].time.0;
     let mut bars = trace.bars.iter().filter(|bar| bar.node == N1);
@@ -243,10 +250,10 @@ fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
     Some((time(bar.from), bar.to.map(time)))
 }
 
-/// Three-phase: uncertainty lasts from the vote to PRECOMMIT (Skeen 1981), on the diagram as in
-/// the figures. The lock stays.
+/// Three-phase: uncertainty lasts from the vote to PRECOMMIT (Skeen 1981), both on the diagram and
+/// in the metrics. The lock is held longer.
 #[test]
-fn who_is_ready_to_commit_is_not_in_doubt() {
+fn a_precommitted_node_is_not_in_doubt() {
     let trace = run("protocol=three-phase&latency=constant");
     assert_eq!(bar(&trace, "in doubt"), Some((25_000, Some(55_000))));
     assert_eq!(bar(&trace, "ready to commit"), Some((55_000, Some(95_000))));
@@ -257,15 +264,21 @@ fn who_is_ready_to_commit_is_not_in_doubt() {
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
     assert_eq!(row("T1").value, words::READY);
     assert_eq!(row(words::LOCKED).value, words::locked(Some(T1), 1_000));
-    // After a crash the others may have gone on without it: it asks, and is in doubt again.
+    // After a crash the others may have decided without this node, so it is in doubt again and
+    // asks.
     let query = "protocol=three-phase&latency=constant&do=70ms.crash.N1~200ms.restart.N1";
     let trace = run(query);
     assert_eq!(metric(&trace, "undecided"), Some(0.0));
     assert!(announced(query, &Note::InDoubt { tx: T1, peers: true }));
-    assert_eq!(metric(&trace, "longest_doubt_ms"), Some(50.0), "30 ms, and 20 ms to be told");
+    assert_eq!(
+        metric(&trace, "longest_doubt_ms"),
+        Some(50.0),
+        "30 ms, and 20 ms to get the decision"
+    );
 }
 
-/// Balances and locks are read from the log, so they are as durable as what last changed them.
+/// Balances and locks are derived from the log, so they are only as durable as the record that last
+/// changed them.
 #[test]
 fn a_card_says_which_rows_a_crash_would_lose() {
     let trace = run("latency=constant");
@@ -292,7 +305,7 @@ fn a_card_says_which_rows_a_crash_would_lose() {
         let row = card.rows.iter().find(|row| row.name == name).expect("a row");
         assert_eq!((row.value.as_str(), row.keep), (value, keep), "{name} at {us} us");
     }
-    // Who votes early has voted, and its disk does not say so.
+    // With `vote-early`, the node has voted but has no durable record of it.
     let trace = run("latency=constant&mistake=vote-early");
     let at = trace.records.partition_point(|record| record.time.0 <= 15_000) as u32 - 1;
     let card = &trace.stage().cards(at)[1];
@@ -300,9 +313,9 @@ fn a_card_says_which_rows_a_crash_would_lose() {
     assert_eq!((row.value.as_str(), row.keep), ("voted yes, in doubt", volatile));
 }
 
-/// What an account shows: money, what is promised of it, and a lock until the decision.
+/// An account shows its balance, the promised change, and a lock until the decision.
 #[test]
-fn a_card_shows_the_money_and_what_becomes_of_it() {
+fn a_card_shows_the_balance_and_its_change() {
     use crate::lesson::Picture;
     let trace = run("latency=constant");
     let money = |amount: &str, change: Option<String>, is_locked| {
@@ -320,9 +333,9 @@ fn a_card_shows_the_money_and_what_becomes_of_it() {
     }
 }
 
-/// What was added to money by a rule that is off is not mended by a restart.
+/// A restart does not undo a change that a disabled rule applied twice.
 #[test]
-fn a_decision_that_is_carried_out_twice_is_so_on_disk() {
+fn a_commit_applied_twice_survives_a_restart() {
     let query = "off=only-once&latency=constant&do=0.dup.C-N1.2";
     let twice = |query: &str| {
         let notes = notes::<TwoPhaseCommit>(query);

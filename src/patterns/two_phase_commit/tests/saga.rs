@@ -1,7 +1,7 @@
-//! Claims 13 and 14: a saga locks nothing, ends with all steps or none, and gives up isolation.
+//! Claims 13 and 14: a saga takes no locks, ends with all steps or none, and gives up isolation.
 
-use super::money::stormy;
-use super::{N1, N2, T1, T2, TRANSFER, announced, link, run, time_of, told};
+use super::money::chaos_query;
+use super::{N1, N2, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
 use crate::lesson::Picture;
 use crate::patterns::testing::{
     badges, breaks, holds, keeps_its_promises, metric, moments, promised, standing,
@@ -51,13 +51,13 @@ fn a_saga_needs_no_vote_and_no_lock() {
 }
 
 #[test]
-fn claim_13_what_is_done_is_undone_without_waiting_for_who_is_down() {
+fn claim_13_compensation_does_not_wait_for_a_crashed_node() {
     let query = link("saga-turns-back");
     let trace = run(query);
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     let (decision, why) = (Decision::Abort, Why::NoAnswer(N2));
     assert!(announced(query, &Note::Verdict { tx: T1, decision, why }));
-    // Given up 300 ms after the credit was sent at 45 ms. Node 2 comes back at one second.
+    // The step times out 300 ms after the credit was sent at 45 ms. Node 2 restarts at 1 s.
     assert_eq!(time_of(&trace, "decides-abort"), 355_000);
     assert_eq!(time_of(&trace, "compensates"), 465_000);
     assert!(time_of(&trace, "cancels-step") > 1_000_000);
@@ -81,8 +81,8 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     keeps_its_promises(&trace);
 }
 
-/// The coordinator crashes after the debit, for good: what is half done is not called whole, and
-/// the page says where the money is.
+/// The coordinator crashes permanently after the debit. The half-done transfer is not reported as
+/// atomic, and the page shows where the money is.
 #[test]
 fn a_saga_that_stays_half_done_says_so() {
     for query in [link("saga-same-crash"), "protocol=saga&do=28.271ms.crash.C"] {
@@ -98,7 +98,7 @@ fn a_saga_that_stays_half_done_says_so() {
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
         let way = text::saga::on_its_way(TRANSFER, 1_000, 0);
-        let crash = told(&trace, "crash").expect("the coordinator crashes");
+        let crash = part_text(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&way), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
             Some(Picture::Money { change, .. }) => change,
@@ -106,23 +106,23 @@ fn a_saga_that_stays_half_done_says_so() {
         };
         assert_eq!(shown(trace.last()), Some(card::on_its_way(1_000)), "{query}");
     }
-    // The request is still on its way when the coordinator crashes.
+    // The request is still in flight when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
-    assert_eq!(told(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
-    // Every step is done, but Node 2 has not heard that its money can be spent.
+    assert_eq!(part_text(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
+    // Every step is done, but Node 2 has not received the release of its credit.
     let pending = run("protocol=saga&latency=constant&do=80ms.crash.C");
     assert_eq!(breaks(&pending, RESOLVED), broken::pending(TRANSFER, N2, 1_000));
     holds(&pending, ATOMIC);
     holds(&pending, MONEY);
-    // With the coordinator back, all of it holds.
+    // Once the coordinator restarts, all three guarantees hold.
     let back = run(link("saga-goes-on"));
     for property in [ATOMIC, MONEY, RESOLVED] {
         holds(&back, property);
     }
 }
 
-/// The first step is undone before the last one, which was done at a node that is down now. So the
-/// money is there twice for a while.
+/// The first step is compensated before the last one, whose node is now down, so the money
+/// temporarily exists twice.
 #[test]
 fn a_compensation_does_not_wait_for_another() {
     let trace = run("protocol=saga&latency=constant&do=0.drop.N2-C.1~70ms.crash.N2");
@@ -134,12 +134,12 @@ fn a_compensation_does_not_wait_for_another() {
     );
 }
 
-/// An audit that ends is not the end of the transfer.
+/// The end of an audit is not narrated as the end of the transfer.
 #[test]
-fn the_end_is_told_when_a_transfer_ends() {
+fn only_the_end_of_a_transfer_is_narrated() {
     let trace = run(link("saga-audit"));
     assert_eq!(
-        told(&trace, "end"),
+        part_text(&trace, "end"),
         Some(text::saga::end(TRANSFER, Closes::Finished, (5_000, 5_000), 0))
     );
     let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
@@ -148,8 +148,8 @@ fn the_end_is_told_when_a_transfer_ends() {
     assert!(part.at > audited, "{:?} and {audited:?}", part.at);
     for protocol in ["basic", "none", "saga"] {
         let audit = run(&format!("protocol={protocol}&skip=all&do=5ms.audit.C"));
-        assert_eq!(told(&audit, "end"), None, "{protocol}");
-        // The sum comes first, where a narrow list has room for it.
+        assert_eq!(part_text(&audit, "end"), None, "{protocol}");
+        // The sum comes first, so that it is visible in a narrow list.
         let mut notes = audit.records.iter().flat_map(|record| &record.notes);
         let sum = notes.find(|note| note.fact == "adds-up").expect("a sum");
         assert!(sum.text.starts_with("$5,000"), "{}", sum.text);
@@ -163,10 +163,10 @@ fn claim_13_a_step_that_is_rejected_undoes_the_others() {
     assert_eq!(balances(&trace), ["$4,500", "$2,500", "$500"]);
     let (decision, why) = (Decision::Abort, Why::Rejected(NodeId(3)));
     assert!(announced(query, &Note::Verdict { tx: T2, decision, why }));
-    // Two-phase commit comes to the same and lets nobody pay in vain.
+    // Two-phase commit reaches the same balances without a debit that must be undone.
     let votes = run(&query.replace("protocol=saga&", ""));
     assert_eq!(balances(&votes), balances(&trace));
-    // The first step: there is nothing to undo.
+    // If the first step is rejected, there is nothing to undo.
     let first = run("protocol=saga&amount=3000&latency=constant");
     assert_eq!((first.costs.messages, first.costs.forced_writes), (2, 3));
     for trace in [trace, votes, first] {
@@ -175,7 +175,7 @@ fn claim_13_a_step_that_is_rejected_undoes_the_others() {
 }
 
 #[test]
-fn claim_14_others_see_what_is_half_done() {
+fn claim_14_other_transactions_see_a_half_done_saga() {
     let audit = run(link("saga-audit"));
     assert_eq!(metric(&audit, "audit"), Some(4_000.0));
     assert_eq!(metric(&audit, "money"), Some(5_000.0), "nothing is lost");
@@ -203,7 +203,8 @@ fn claim_14_pending_money_cannot_be_spent() {
     assert_eq!(breaks(&twice, MONEY), broken::money_is(6_000, 5_000));
 }
 
-/// The compensation overtakes the credit, which the network holds back: it is not done any more.
+/// The compensation overtakes the credit, which the network holds back, so the credit is never
+/// applied.
 #[test]
 fn a_step_that_comes_after_its_compensation_is_not_done() {
     let query = "protocol=saga&latency=constant&do=0.hold.C-N2.1~0.drop.C-N2.2~0.drop.C-N2.3~\
@@ -215,9 +216,10 @@ fn a_step_that_comes_after_its_compensation_is_not_done() {
     keeps_its_promises(&trace);
 }
 
-/// A coordinator that turned back once does so again after a crash, and never both ways.
+/// A coordinator that has decided to compensate does so again after a crash, and never decides both
+/// ways.
 #[test]
-fn the_log_knows_which_way_a_saga_goes() {
+fn the_outcome_of_a_saga_survives_a_crash() {
     let (mut done, mut undone) = (0, 0);
     for at in (1..60).map(|step| step * 8) {
         for base in ["participants=3&", "do=50ms.crash.N2~1s.restart.N2&"] {
@@ -242,13 +244,13 @@ fn the_log_knows_which_way_a_saga_goes() {
     assert!(done > 50 && undone > 20, "{done} done, {undone} undone");
 }
 
-/// Crashes, splits, lost and doubled messages: what is promised holds, and when the coordinator has
-/// nothing left to do, every dollar is in an account again and can be spent.
+/// Under crashes, partitions, and lost and duplicated messages, the guarantees hold. Once the
+/// coordinator has no open transfer, every dollar is in an account and spendable.
 #[test]
 fn money_is_back_when_every_compensation_is_done() {
     let (mut settled, mut undone) = (0, 0);
     for number in 0..500 {
-        let query = stormy("saga", number);
+        let query = chaos_query("saga", number);
         keeps_its_promises(&run(&query));
         let mut end = None;
         moments::<TwoPhaseCommit>(&query, |now| {
@@ -257,7 +259,7 @@ fn money_is_back_when_every_compensation_is_done() {
             let desk = now.world.node(COORDINATOR).desk().expect("the coordinator");
             let banks = now.protocol.banks().filter_map(|id| now.world.node(id).bank());
             let banks: Vec<_> = banks.collect();
-            let sum: i64 = banks.iter().map(|bank| now.protocol.to_spend(bank)).sum();
+            let sum: i64 = banks.iter().map(|bank| now.protocol.spendable_balance(bank)).sum();
             end = Some((desk.deals.is_empty(), sum, banks.len() as i64 * now.protocol.balance));
         });
         let (is_over, sum, opening) = end.expect("a run has events");
@@ -269,9 +271,9 @@ fn money_is_back_when_every_compensation_is_done() {
     assert!(settled > 400 && undone > 100, "{settled} settled, {undone} steps undone");
 }
 
-/// What a log says of a saga, from its beginning to its end.
+/// The participants' logs record a saga's steps and compensations.
 #[test]
-fn a_log_tells_steps_and_compensations() {
+fn logs_record_steps_and_compensations() {
     let says = |change: i64| Record::Compensated { tx: T1, change }.to_string();
     assert_eq!([says(5), says(0)], ["COMPENSATED T1", "CANCELLED T1"]);
     let trace = run(link("saga-turns-back"));

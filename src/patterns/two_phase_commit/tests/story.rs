@@ -1,6 +1,7 @@
-//! What the story says, and that it is true when a rule is missing or both sides decide.
+//! Tests that the story is accurate, even when a rule is disabled or both sides of a partition
+//! decide.
 
-use super::{N1, N2, SECOND, TRANSFER, link, run, told};
+use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::testing::moments;
 use crate::patterns::testing::support::{
@@ -23,27 +24,32 @@ fn a_missing_rule_is_named_when_it_matters() {
         ("lock-again", Line::LockAgain, N2),
         ("lock", Line::Lock, N1),
     ] {
-        assert_eq!(told(&run(link(id)), "broken-rule"), Some(text::without(line, who)), "{id}");
+        assert_eq!(
+            part_text(&run(link(id)), "broken-rule"),
+            Some(text::without(line, who)),
+            "{id}"
+        );
     }
     let whole = run("latency=constant");
     assert!(whole.beats.iter().all(|part| part.name != "broken-rule"));
 }
 
-/// Wherever a rule is needed, the story says that it is missing.
+/// In each run that shows why a rule is needed, the story reports that the rule is disabled.
 #[test]
-fn every_rule_is_missed_where_it_is_needed() {
+fn the_story_reports_every_disabled_rule() {
     for rule in &RULES {
         let query = format!("{}&off={}", rule.run, rule.line);
-        let text = told(&run(&query), "broken-rule").unwrap_or_else(|| panic!("{query}: not told"));
+        let text = part_text(&run(&query), "broken-rule")
+            .unwrap_or_else(|| panic!("{query}: not narrated"));
         assert!(!text.is_empty(), "{query}");
     }
 }
 
 #[test]
-fn what_can_still_change_is_not_called_final() {
+fn a_reversible_commit_is_not_called_final() {
     let says = |query: &str, point| {
         assert_eq!(
-            told(&run(query), "commit-point"),
+            part_text(&run(query), "commit-point"),
             Some(text::commit_point(TRANSFER, point)),
             "{query}"
         );
@@ -57,21 +63,21 @@ fn what_can_still_change_is_not_called_final() {
 }
 
 #[test]
-fn an_abort_says_who_has_committed_all_the_same() {
+fn an_abort_caption_names_a_conflicting_commit() {
     for (id, commits) in [
         ("never-guess", Commits::Node(COORDINATOR)),
         ("commit-point", Commits::Node(COORDINATOR)),
         ("three-phase-split", Commits::Node(COORDINATOR)),
         ("one-no", Commits::None),
     ] {
-        let words = told(&run(link(id)), "abort").expect("it aborts");
+        let words = part_text(&run(link(id)), "abort").expect("it aborts");
         assert!(words.ends_with(&text::but(TRANSFER, commits)), "{id}: {words}");
     }
 }
 
-/// Only what can come under these parameters is announced, or said not to have come.
+/// Only parts that can occur under the settings are listed, whether or not they occurred.
 #[test]
-fn parts_that_cannot_come_are_not_listed() {
+fn parts_that_cannot_occur_are_not_listed() {
     let parts =
         |query: &str| -> Vec<&str> { run(query).beats.iter().map(|part| part.name).collect() };
     for (query, absent) in [
@@ -92,21 +98,21 @@ fn parts_that_cannot_come_are_not_listed() {
     assert!(parts("mistake=no-locks").contains(&"broken-rule"));
 }
 
-/// Claim 12: the transfer that waited gets its lock, and how long it waited is told.
+/// Claim 12: the queued transfer gets its lock, and the story reports how long it waited.
 #[test]
-fn the_release_of_a_lock_is_told() {
-    let words = told(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
+fn the_release_of_a_lock_is_narrated() {
+    let words = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
     assert_eq!(words, text::lock_free(N1, SECOND, Span::ms(2_030)));
-    assert_eq!(told(&run("latency=constant"), "lock-free"), None, "no transfer waited");
+    assert_eq!(part_text(&run("latency=constant"), "lock-free"), None, "no transfer waited");
 }
 
-/// One node shows the transfer before the other one does, and its lock keeps readers away.
+/// One node applies the transfer before the other, whose lock keeps readers out until then.
 #[test]
-fn what_a_lock_hides_is_told() {
-    let words = |query: &str| told(&run(query), "carried-out").expect("it is committed");
+fn the_story_names_the_account_that_stays_locked() {
+    let words = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
     let says = |hides| text::carried_out(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
     assert_eq!(words(""), says(&[N1]));
-    // Three-phase commit does not promise that the other one commits, too.
+    // Three-phase commit does not guarantee that the other node commits too.
     assert!(!words(link("three-phase-split")).contains("stays locked"));
     assert!(!words(link("one-no")).contains("stays locked"), "it is aborted");
 }
@@ -131,7 +137,8 @@ fn the_response_to_a_node_in_doubt_is_named() {
     }
 }
 
-/// Not everything that was not heard was not said: both voted yes, and the coordinator was down.
+/// Votes that were sent but not received are not called missing: both nodes voted yes, and the
+/// coordinator was down.
 #[test]
 fn votes_that_were_not_heard_are_not_called_missing() {
     let trace = run(link("blocked"));
@@ -140,7 +147,7 @@ fn votes_that_were_not_heard_are_not_called_missing() {
     assert!(part.text.contains("before the coordinator decides"), "{}", part.text);
 }
 
-/// Without a lock nothing says that there is one.
+/// With locking disabled, no text mentions taking or releasing a lock.
 #[test]
 fn no_text_speaks_of_locks_that_are_not_there() {
     let trace = run(link("lock"));
@@ -152,7 +159,7 @@ fn no_text_speaks_of_locks_that_are_not_there() {
     }
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
@@ -197,21 +204,21 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// What happened to one transfer, event by event.
+/// The relevant events of a run, each with its index and transaction.
 #[derive(Default)]
-struct Seen {
-    /// Who carried out which decision, and when.
+struct Observed {
+    /// Decisions that participants applied.
     applied: Vec<(u32, Tx, Decision)>,
-    /// When a node asked what became of it.
+    /// Decision requests.
     asked: Vec<(u32, Tx)>,
-    /// When the coordinator announced a commit or an end.
+    /// Commits and ends that the coordinator reported.
     closed: Vec<(u32, Tx)>,
 }
 
-/// In random runs, with and without broken rules, what a part says of the rest of the run comes
-/// true: a commit that is called final stays one, and who will not ask again does not.
+/// In random runs, with and without broken rules, the story's predictions hold: a commit called
+/// final is never aborted, and no node asks again after the story says that none will.
 #[test]
-fn what_the_story_foretells_comes_true() {
+fn predictions_of_the_story_hold() {
     let lesson = Entry::<TwoPhaseCommit>::new();
     let known = stories(&lesson);
     let (mut finals, mut ends) = (0, 0);
@@ -228,7 +235,7 @@ fn what_the_story_foretells_comes_true() {
         let trace = lesson.run(&link);
         let query = link.to_string();
         let query = query.split_once('?').map_or("", |(_, query)| query);
-        let mut seen = Seen::default();
+        let mut seen = Observed::default();
         moments::<TwoPhaseCommit>(query, |now| {
             let at = now.step.index;
             for (_, note) in now.notes() {
@@ -274,11 +281,11 @@ fn what_the_story_foretells_comes_true() {
             }
         }
     }
-    assert!(finals > 50 && ends > 50, "{finals} commits and {ends} ends were told");
+    assert!(finals > 50 && ends > 50, "{finals} commits and {ends} ends were narrated");
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted another answer can open a run in which that answer is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::answers_are_elsewhere::<TwoPhaseCommit>();
 }

@@ -1,6 +1,6 @@
-//! Money that a message carries is not missing until that message is lost.
+//! Tests that money carried by a message counts as missing only once that message is lost.
 
-use super::{TRANSFER, run, told};
+use super::{TRANSFER, part_text, run};
 use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{ATOMIC, MONEY};
@@ -62,9 +62,9 @@ fn money_in_a_message_that_is_held_is_not_judged() {
 fn the_story_counts_money_in_flight() {
     let closed = run(&format!("{SAGA}&off=repeat-undo&do=5ms.crash.N2"));
     let text = saga::end(TRANSFER, Closes::Unacknowledged, (5_000, 5_000), 1_000);
-    assert_eq!(told(&closed, "end"), Some(text));
+    assert_eq!(part_text(&closed, "end"), Some(text));
     let crashed = run(&format!("{SAGA}&do=50ms.crash.C"));
-    let text = told(&crashed, "crash").expect("the coordinator crashes");
+    let text = part_text(&crashed, "crash").expect("the coordinator crashes");
     assert!(text.ends_with(&saga::on_its_way(TRANSFER, 1_000, 1_000)), "{text}");
     assert_eq!(badges(&crashed)[1..], ["$1,500", "$3,500"]);
 }

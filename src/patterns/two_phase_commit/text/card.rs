@@ -1,4 +1,4 @@
-//! What stands on cards and in the inspector.
+//! Labels and values on cards and in the inspector.
 
 use super::events::{account as letter_of, node, signed};
 use crate::patterns::kit::words::many;
@@ -14,14 +14,14 @@ pub const WAITING: &str = "waits for the lock";
 pub const PENDING: &str = "pending";
 pub const LAST_NUMBER: &str = "last number given";
 
-// How far a participant is with a transfer.
+// A participant's stage in a transfer.
 pub const PREPARING: &str = "PREPARED is being forced";
 pub const PREPARED: &str = "prepared, in doubt";
 pub const VOTED: &str = "voted yes, in doubt";
 pub const READY: &str = "ready to commit";
 pub const WAS_READY: &str = "was ready to commit, in doubt again";
 
-// How far the coordinator is with it.
+// The coordinator's phase in a transfer.
 pub const READYING: &str = "telling the nodes to get ready";
 pub const ASKING: &str = "back after a crash: asks what was decided";
 pub const DEBITING: &str = "debits are being made";
@@ -33,7 +33,7 @@ pub const PROPOSING: &str = "a majority is to keep COMMIT";
 pub const TAKES_OVER: &str = "is finding out what was decided";
 pub const KEEPS: &str = "Keeps decisions";
 
-// What the coordinator knows of a participant.
+// The coordinator's view of a participant.
 pub const VOTED_NO: &str = "voted no";
 pub const VOTED_YES: &str = "voted yes";
 pub const KNOWS: &str = "has the decision";
@@ -52,12 +52,12 @@ pub const UNDO: &str = "undo";
 pub const IN_DOUBT: &str = "in doubt";
 pub const IS_PENDING: &str = "money pending";
 
-/// How many steps of a saga are done.
+/// Returns a saga's progress, such as "1 of 2 steps done".
 pub fn steps(done: usize, of: usize) -> String {
     format!("{done} of {of} steps done")
 }
 
-/// Credits that a compensation may still take back.
+/// Lists the credits that a compensation may still take back.
 pub fn pending(all: &SortedMap<Tx, i64>) -> String {
     let one = |(tx, amount): (&Tx, &i64)| format!("{} from {tx}", money(*amount));
     all.iter().map(one).collect::<Vec<String>>().join(", ")
@@ -67,17 +67,17 @@ pub fn waits(tx: &str) -> String {
     format!("{tx} {WAITING}")
 }
 
-/// What promised transfers will do to a balance.
+/// Returns the label for the net change of the prepared transfers.
 pub fn promised(change: i64) -> String {
     if change == 0 { "being read".to_string() } else { signed(change) }
 }
 
-/// What has left an account and is in no other.
+/// Returns the label for money in transit.
 pub fn on_its_way(amount: i64) -> String {
     format!("{} on its way", money(amount))
 }
 
-/// What became of the last transfer, by its record.
+/// Returns the outcome of the last transfer, based on its record.
 pub fn done(record: &Record) -> String {
     match record {
         Record::Moved { change: 0, .. } => "read".to_string(),
@@ -145,7 +145,7 @@ pub fn telling(decision: Decision, record: Option<u32>) -> String {
     format!("{decision} is being told{}", at(record))
 }
 
-/// A record of a log, and whether a crash would lose it.
+/// Describes a log record and whether a crash would lose it.
 pub fn record(line: &Line, is_durable: bool) -> String {
     let record = &line.record;
     match (is_durable, line.writing) {

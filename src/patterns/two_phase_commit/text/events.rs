@@ -1,4 +1,4 @@
-//! Names, and what is said of an event: messages, timers, orders and announcements.
+//! Node names, and the texts of events: messages, timers, commands and notes.
 
 use super::names::Names;
 use crate::lesson::text::{capital, goes_off};
@@ -11,7 +11,7 @@ use std::fmt;
 
 // Flags on the diagram.
 
-/// "COMMIT", "no".
+/// Returns a note's flag on the diagram, such as "COMMIT" or "no".
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Verdict { decision, .. } => Some(decision.to_string()),
@@ -29,7 +29,7 @@ pub fn flag(note: &Note) -> Option<String> {
 /// The name of the coordinator on the stage.
 pub const COORDINATOR: &str = "Coordinator";
 
-/// "the coordinator", "Node 1".
+/// Returns a node's name: "the coordinator" or "Node 1".
 pub fn node(id: NodeId) -> String {
     match id.0 {
         0 => "the coordinator".to_string(),
@@ -37,7 +37,7 @@ pub fn node(id: NodeId) -> String {
     }
 }
 
-/// "Node 1 and Node 2".
+/// Returns a list of names, such as "Node 1 and Node 2".
 pub fn nodes(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
 }
@@ -47,7 +47,7 @@ pub fn account(id: NodeId) -> char {
     letter(id.0.saturating_sub(1))
 }
 
-/// `+$1,000`, `−$1,000`.
+/// Formats an amount with its sign: `+$1,000` or `−$1,000`.
 pub fn signed(dollars: i64) -> String {
     let sign = if dollars < 0 { "" } else { "+" };
     format!("{sign}{}", money(dollars))
@@ -55,7 +55,7 @@ pub fn signed(dollars: i64) -> String {
 
 // Events.
 
-/// The forced write of `who` is done, and these records are on its disk.
+/// Describes a completed forced write that made `records` durable at `who`.
 pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
     let says: Vec<String> = records.iter().map(|record| names.record(record)).collect();
     let are = if records.len() == 1 { "is" } else { "are" };
@@ -118,7 +118,7 @@ fn timer(timer: Timer, names: Names<'_>) -> String {
     }
 }
 
-/// Returns the event line for a timer of `who` that goes off.
+/// Returns the event line for a timer that fires at `who`.
 pub fn timer_fires(who: NodeId, fired: Timer, names: Names<'_>) -> String {
     let who = if who.0 == 0 { COORDINATOR.to_string() } else { node(who) };
     goes_off(&who, &timer(fired, names))
@@ -142,7 +142,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// What follows “because”.
+/// Formats the reason as a clause that follows “because”.
 impl fmt::Display for Why {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -186,7 +186,7 @@ impl fmt::Display for Note {
     }
 }
 
-/// Returns the sentence for an announcement. It is long because it has one arm per announcement.
+/// Returns the sentence for a note. The function is long because it has one arm per kind of note.
 pub fn note(note: &Note, names: Names<'_>) -> String {
     let tx = note.tx().map(|tx| names.of(tx)).unwrap_or_default();
     let sentence = match note {

@@ -1,9 +1,9 @@
-//! Guarantees, why they do not hold under some settings, and what is wrong when one is broken.
+//! The texts of the guarantees, of the reasons why they may not apply, and of their violations.
 
 use super::events::{account, node};
 use crate::lesson::{Phrase, phrase};
 
-/// The rule, and more about it.
+/// The guarantees: a statement and an explanation.
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
         "agreement",
@@ -81,7 +81,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' titles in exports, unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("agreement", "Nobody commits while another aborts (agreement)"),
     ("unanimity", "Commit only if everybody voted yes (unanimity)"),
@@ -98,7 +98,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("resolved", "Every transfer is completed or undone in the end (termination)"),
 ];
 
-/// Why something is not guaranteed under these settings.
+/// Reasons why a guarantee does not apply under the current settings.
 pub mod unless {
     pub const NO_VOTES: &str = "without a protocol, no node votes or decides";
     pub const NOTHING_TIES: &str = "without a protocol, nothing ties the debit to the credit";
@@ -115,7 +115,7 @@ pub mod unless {
     pub const STAYS_HALF_DONE: &str = "while a node is down, a transfer can stay half done";
 }
 
-/// Why the end of a run does not tell whether a guarantee holds.
+/// Reasons why a guarantee is still undetermined at the end of a run.
 pub mod open {
     use crate::patterns::two_phase_commit::record::money;
 
@@ -125,7 +125,7 @@ pub mod open {
         format!("{tx} is half done when the run ends")
     }
 
-    /// `amount` is below 0 when there is more money than at the start.
+    /// Describes money in transit. `amount` is negative if there is more money than at the start.
     pub fn on_its_way(tx: &str, amount: i64) -> String {
         match amount < 0 {
             true => {
@@ -139,7 +139,7 @@ pub mod open {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub mod broken {
     use super::{account, node};
     use crate::patterns::two_phase_commit::grounds::{Groundless, Lack};

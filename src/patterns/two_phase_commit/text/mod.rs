@@ -1,7 +1,7 @@
-//! Every sentence of this pattern that a learner reads.
+//! All learner-facing text of this pattern.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Fixed texts are in tables, under stable ids, so their wording can change. Texts that depend on a
+//! run are functions of facts: nothing here decides when a text is shown.
 
 pub(super) mod card;
 mod events;
@@ -55,7 +55,7 @@ pub(super) const TRADE_OFFS: &[TradeOff] = &[
     good(15, "If 3 nodes keep the decision, a crash of one costs only a timeout"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: the label in the form, and a description.
 
 pub(super) const SETTINGS: &[Phrase] = &[
     phrase("protocol", "Protocol", "How the nodes agree on a transfer, and what they write down"),
@@ -95,7 +95,7 @@ pub(super) const MISTAKE: &[(&str, &str)] = &[
     ("no-locks", "a node checks its balance without locking the account"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: a title, and a hint on what to watch.
 
 pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -380,7 +380,7 @@ pub(super) const TOPICS: &[Phrase] = &[
     ),
 ];
 
-// What a customer may order.
+// Commands.
 
 pub(super) const FROM: &str = "from";
 pub(super) const TO: &str = "to";
@@ -534,7 +534,7 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 const CHECKS: &[Phrase] = &[
     phrase("basic-agrees", "Basic: all nodes agree, with a crash and a restart", ""),
@@ -565,15 +565,15 @@ const CHECKS: &[Phrase] = &[
     phrase("saga-seen", "Saga: an audit sees a transfer that is half done", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check with this id.
 pub(super) const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
-pub(super) const FIGURES: &[(&str, &str)] = &[
+/// The metrics of a run: export name and label.
+pub(super) const METRICS: &[(&str, &str)] = &[
     ("committed", "Transfers committed"),
     ("aborted", "Transfers aborted"),
     ("messages", "Messages per transaction"),
@@ -595,7 +595,7 @@ pub(super) const COUNTED: &str = "counted in the protocol: rounds × participant
 pub(super) const SLOWEST: &str = "the slowest of all round trips, and the forced writes in a row";
 pub(super) const IN_A_ROW: &str = "a round trip and a forced write for each step, all in a row";
 
-/// What is measured over many seeds, each with what to look at.
+/// Sweeps: a title, and a hint on what to watch.
 pub(super) const SWEEPS: &[Phrase] = &[
     phrase(
         "cost",

@@ -43,7 +43,7 @@ impl Names<'_> {
         Some(self.of(tx)).filter(|name| name != ONLY_TRANSFER)
     }
 
-    /// Returns "Transfer 2" or "Audit 2", however many there are.
+    /// Returns "Transfer 2" or "Audit 2", even if the run has only one.
     pub fn numbered(self, tx: Tx) -> String {
         let task = if self.task(tx) == Task::Audit { "Audit" } else { "Transfer" };
         format!("{task} {}", tx.0)

@@ -1,4 +1,4 @@
-//! What the story says of a coordinator that is replicated.
+//! The story's texts for a replicated coordinator.
 
 use super::events::node;
 use super::story::{Commits, but};
@@ -12,7 +12,7 @@ pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
     )
 }
 
-/// `binds` tells whether every rule is on that binds the nodes to a decision.
+/// Narrates the commit point. `binds` is whether all rules that make a decision final are enabled.
 pub fn commit_point(tx: &str, binds: bool) -> String {
     let then = match binds {
         true => "Any coordinator that takes over finds it, so no single crash can change that.",

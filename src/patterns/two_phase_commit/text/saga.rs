@@ -1,4 +1,4 @@
-//! What the story says of a saga.
+//! The story's texts for a saga.
 
 use super::events::{account, node, signed};
 use super::story::{because, in_all};
@@ -8,7 +8,7 @@ use crate::patterns::two_phase_commit::record::money;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::NodeId;
 
-/// `is_alone` tells that the coordinator is down.
+/// Narrates the first debit. `is_alone` is whether the coordinator is down.
 pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
     let then = match is_alone {
         true => " The coordinator is down, so it sends no further step for now.",
@@ -23,7 +23,7 @@ pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
     )
 }
 
-/// The `amount` that a crash of the coordinator leaves in no account. Messages in flight carry
+/// Describes the `amount` that a coordinator crash leaves in no account. Messages in flight carry
 /// `carried` of it.
 pub fn on_its_way(tx: &str, amount: i64, carried: i64) -> String {
     let then = match carried {
@@ -37,7 +37,8 @@ fn in_flight(carried: i64) -> String {
     format!("{} is still in flight to an account.", money(carried))
 }
 
-/// `compensates` tells whether the coordinator undoes the steps of a saga that fails.
+/// Narrates a pending credit. `compensates` is whether the coordinator undoes the steps of a failed
+/// saga.
 pub fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String {
     format!(
         "{} adds {} to {} and marks it as pending. It cannot be spent until {tx} is complete{}.",
@@ -48,7 +49,8 @@ pub fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String 
     )
 }
 
-/// `releases` tells whether credits are pending until the coordinator releases them.
+/// Narrates a completed saga. `releases` is whether credits are pending until the coordinator
+/// releases them.
 pub fn complete(tx: &str, releases: bool) -> String {
     format!(
         "Every step of {tx} is done, and COMMIT is on the coordinator's disk. From now on no step \
@@ -65,7 +67,7 @@ pub fn turn_back(tx: &str, why: Why) -> String {
     )
 }
 
-/// `done` is the number of other steps that are done.
+/// Narrates a rejected step. `done` is the number of other steps that are done.
 pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
     let then = match done {
         0 => "It was the first step, so there is nothing to undo.".to_string(),
@@ -92,13 +94,13 @@ pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, seen: Option<&st
 pub enum Closes {
     /// No node has anything left to do.
     Finished,
-    /// It does not wait for acknowledgements; a rule is off.
+    /// The coordinator does not wait for acknowledgments, because a rule is disabled.
     Unacknowledged,
-    /// It does not undo the steps that are done; a rule is off.
+    /// The coordinator does not undo the completed steps, because a rule is disabled.
     GivingUp,
 }
 
-/// Messages in flight carry `carried` of the `sum`.
+/// Narrates the end of a saga. Messages in flight carry `carried` of the `sum`.
 pub fn end(tx: &str, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
     let closes = match closes {
         Closes::Finished => format!(

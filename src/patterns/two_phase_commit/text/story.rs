@@ -1,4 +1,4 @@
-//! The story: its parts, what each says, and its questions.
+//! The texts of the story parts and their questions.
 
 use super::events::{account, does, node, nodes};
 use super::names::entry;
@@ -11,8 +11,8 @@ use crate::patterns::two_phase_commit::record::{Decision, money};
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::{NodeId, Span};
 
-// A title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: a title, and a hint shown if the part did not occur. A part without a hint is listed
+// only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("accounts", "Every node keeps an account", ""),
@@ -96,18 +96,18 @@ pub fn accounts(nodes: u16, balance: i64) -> String {
     )
 }
 
-/// How a coordinator begins.
+/// The coordinator's first action on a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Begins {
-    /// It asks the nodes to prepare.
+    /// Asks the nodes to prepare.
     Asks,
-    /// Without a protocol: it sends the debit.
+    /// Without a protocol: sends the debit.
     Debits,
-    /// Saga: it writes all steps down.
+    /// Saga: logs all steps.
     Plans,
-    /// Saga: it sends the first step without waiting for its disk; a rule is off.
+    /// Saga: sends the first step without waiting for the disk, because a rule is disabled.
     Hurries,
-    /// It crashes before it has sent everything.
+    /// Crashes before sending every message.
     Crashes,
 }
 
@@ -130,7 +130,8 @@ pub fn order(command: &Command, begins: Begins) -> String {
     format!("The coordinator gets an order: {command}. {then}")
 }
 
-/// `is_known` tells whether the coordinator remembers the transfer.
+/// Narrates a debit without a protocol. `is_known` is whether the coordinator remembers the
+/// transfer.
 pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
     let where_to = match is_known {
         true => "only the memory of the coordinator says where it belongs",
@@ -145,20 +146,20 @@ pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
     )
 }
 
-/// What an account can do for a transfer.
+/// An account's role in a transaction that it prepares.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Can {
-    /// It holds enough.
+    /// Pays, with sufficient funds.
     Pay,
-    /// It does not hold enough, and is not asked.
+    /// Pays without sufficient funds, because the balance is not checked.
     Overdraw,
-    /// It gets money.
+    /// Receives money.
     Receive,
-    /// Its balance is read.
+    /// Is only read.
     Read,
 }
 
-/// `saves_first` tells whether the node waits for its disk before it votes.
+/// Narrates a prepare. `saves_first` is whether the node waits for its disk before it votes.
 pub fn prepare(who: NodeId, tx: &str, can: Can, locks: bool, saves_first: bool) -> String {
     let (node, account) = (node(who), account(who));
     let can = match can {
@@ -182,16 +183,16 @@ pub fn prepare(who: NodeId, tx: &str, can: Can, locks: bool, saves_first: bool) 
     format!("{can}. {writes}. {then}")
 }
 
-/// What a node does after its yes.
+/// A participant's behavior after its yes vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Waits {
-    /// It waits for the decision.
+    /// Waits for the decision.
     ForDecision,
     /// Three-phase: the nodes may decide among themselves.
     ForOthers,
     /// Three-phase without the rule that lets the nodes abort among themselves.
     InDoubt,
-    /// It gives up; a rule is off.
+    /// Gives up after a timeout, because a rule is disabled.
     NotForLong,
 }
 
@@ -228,7 +229,8 @@ pub(super) fn because(who: NodeId, refusal: Option<Refusal>) -> String {
     }
 }
 
-/// `has_promised` tells that the node voted yes before a crash, which a broken rule made it forget.
+/// Narrates a no vote. `has_promised` is whether the node voted yes before a crash and, because of
+/// a broken rule, forgot that vote.
 pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -> String {
     let then = match has_promised {
         true => "It has forgotten that it voted yes before its crash.",
@@ -253,16 +255,16 @@ pub fn votes(tx: &str) -> String {
     format!("Every node has voted yes on {tx}, but it has not changed any balance yet.")
 }
 
-/// What a commit of the coordinator is worth.
+/// The finality of the coordinator's commit.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Point {
-    /// It is final.
+    /// The commit is final.
     Final,
-    /// It is told before it is on disk; a rule is off.
+    /// The commit is sent before it is on disk, because a rule is disabled.
     TooEarly,
     /// Three-phase: a node that is cut off may decide otherwise.
     PerhapsSplit,
-    /// Another rule is off that binds the nodes to the decision.
+    /// Another rule that makes the decision final is disabled.
     RuleOff,
 }
 
@@ -307,16 +309,16 @@ pub fn commits_in_crash(tx: &str) -> String {
     )
 }
 
-/// Who has committed what another node aborts.
+/// The place, if any, where a transaction that one node aborts is committed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Commits {
-    /// No node.
+    /// Nowhere.
     None,
-    /// This one.
+    /// At this node.
     Node(NodeId),
-    /// The coordinator's disk says so.
+    /// On the coordinator's disk.
     Disk,
-    /// The disks of a majority of the coordinators say so.
+    /// On the disks of a majority of the coordinators.
     Majority,
 }
 
@@ -335,7 +337,7 @@ pub fn aborted(tx: &str, why: Why, commits: Commits) -> String {
     format!("{} is aborted, because {why}. {}", capital(tx), but(tx, commits))
 }
 
-/// `is_presumed` tells that the coordinator has no decision in its log.
+/// Narrates a participant's abort. `is_presumed` is whether the coordinator's log has no decision.
 pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commits) -> String {
     let does = match is_presumed {
         true => {
@@ -346,7 +348,7 @@ pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commi
     format!("{} {does}. {}", capital(&node(who)), but(tx, commits))
 }
 
-/// What is told when an event comes to a rule that is off.
+/// Narrates an event that reaches a disabled rule.
 pub fn without(line: Line, who: NodeId) -> String {
     let (node, account) = (node(who), account(who));
     match line {
@@ -446,7 +448,7 @@ fn without_at_coordinator(line: Line) -> &'static str {
     }
 }
 
-/// `doubt` are the nodes that a crash of the coordinator leaves in doubt.
+/// Narrates a crash. `doubt` lists the nodes that a crash of the coordinator leaves in doubt.
 pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
     let doubt = match doubt {
         [] => String::new(),
@@ -524,7 +526,7 @@ pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
     )
 }
 
-/// `says` are the records in its log, the oldest first.
+/// Narrates a restart. `says` lists the records in the node's log, oldest first.
 pub fn restart(who: NodeId, says: &[String]) -> String {
     const SHOWN: usize = 6;
     let who = capital(&node(who));
@@ -544,7 +546,8 @@ pub fn restart(who: NodeId, says: &[String]) -> String {
 pub const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 
-/// `hides` are nodes whose accounts do not show the transfer yet, and stay locked until they do.
+/// Narrates an applied decision. `hides` lists the nodes whose accounts do not show the transfer
+/// yet and stay locked until they do.
 pub fn carried_out(
     who: NodeId,
     tx: &str,
@@ -581,9 +584,9 @@ pub fn carried_out(
 pub enum Ends {
     /// Without a protocol: every node has answered.
     Answered,
-    /// Every rule is on that binds the nodes to the decision.
+    /// All rules that make the decision final are enabled.
     Final,
-    /// Such a rule is off.
+    /// A rule that makes the decision final is disabled.
     RuleOff,
     /// Replicated: the decision stays in the log.
     Kept,
@@ -611,7 +614,7 @@ pub fn end(tx: &str, ends: Ends, (sum, opening): (i64, i64)) -> String {
 }
 
 pub fn audit(sum: i64, opening: i64) -> String {
-    // Without a protocol, money may have been on its way: the bank can have more than was read.
+    // Without a protocol, money may have been in transit, so the bank can have more than was read.
     let then = match sum == opening {
         true => "as much as the bank had at the start".to_string(),
         false => format!("but the bank had {} at the start", money(opening)),
@@ -628,7 +631,7 @@ pub(super) fn in_all(sum: i64, opening: i64) -> String {
     }
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters: `story.rs` identifies the correct one by index.
 
 pub const WHAT_FIRST: Asked = (
     "A node is asked to take part. What will it write to its log first?",

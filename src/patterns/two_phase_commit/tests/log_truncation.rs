@@ -1,6 +1,7 @@
-//! The coordinator forgets a transaction when its END is on disk, and no node can be in doubt then.
+//! Tests that the coordinator forgets a transaction once its END is on disk, when no node can be in
+//! doubt.
 
-use super::{T1, applied, money::stormy, run};
+use super::{T1, applied, money::chaos_query, run};
 use crate::patterns::testing::{holds, metric, moments, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
@@ -10,7 +11,7 @@ use crate::run::Trace;
 use crate::run::trace::Standing;
 use crate::sim::{Event, NodeId};
 
-/// The event at which a forced write brought exactly these records to the coordinator's disk.
+/// Returns the event at which a forced write made exactly these records durable at the coordinator.
 fn brought(query: &str, records: &[&str]) -> Option<u32> {
     let mut found = None;
     moments::<TwoPhaseCommit>(query, |now| {
@@ -32,7 +33,7 @@ fn log(trace: &Trace, at: u32) -> Vec<String> {
 }
 
 #[test]
-fn the_records_of_a_transfer_go_when_its_end_is_on_disk() {
+fn records_are_removed_once_end_is_durable() {
     for (protocol, then) in [
         ("basic", "COMMIT T2"),
         ("presumed-abort", "COMMIT T2"),
@@ -53,16 +54,16 @@ fn the_records_of_a_transfer_go_when_its_end_is_on_disk() {
         assert!(after.iter().all(|cell| cell.ends_with("T2")), "{protocol}: {after:?}");
         assert!(before.ends_with(&after), "records keep their numbers: {after:?}");
     }
-    // An abort that is presumed needs no END.
+    // A presumed abort needs no END.
     let acts = "200ms.transfer.C.N2.N1.5";
     let query = format!("protocol=presumed-abort&latency=constant&amount=3000&do={acts}");
     let trace = run(&query);
     assert!(log(&trace, trace.last()).iter().all(|cell| cell.ends_with("T2")), "{query}");
 }
 
-/// One transfer after the other, so that every END reaches the disk, and one crash of any node.
+/// Runs sequential transfers, so that every END reaches the disk, with one crash of any node.
 #[test]
-fn nobody_that_voted_yes_hears_a_presumption() {
+fn forgetting_transactions_preserves_agreement() {
     for protocol in ["basic", "presumed-abort", "cooperative", "three-phase"] {
         for step in 0..40_u64 {
             let who = ["C", "N1", "N2"][step as usize % 3];
@@ -81,10 +82,10 @@ fn nobody_that_voted_yes_hears_a_presumption() {
     }
 }
 
-/// A question that was under way for long finds nothing: the answer is abort, and who asked has
-/// committed and does not heed it.
+/// A long-delayed decision request finds no record and is answered with abort. The requester has
+/// committed by then and ignores the answer.
 #[test]
-fn an_old_question_is_answered_by_presumption_and_changes_nothing() {
+fn a_presumed_abort_for_a_stale_request_is_ignored() {
     let acts = "0.drop.C-N2.2~0.delay.N2-C.2.600ms~400ms.transfer.C.N1.N2.10";
     let query = format!("latency=constant&do={acts}");
     let trace = run(&query);
@@ -102,20 +103,21 @@ fn is_reached(trace: &Trace) -> bool {
     matches!(standing(trace, PROGRESS), Standing::Reached(_))
 }
 
-/// A transfer is committed when COMMIT is on the coordinator's disk, for figure and guarantee.
+/// The metric and the guarantee agree that a transfer is committed once COMMIT is on the
+/// coordinator's disk.
 #[test]
-fn a_transfer_is_committed_in_one_sense() {
+fn the_commit_metric_agrees_with_the_progress_guarantee() {
     let split = run("protocol=three-phase&latency=constant&do=50ms.split.C,N1.N2");
     assert_eq!((metric(&split, "committed"), is_reached(&split)), (Some(1.0), true));
     let (mut reached, mut never) = (0, 0);
     for number in 0..200 {
         let protocols = ["none", "basic", "presumed-abort", "cooperative", "three-phase"];
         let query = match number % 4 {
-            0 => format!("amount=3000&{}", stormy(protocols[number as usize % 5], number)),
+            0 => format!("amount=3000&{}", chaos_query(protocols[number as usize % 5], number)),
             // The coordinator crashes while it forces COMMIT, and stays down.
             1 => format!("seed={number}&latency=constant&do=38ms.crash.C"),
             2 => format!("protocol=three-phase&seed={number}&do={}ms.crash.C", 20 + number % 60),
-            _ => stormy(protocols[number as usize % 5], number),
+            _ => chaos_query(protocols[number as usize % 5], number),
         };
         let trace = run(&query);
         let committed = metric(&trace, "committed").expect("a count");

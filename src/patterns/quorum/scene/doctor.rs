@@ -1,4 +1,4 @@
-//! A doctor, what she says, and the coordinator that counts the replies to her request.
+//! A doctor, her speech bubble, and the coordinator that counts the replies to her request.
 
 use super::chart::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
@@ -42,7 +42,7 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
     let speech = speech(set, ask);
     let mood = speech.as_ref().map_or(Mood::Plain, |speech| speech.mood);
     let mut items = vec![things::person(key, feet, name, (color(ask), Outfit::Doctor), mood)];
-    items.extend(workplace(set, ask, &items[0]));
+    items.extend(clinic_label(set, ask, &items[0]));
     if set.layout.room == Room::Narrow && ask != set.requests.active() {
         return items;
     }
@@ -61,7 +61,7 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
 }
 
 /// Names the clinic of a doctor's latest request, below her name.
-fn workplace(set: &Set<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
+fn clinic_label(set: &Set<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
     let request = set.requests.latest(ask).filter(|_| set.layout.is_wide())?;
     let words = format!("at {}", clinic(request.op.at));
     let margin = text::width(&words, MIN_SIZE) / 2.0 + 3.0;
@@ -178,7 +178,7 @@ fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let counted = request.map_or(&[][..], |request| &request.counted);
     let takes_first = set.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
-    let chosen = chosen.filter(|_| needs > 1 && set.lesson.keeps(Line::NewestCopy));
+    let chosen = chosen.filter(|_| needs > 1 && set.lesson.is_enabled(Line::NewestCopy));
     let tally = match (chosen, request) {
         _ if takes_first && ask == Ask::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),

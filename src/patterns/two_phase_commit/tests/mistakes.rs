@@ -1,4 +1,4 @@
-//! Every broken rule breaks a guarantee, and only because the rule is missing.
+//! Tests that every broken rule violates a guarantee, and that the same run with the rule does not.
 
 use super::{link, run};
 use crate::lesson::{Choice, Lesson};
@@ -29,7 +29,7 @@ fn every_mistake_breaks_a_promised_property() {
 }
 
 #[test]
-fn there_is_a_what_if_for_every_mistake() {
+fn every_mistake_has_an_experiment() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let word = format!("mistake={}", mistake.word());
         let mut presets = TwoPhaseCommit::presets().iter();

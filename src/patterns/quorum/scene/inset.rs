@@ -11,7 +11,7 @@ use crate::patterns::quorum::message::Message;
 use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::NodeId;
 
-/// One row of the ground.
+/// One quorum's row in the inset.
 struct Row<'s> {
     key: &'static str,
     title: &'static str,
@@ -22,7 +22,7 @@ struct Row<'s> {
 pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = legend(set).into_iter().collect();
     if set.shot.has_cue(NO_QUORUMS) {
-        items.extend(set.nodes().filter_map(|id| whereabouts(set, id)));
+        items.extend(set.nodes().filter_map(|id| write_status(set, id)));
         return items;
     }
     let rows = rows(set);
@@ -120,8 +120,8 @@ fn overlaps(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     set.nodes().filter(in_both).map(frame).collect()
 }
 
-/// Returns the column right of the rows: the inequality once a read is answered, or what each
-/// request got where the inequality does not explain it.
+/// Returns the column to the right of the rows: the R + W inequality once a read is answered, or
+/// each request's result if the inequality does not explain the outcome.
 fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     const ROOM: f64 = 112.0;
     let last = set.nodes().last().unwrap_or(NodeId(0));
@@ -174,8 +174,9 @@ fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     shortfall.into_iter().chain(answers).collect()
 }
 
-/// Says below a clinic what became of the write, once the doctor was told that it is saved.
-fn whereabouts(set: &Set<'_>, id: NodeId) -> Option<Item> {
+/// Returns the label below a clinic that shows whether the write reached it, once the write is
+/// confirmed to the doctor.
+fn write_status(set: &Set<'_>, id: NodeId) -> Option<Item> {
     set.requests.write.as_ref().filter(|write| !write.is_open())?;
     let is_on_its_way = set.shot.flights().iter().any(|(flight, sent)| {
         flight.is_under_way() && sent.to == id && matches!(sent.message, Message::Write { .. })
@@ -193,7 +194,7 @@ fn whereabouts(set: &Set<'_>, id: NodeId) -> Option<Item> {
     })
 }
 
-/// Returns what the versions mean, where a chart has room only for its version.
+/// Returns a legend of the versions' values, if charts only have room for a version.
 fn legend(set: &Set<'_>) -> Option<Item> {
     let copies = || set.lesson.replicas().map(|id| set.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;

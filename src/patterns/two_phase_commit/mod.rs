@@ -98,7 +98,8 @@ settings! {
         force: Span = span("force").range(|_| (0, 1_000_000))
             .default(|_| Value::Span(Span::ms(10))), |it: &Values| it.span("force");
         /// The coordinator's timeout for votes.
-        vote_timeout: Span = timeout_param("vote_timeout", |values| default_timeout(values, 20, 10)),
+        vote_timeout: Span =
+            timeout_param("vote_timeout", |values| default_timeout(values, 20, 10)),
             |it: &Values| it.span("vote_timeout");
         /// The retry interval for unanswered requests.
         retry: Span = timeout_param("retry", |values| default_timeout(values, 8, 2)),

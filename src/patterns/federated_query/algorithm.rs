@@ -1,4 +1,4 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
+//! The pseudocode shown beside the run: its named lines, and the rules that can be switched off.
 
 use super::engine::COPY_EVERY;
 use super::guarantees::{
@@ -132,7 +132,7 @@ on Update(newData, time):
   data = newData
   asOf = time";
 
-/// Returns the listing under these settings.
+/// Returns the pseudocode for these settings.
 pub(super) fn algorithm(it: &Federation) -> Algorithm {
     let mut code = Pseudocode::read("", &RULES, switched_off(it));
     if it.centralised == Switch::On {
@@ -170,7 +170,7 @@ pub(super) fn algorithm(it: &Federation) -> Algorithm {
 fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
     code.append(ENGINE);
     if it.cut == Moment::Common {
-        code.append(&format!("  subs.moment = now - {} # +split", short(it.back())));
+        code.append(&format!("  subs.moment = now - {} # +split", short(it.snapshot_lag())));
     }
     code.append(match it.execution {
         Execution::Parallel => "  for sub in subs, in parallel: # +send-query",
@@ -199,7 +199,7 @@ fn remove_unless(code: &mut Pseudocode<Line>, lines: &[(bool, Line)]) {
     }
 }
 
-/// The rules that are left out on purpose, by whatever words.
+/// Returns the rules that are deliberately switched off, through either `off` or `mistake`.
 pub(super) fn broken(it: &Federation) -> Lines {
     it.off.with(match it.mistake {
         Mistake::None => Lines::NONE,
@@ -213,18 +213,18 @@ pub(super) fn broken(it: &Federation) -> Lines {
     })
 }
 
-/// The lines that do not run under these settings.
+/// Returns the lines that do not run under these settings.
 pub(super) fn switched_off(it: &Federation) -> Lines {
     let has_bound = it.freshness.is_some() || it.cut == Moment::Common;
     broken(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })
 }
 
-/// The words of `off` in links.
+/// The values that `off` accepts in a link.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off, in listing order.
 pub(super) static RULES: [Rule; 13] = [
     Rule {
         off: Some(("mistake", "prune")),

@@ -1,4 +1,4 @@
-//! The result of a query: its rows, what they were read from, and what it says of itself.
+//! The result of a query: its rows, their provenance, and its warnings about missing or stale data.
 
 use super::engine::Got;
 use super::relation::{Name, Relation};
@@ -6,67 +6,67 @@ use super::text::NO_NAME;
 use crate::sim::{LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-/// What the rows of a sub-query were read from.
+/// The provenance of a sub-query's rows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Read {
-    /// Which sub-query.
+    /// Index of the sub-query.
     pub branch: u8,
-    /// Which source.
+    /// Index of the source.
     pub source: u8,
-    /// Which replica of it.
+    /// The node that served the rows.
     pub from: NodeId,
-    /// The version of the source's tables: so many updates.
+    /// Version of the source's tables, counted in updates.
     pub version: u32,
-    /// From when on that was how things stood.
+    /// The time at which this version became current.
     pub since: LocalTime,
-    /// Until when that is known to have been so.
+    /// The latest time at which this version is known to have been current.
     pub as_of: LocalTime,
-    /// When the engine got the rows.
+    /// The time at which the engine received the rows.
     pub came: LocalTime,
-    /// How many rows.
+    /// Number of rows.
     pub rows: u64,
 }
 
-/// How the prices of a result stand to one another.
+/// Whether the prices in a result form a consistent snapshot.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Moments {
-    /// They are how things stood at one moment.
+    /// All prices were current at one common moment.
     One,
-    /// They are so far apart.
+    /// There is no common moment. Holds the skew between the prices.
     Apart(Span),
 }
 
 /// The result of a query.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Answer {
-    /// The query.
+    /// The query's number.
     pub number: u32,
-    /// When the engine was asked, and when it had the result.
+    /// The time at which the engine received the query.
     pub asked: LocalTime,
-    /// See `asked`.
+    /// The time at which the engine computed the result.
     pub done: LocalTime,
     /// The rows.
     pub rows: Relation,
-    /// Of every row the sub-queries that it is made from, a bit for each.
+    /// For each row, a bit mask of the sub-queries that contributed to it.
     pub origins: Rc<[u32]>,
-    /// The figure at its head, in cents, where there is one: the sum of all values.
+    /// The sum of the `value` column in cents, if the result has that column.
     pub total: Option<i64>,
-    /// What they were read from. What came from the cache is here too.
+    /// The provenance of each sub-query's rows, including cached rows.
     pub reads: Vec<Read>,
-    /// What the sources are called.
+    /// The names of the sources.
     pub names: Rc<[Name]>,
-    /// Sources of which rows are missing, as the result says.
+    /// Sources that the result reports as missing.
     pub missing: Vec<u8>,
-    /// Sources whose rows are older than the bound, as the result says.
+    /// Sources that the result reports as older than the freshness bound.
     pub stale: Vec<u8>,
-    /// Sub-queries of which there are no rows, whatever the result says.
+    /// Sub-queries that got no reply with rows, whether or not the result reports them.
     pub absent: Vec<u8>,
-    /// Whether the prices are of one moment, as the result says.
+    /// The snapshot consistency that the result claims for its prices.
     pub moments: Moments,
 }
 
 impl Read {
-    /// Where these rows of sub-query `branch` are from.
+    /// Returns the provenance of the rows that sub-query `branch` received.
     pub(super) fn of(branch: u8, source: u8, got: &Got) -> Read {
         let Got { from, version, since, as_of, came, .. } = *got;
         let rows = got.rows.rows().len() as u64;
@@ -75,8 +75,8 @@ impl Read {
 }
 
 impl Moments {
-    /// Whether versions that stood from one time to another, each, stood at one moment: the latest
-    /// beginning is no later than the earliest end.
+    /// Classifies the validity intervals of several versions. They share a moment if the latest
+    /// start is no later than the earliest end.
     pub fn of(stood: &[(LocalTime, LocalTime)]) -> Moments {
         let begins = stood.iter().map(|(since, _)| since).max();
         let ends = stood.iter().map(|(_, as_of)| as_of).min();
@@ -88,29 +88,29 @@ impl Moments {
 }
 
 impl Answer {
-    /// How old its oldest part was when it was made.
+    /// Returns the age of the oldest input when the result was computed.
     pub fn age(&self) -> Span {
         let ages = self.reads.iter().map(|read| self.done.since(read.as_of));
         ages.max().unwrap_or(Span(0))
     }
 
-    /// What a row is made from.
+    /// Returns the reads that contributed to a row.
     pub fn reads_of(&self, row: usize) -> impl Iterator<Item = &Read> {
         let parts = self.origins.get(row).copied().unwrap_or(0);
         self.reads.iter().filter(move |read| parts >> read.branch & 1 == 1)
     }
 
-    /// How long it took.
+    /// Returns the query's latency at the engine.
     pub fn took(&self) -> Span {
         self.done.since(self.asked)
     }
 
-    /// Whether nothing is missing and nothing too old.
+    /// Returns whether the result reports no missing and no stale source.
     pub fn is_whole(&self) -> bool {
         self.missing.is_empty() && self.stale.is_empty()
     }
 
-    /// What these sources are called.
+    /// Returns the names of these sources.
     pub(super) fn named(&self, sources: &[u8]) -> Vec<&str> {
         let name = |it: &u8| self.names.get(*it as usize).map_or(NO_NAME, |name| &**name);
         sources.iter().map(name).collect()

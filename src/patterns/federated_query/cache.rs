@@ -1,6 +1,6 @@
-//! What the engine remembers of the rows that it got: how long they took, and the rows themselves.
+//! The engine's cache of sub-query results, and its latency samples for hedged requests.
 //!
-//! Rows are found again by their source, its version and the text of the sub-query.
+//! The cache key is the source, its version and the SQL of the sub-query.
 
 use super::Federation;
 use super::engine::{Engine, Got, Remembered};
@@ -10,25 +10,25 @@ use crate::lesson::Switch;
 use crate::sim::{Context, LocalTime, Span};
 use std::rc::Rc;
 
-/// So many of the latest times are kept for every source.
-const TIMES: usize = 40;
-/// At most so many sub-queries are remembered.
-const CACHED: usize = 64;
+/// Number of recent latency samples kept per source.
+const LATENCY_SAMPLES: usize = 40;
+/// Maximum number of cached sub-queries.
+const CACHE_CAPACITY: usize = 64;
 
 impl Federation {
-    /// What rows teach besides: the version of their source, and how long it took.
-    pub(super) fn learn(&self, node: &mut Engine, source: u8, got: &Got, took: Span) {
+    /// Records the source's version and the latency of a reply.
+    pub(super) fn record_reply(&self, node: &mut Engine, source: u8, got: &Got, took: Span) {
         let known = node.versions.entry(source).or_insert(0);
         *known = (*known).max(got.version);
         let times = node.times.entry(source).or_default();
         times.push(u32::try_from(took.0).unwrap_or(u32::MAX));
-        if times.len() > TIMES {
+        if times.len() > LATENCY_SAMPLES {
             times.remove(0);
         }
     }
 
-    pub(super) fn remember_rows(&self, node: &mut Engine, id: SubId, got: &Got, now: LocalTime) {
-        // Beside a central copy nothing is looked up there.
+    pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, got: &Got, now: LocalTime) {
+        // With a central copy, the cache is never read.
         if self.cache.is_none() || self.centralised == Switch::On {
             return;
         }
@@ -37,13 +37,13 @@ impl Federation {
         let key = (query.source, got.version, query.text.clone());
         let got = Got { remembered: true, ..got.clone() };
         node.cache.insert(key, Remembered { got, since: now });
-        while node.cache.len() > CACHED {
+        while node.cache.len() > CACHE_CAPACITY {
             node.cache.pop_first();
         }
     }
 
-    /// Rows for a sub-query from the cache or the central copy, if there are any that may be used.
-    pub(super) fn remembered(
+    /// Returns usable rows for a sub-query from the cache or the central copy, if there are any.
+    pub(super) fn cached_rows(
         &self,
         node: &Engine,
         number: u32,
@@ -54,7 +54,7 @@ impl Federation {
             return self.read_copies(node, query);
         }
         let ttl = self.cache.filter(|_| number > 0)?;
-        // What is known to be of an older version is of no use.
+        // Entries for a version that is known to be superseded never match.
         let version = node.versions.get(&query.source).copied().unwrap_or(0);
         let key = (query.source, version, query.text.clone());
         let it = node.cache.get(&key)?;

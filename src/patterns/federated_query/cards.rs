@@ -1,4 +1,4 @@
-//! What the stage and the inspector show of manager, engine and sources.
+//! Badges, state intervals and inspector cards for the manager, the engine and the sources.
 
 use super::cast::Node;
 use super::engine::{Branch, Engine, Running, Stage};
@@ -12,8 +12,7 @@ use crate::sim::{NodeId, Span, Status, World};
 
 type Cluster = World<Federation>;
 
-/// A few characters: of the manager the last result, of the engine how much it works on, of a feed
-/// its version.
+/// Returns a node's badge: the manager's last result, the engine's load, or a feed's version.
 pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         // The previous total would contradict the result that the engine is about to send.
@@ -40,24 +39,25 @@ pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, To
     }
 }
 
-/// The queries in work.
+/// Returns the numbers of the running queries.
 fn queries(engine: &Engine) -> impl Iterator<Item = u32> {
     engine.running.keys().copied().filter(|number| *number > 0)
 }
 
-/// How many updates of its original a replica does not have.
-fn behind(it: &Federation, world: &Cluster, id: NodeId) -> usize {
-    let original = world.node(it.replica(it.source_of(id), 0)).source();
-    let pair = original.zip(world.node(id).source());
-    pair.map_or(0, |(original, replica)| original.ticks.len().saturating_sub(replica.ticks.len()))
+/// Returns the number of updates by which a replica lags behind its primary.
+fn updates_behind(it: &Federation, world: &Cluster, id: NodeId) -> usize {
+    let primary = world.node(it.replica(it.source_of(id), 0)).source();
+    let pair = primary.zip(world.node(id).source());
+    pair.map_or(0, |(primary, replica)| primary.ticks.len().saturating_sub(replica.ticks.len()))
 }
 
-/// Whether a replica has missed more than the update that is on its way.
+/// Returns whether a replica lags by more than the one update that may be in flight.
 fn is_stale(it: &Federation, world: &Cluster, id: NodeId) -> bool {
-    behind(it, world, id) > 1
+    updates_behind(it, world, id) > 1
 }
 
-/// What lasts: a query in work, a sub-query in service, a source that is slow.
+/// Returns a node's ongoing states: an open or running query, a sub-query in service, or a
+/// slowdown.
 pub(super) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
     match world.node(id) {
         Node::Manager(manager) => {
@@ -78,7 +78,7 @@ pub(super) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
     }
 }
 
-/// A card for the inspector.
+/// Returns a node's card for the inspector.
 pub(super) fn card(it: &Federation, world: &Cluster, id: NodeId) -> Card {
     let slot = world.slot(id);
     let mut card = match &slot.node {
@@ -135,7 +135,7 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
     for (number, running) in engine.running.iter().take(4) {
         let name = if *number == 0 { words::COPYING.to_string() } else { words::query(*number) };
         let cells = running.branches.iter().map(|branch| branch_cell(it, branch)).collect();
-        rows.push(Row::volatile(&name, stands(running)).cells(cells));
+        rows.push(Row::volatile(&name, progress_label(running)).cells(cells));
     }
     if it.cache.is_some() {
         rows.push(Row::volatile(words::CACHE, words::cached(engine.cache.len())));
@@ -153,7 +153,7 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
     Card { line, tone, rows, ..Card::default() }
 }
 
-fn stands(running: &Running) -> String {
+fn progress_label(running: &Running) -> String {
     let done = running.branches.iter().filter(|branch| branch.is_closed()).count();
     words::back(done, running.branches.len())
 }
@@ -171,9 +171,9 @@ fn branch_cell(it: &Federation, branch: &Branch) -> Cell {
 }
 
 fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) -> Card {
-    let (of, is_original) = (it.source_of(id), it.replica_of(id) == 0);
+    let (of, is_primary) = (it.source_of(id), it.replica_of(id) == 0);
     let stale = is_stale(it, world, id);
-    let means = if stale { Tone::Warn } else { Tone::Plain };
+    let staleness_tone = if stale { Tone::Warn } else { Tone::Plain };
     let tables: Vec<(&str, usize)> =
         it.data.sources.get(of as usize).map_or_else(Vec::new, |all| {
             all.iter().map(|(name, table)| (&**name, table.rows().len())).collect()
@@ -181,13 +181,13 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
     let mut rows = vec![Row::durable(words::TABLES, words::tables(&tables))];
     let price = price(it, of, source);
     if let Some((symbol, price)) = &price {
-        rows.push(Row::durable(&words::price_of(symbol), price).tone(means));
+        rows.push(Row::durable(&words::price_of(symbol), price).tone(staleness_tone));
     }
     if it.is_feed(of) {
         rows.push(Row::durable(words::UPDATES, source.ticks.len()));
     }
-    match (is_original, source.ticks.last()) {
-        (false, _) => rows.push(Row::durable(words::TRUE_AT, source.as_of).tone(means)),
+    match (is_primary, source.ticks.last()) {
+        (false, _) => rows.push(Row::durable(words::TRUE_AT, source.as_of).tone(staleness_tone)),
         (true, Some(tick)) => rows.push(Row::durable(words::LAST_UPDATE, tick.at)),
         (true, None) => {}
     }
@@ -201,7 +201,7 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
     let line = match &source.serving {
         Some((job, _)) => words::serves(job.id),
         None if stale => words::STALE.to_string(),
-        None if is_original => words::PRIMARY.to_string(),
+        None if is_primary => words::PRIMARY.to_string(),
         None => words::REPLICA.to_string(),
     };
     let tone = match source.serving.is_some() {
@@ -213,18 +213,18 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
         Some((_, price)) => price,
         None => words::content(&tables).to_string(),
     };
-    let is_behind = behind(it, world, id) > 0;
+    let is_behind = updates_behind(it, world, id) > 0;
     let picture: Picture = words::picture(value, is_behind.then(|| age(world, id, source)));
     Card { line, tone, rows, picture: Some(picture), ..Card::default() }
 }
 
-/// The symbol that stands for all of a feed, and its price there.
+/// Returns the symbol that represents a feed, and its price at this node.
 fn price<'f>(it: &'f Federation, feed: u8, source: &Source) -> Option<(&'f str, String)> {
     let symbol = it.shown.get(feed as usize)?.as_deref()?;
     Some((symbol, money(it.price(feed, symbol, &source.ticks)?)))
 }
 
-/// How old the data of a replica is, when something was announced last.
+/// Returns the age of a replica's data at the time of the latest note.
 fn age(world: &Cluster, id: NodeId, replica: &Source) -> Span {
     world.slot(id).clock.local(world.history().now.0).since(replica.as_of)
 }

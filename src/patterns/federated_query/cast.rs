@@ -1,5 +1,5 @@
-//! Who is on stage: a portfolio manager, the engine, and sources with their replicas; what each is
-//! called, and who handles what.
+//! The nodes (a portfolio manager, the engine, and sources with their replicas), their names, and
+//! the dispatch of inputs to them.
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;
@@ -20,19 +20,19 @@ pub const MANAGER: NodeId = NodeId(0);
 /// The federated engine.
 pub const ENGINE: NodeId = NodeId(1);
 
-/// A node: the role it plays, and what it knows.
+/// A node's role and state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// Who asks.
+    /// The client that sends queries.
     Manager(Manager),
-    /// Who finds out.
+    /// The query engine.
     Engine(Engine),
-    /// Who has the data: an original or a replica of it.
+    /// A primary or a replica of a data source.
     Source(Source),
 }
 
 impl Node {
-    /// As the engine.
+    /// Returns the engine's state, if this node is the engine.
     pub fn engine(&self) -> Option<&Engine> {
         match self {
             Node::Engine(engine) => Some(engine),
@@ -40,7 +40,7 @@ impl Node {
         }
     }
 
-    /// As a source.
+    /// Returns the source's state, if this node is a source.
     pub fn source(&self) -> Option<&Source> {
         match self {
             Node::Source(source) => Some(source),
@@ -76,9 +76,9 @@ impl Protocol for Federation {
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
-            Some(Node::Manager(it)) => Node::Manager(it.again()),
+            Some(Node::Manager(it)) => Node::Manager(it.after_crash()),
             Some(Node::Engine(_)) => Node::Engine(Engine::default()),
-            Some(Node::Source(it)) => Node::Source(it.again()),
+            Some(Node::Source(it)) => Node::Source(it.after_crash()),
             None => match me {
                 MANAGER => Node::Manager(Manager::default()),
                 ENGINE => Node::Engine(Engine::default()),
@@ -122,7 +122,7 @@ impl Protocol for Federation {
         guarantees::all()
     }
 
-    /// An update takes the lag, everything else the network's delay.
+    /// Updates are delayed by the replication lag, and all other messages by the network delay.
     fn leg(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Replicate { .. }))
     }
@@ -136,57 +136,58 @@ impl Protocol for Federation {
 }
 
 impl Federation {
-    /// Whether this line of the algorithm is on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    /// Returns whether this line of the algorithm is switched on.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// Of which source a node is the original or a replica. Only asked of sources.
+    /// Returns the source that a node belongs to. The node must be a primary or a replica.
     pub(super) fn source_of(&self, id: NodeId) -> u8 {
         (id.0.saturating_sub(2) / self.replicas) as u8
     }
 
-    /// Which replica of its source a node is; 0 is the original.
+    /// Returns a node's replica index within its source; 0 is the primary.
     pub(super) fn replica_of(&self, id: NodeId) -> u16 {
         id.0.saturating_sub(2) % self.replicas
     }
 
-    /// A replica of a source; 0 is the original.
+    /// Returns the node with this replica index; 0 is the primary.
     pub(super) fn replica(&self, source: u8, replica: u16) -> NodeId {
         NodeId(2 + u16::from(source) * self.replicas + replica)
     }
 
-    /// Whether a source has this table.
+    /// Returns whether a source has this table.
     pub(super) fn has(&self, source: u8, table: &str) -> bool {
         self.data.sources.get(source as usize).is_some_and(|it| it.table(table).is_some())
     }
 
-    /// Whether a source is a market feed.
+    /// Returns whether a source is a market feed.
     pub(super) fn is_feed(&self, source: u8) -> bool {
         self.has(source, "quotes")
     }
 
-    /// All sources, in order.
+    /// Returns all sources, in order.
     pub(super) fn all_sources(&self) -> impl Iterator<Item = u8> + use<> {
         0..self.sources as u8
     }
 
-    /// The market feeds, in order.
+    /// Returns the market feeds, in order.
     pub(super) fn feeds(&self) -> Vec<u8> {
         self.all_sources().filter(|source| self.is_feed(*source)).collect()
     }
 
-    /// The feed of which a node is the original or a replica, if it is one of a feed.
+    /// Returns the source that a node belongs to, if that source is a feed.
     pub(super) fn feed_of(&self, id: NodeId) -> Option<u8> {
         Some(self.source_of(id)).filter(|source| self.is_feed(*source))
     }
 
-    /// The portfolio databases, in order.
+    /// Returns the portfolio databases, in order.
     pub(super) fn portfolios(&self) -> Vec<u8> {
         self.all_sources().filter(|source| self.has(*source, "positions")).collect()
     }
 
-    /// `P`, or `PA` and so on when there are several; `FA`, `FB`; `R` for risk.
+    /// Returns a source's code: `P` (or `PA`, `PB`, … if there are several) for portfolios, `FA`
+    /// and `FB` for feeds, and `R` for risk.
     fn code(&self, source: u8) -> String {
         let place = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
         let portfolios = self.portfolios();
@@ -198,24 +199,24 @@ impl Federation {
         }
     }
 
-    /// What a source is called.
+    /// Returns the name of a source.
     pub fn source_name(&self, source: u8) -> String {
         let known = self.data.catalog.sources.get(source as usize);
         known.map_or_else(|| text::NO_NAME.to_string(), |it| it.name.to_string())
     }
 
-    /// What these sources are called.
+    /// Returns the names of these sources.
     pub(super) fn names(&self, sources: &[u8]) -> Vec<String> {
         sources.iter().map(|source| self.source_name(*source)).collect()
     }
 
-    /// What the original or a replica of a source is called.
+    /// Returns the name of a primary or a replica.
     pub(super) fn node_name(&self, id: NodeId) -> String {
         text::replica(&self.source_name(self.source_of(id)), self.replica_of(id), self.replicas)
     }
 
-    /// The same in a sentence.
-    pub(super) fn node_said(&self, id: NodeId) -> String {
+    /// Returns the name of a primary or a replica, worded for use in a sentence.
+    pub(super) fn node_in_sentence(&self, id: NodeId) -> String {
         text::replica_said(
             &self.source_name(self.source_of(id)),
             self.replica_of(id),
@@ -223,8 +224,9 @@ impl Federation {
         )
     }
 
-    /// How long the manager waits: every replica may keep the engine waiting, in both rounds.
-    pub(super) fn patience(&self) -> Span {
+    /// Returns the manager's timeout. It allows every replica to time out in both rounds of
+    /// sub-queries.
+    pub(super) fn manager_timeout(&self) -> Span {
         let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;
         Span(self.timeout.times(rounds).0 + self.delay.times(20).0 + 1_000_000)
     }

@@ -1,10 +1,10 @@
-//! What one place with all tables would say of the versions that a result was read from: the
-//! measure of every result.
+//! The test oracle: evaluates the query in a single database, over the versions that a result was
+//! read from.
 
 use super::Federation;
 use super::answer::Answer;
 use super::data;
-use super::evaluation::{evaluate, stacked};
+use super::evaluation::{concatenated, evaluate};
 use super::history::History;
 use super::message::Tick;
 use super::relation::{Relation, Snapshot, Tables};
@@ -14,8 +14,8 @@ use super::text::broken;
 use std::rc::Rc;
 
 impl Federation {
-    /// All tables in one place, with every feed at a version of its own; a fragment of which there
-    /// are no rows is left empty.
+    /// Returns all tables in one snapshot, with each feed at its own version. Fragments for which
+    /// `absent` holds are left empty.
     fn central(
         &self,
         versions: impl Fn(u8) -> Vec<Tick>,
@@ -29,49 +29,50 @@ impl Federation {
                 let tables = self.tables(source, &versions(source), query);
                 parts.extend(tables.table(&name).cloned());
             }
-            all.set(&name, stacked(data::schema(&name), &parts));
+            all.set(&name, concatenated(data::schema(&name), &parts));
         }
         all
     }
 
-    /// Whether a result is what one place would say of the same versions.
-    pub(super) fn judge(&self, answer: &Answer, history: &History) -> Result<(), String> {
+    /// Checks that a result equals that of a single database over the same versions.
+    pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
         let version = |source: u8| {
             let read = answer.reads.iter().rev().find(|read| read.source == source);
             history.version(source, read.map_or(1, |read| read.version))
         };
         let central = self.central(version, |source, table| self.lacks(answer, source, table));
-        let says = match evaluate(&self.split.plan.query, &central) {
+        let expected = match evaluate(&self.split.plan.query, &central) {
             Ok(rows) => rows,
             Err(error) => return Err(broken::no_evaluation(&error)),
         };
-        if says.sorted().rows() == answer.rows.sorted().rows() {
+        if expected.sorted().rows() == answer.rows.sorted().rows() {
             return Ok(());
         }
         let count = |rows: &Relation| (rows.rows().len() as u64, total(rows));
-        let (got, should) = (count(&answer.rows), count(&says));
+        let (got, should) = (count(&answer.rows), count(&expected));
         Err(match got == should {
-            true => first_difference(answer.number, &answer.rows, &says),
+            true => first_difference(answer.number, &answer.rows, &expected),
             false => broken::equal(answer.number, got, should),
         })
     }
 
-    /// Whether rows of this table at this source are missing from a result.
+    /// Returns whether a result lacks this source's rows of this table.
     fn lacks(&self, answer: &Answer, source: u8, table: &str) -> bool {
         let part = |at: &u8| &self.split.parts[*at as usize].query;
         let reads = |it: &Rc<Request>| it.tables.iter().any(|name| **name == *table);
         answer.absent.iter().map(part).any(|it| it.source == source && reads(it))
     }
 
-    /// The figure at the head of a result, had it been given the latest prices, in cents.
-    pub(super) fn worth_now(&self, answer: &Answer, history: &History) -> Option<i64> {
+    /// Returns the total, in cents, that a result would have with the latest prices.
+    pub(super) fn current_total(&self, answer: &Answer, history: &History) -> Option<i64> {
         let latest = |source: u8| history.version(source, u32::MAX);
         let central = self.central(latest, |source, table| self.lacks(answer, source, table));
         evaluate(&self.split.plan.query, &central).ok().as_ref().and_then(total)
     }
 }
 
-/// The first value that is another in the rows of one place: of which row, and what it is there.
+/// Describes the first value that differs from the expected rows, with its row and the expected
+/// value.
 fn first_difference(number: u32, got: &Relation, should: &Relation) -> String {
     let (got, should) = (got.sorted(), should.sorted());
     let mut pairs = got.rows().iter().zip(should.rows());

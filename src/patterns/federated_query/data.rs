@@ -1,4 +1,4 @@
-//! The sources' tables and the catalog that tells of them, made from a seed.
+//! Generates the sources' tables and their catalog from a seed.
 //!
 //! ```text
 //! Portfolios 1…   clients    client_id, name                            split by client_id
@@ -9,9 +9,9 @@
 //!                 sectors    symbol, sector
 //! ```
 //!
-//! Some clients have no profile and some symbols no sector: what is outside of a join is there to
-//! be seen. All numbers are whole or exact, so one seed gives the same tables everywhere; prices
-//! move in quarters of a dollar, which are exact in the floats of SQLite, too.
+//! Some clients have no profile and some symbols have no sector, so that outer joins have unmatched
+//! rows. All numbers are integers or exact decimals, so a seed gives the same tables on every
+//! platform. Prices move in quarters of a dollar, which SQLite's floats also represent exactly.
 
 use super::plan::{
     Abilities, Catalog, Fragment, Operation, Range, Replica, Source, SourceId, Sources, Statistics,
@@ -22,26 +22,27 @@ use crate::sim::Random;
 use crate::sim::random::{Tag, below};
 use rand_pcg::Pcg32;
 
-/// Microseconds to an answer, and bytes in a millisecond: a feed answers soon and sends little.
+/// Latency in microseconds and bandwidth in bytes per millisecond. A feed has low latency and low
+/// bandwidth.
 const FEED: (u64, u64) = (2_000, 200);
 const PORTFOLIOS: (u64, u64) = (4_000, 1_000);
 const ANALYTICS: (u64, u64) = (12_000, 1_000);
 
-/// What is to be made.
+/// Parameters of the generated data.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Setup {
-    /// The seed of everything drawn.
+    /// The random seed.
     pub seed: u64,
-    /// Rows of a source's largest table, 10 to 10,000.
+    /// Number of rows in a source's largest table, 10 to 10,000.
     pub rows: u32,
-    /// Sources, 2 to 8. With 2 there is one feed; with 2 or 3 the portfolio database keeps
-    /// profiles and sectors, too; from 5 on it is split.
+    /// Number of sources, 2 to 8. With 2 there is only one feed. With 2 or 3 the portfolio database
+    /// also holds profiles and sectors. With 5 or more it is sharded.
     pub sources: u32,
-    /// Replicas of every source, 1 to 3.
+    /// Number of replicas per source, 1 to 3.
     pub replicas: u32,
-    /// Microseconds by which a replica is behind the one before it.
+    /// Lag of each replica behind the previous one, in microseconds.
     pub lag_us: u64,
-    /// The time of the newest tick, in microseconds of the run.
+    /// The time of the newest tick, in microseconds since the start of the run.
     pub now_us: i64,
 }
 
@@ -54,15 +55,15 @@ impl Default for Setup {
 /// Every source's tables, and the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Data {
-    /// What the engine believes, which is true here.
+    /// The catalog, which describes the generated tables accurately.
     pub catalog: Catalog,
     /// The tables of each source, in the order of the catalog.
     pub sources: Vec<Snapshot>,
 }
 
-/// What clients may be. Also what a filter of a query may ask for.
+/// The clients' risk profiles, which are also the values that a query can filter by.
 pub const RISKS: [&str; 3] = ["cautious", "balanced", "bold"];
-/// What companies may do.
+/// The companies' sectors.
 pub const SECTORS: [&str; 6] = ["Banks", "Energy", "Food", "Health", "Software", "Travel"];
 
 const SYMBOLS: [&str; 26] = [
@@ -89,7 +90,7 @@ const NAMES: [&str; 16] = [
     "Petrov",
 ];
 
-/// The columns of a table. The names are those of the picture above.
+/// Returns the columns of a table. The module documentation lists the table names.
 pub fn schema(table: &str) -> Schema {
     use Type::{Decimal, Integer, Text, Time};
     let columns: &[(&str, Type)] = match table {
@@ -103,11 +104,11 @@ pub fn schema(table: &str) -> Schema {
 }
 
 impl Data {
-    /// The tables and the catalog of this setup. What is out of bounds is taken as the bound.
+    /// Generates the tables and the catalog. Out-of-range parameters are clamped.
     pub fn generate(setup: &Setup) -> Data {
-        let mut making = Making::new(setup);
-        while !making.go_on() {}
-        making.data
+        let mut generator = Generator::new(setup);
+        while !generator.advance() {}
+        generator.data
     }
 
     pub(super) fn empty() -> Data {
@@ -115,7 +116,7 @@ impl Data {
         Data { catalog, sources: Vec::new() }
     }
 
-    /// All tables in one place: what a centralised copy made now would hold.
+    /// Returns all tables in one snapshot, as a central copy made now would hold them.
     pub fn centralised(&self) -> Snapshot {
         let mut all = Snapshot::new();
         for table in &self.catalog.tables {
@@ -134,7 +135,7 @@ impl Sources for Data {
     }
 }
 
-/// Quotes in which the symbol has this price as of this time; those of others stay.
+/// Returns `quotes` with a new price and timestamp for `symbol`. Other rows are unchanged.
 pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64) -> Relation {
     let changed = |row: &Row| match &row[0] {
         Value::Text(text) if **text == *symbol => {
@@ -145,7 +146,7 @@ pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64
     Relation::trusted(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
 }
 
-/// The symbol at this place: they come from both halves of the alphabet in turn.
+/// Returns the symbol at this index. Symbols alternate between the two halves of the alphabet.
 fn symbol(at: u32) -> Name {
     let letter = (at % 26) / 2 + 13 * (at % 2);
     match at / 26 {
@@ -154,26 +155,27 @@ fn symbol(at: u32) -> Name {
     }
 }
 
-/// The tables so far. They are made one source after the other and then counted, because large ones
-/// take milliseconds.
-pub(super) struct Making {
+/// An incremental data generator. It creates one source or computes one fragment's statistics per
+/// step, because large tables take milliseconds.
+pub(super) struct Generator {
     pub(super) data: Data,
     setup: Setup,
-    /// Fragments that are not yet counted: which table of the catalog, and which of its fragments.
-    uncounted: Vec<(usize, usize)>,
+    /// Fragments that have no statistics yet, as indices of the catalog table and of its fragment.
+    pending_statistics: Vec<(usize, usize)>,
 }
 
-impl Making {
-    /// Before the first source.
-    pub(super) fn new(setup: &Setup) -> Making {
+impl Generator {
+    /// Creates a generator that has no sources yet.
+    pub(super) fn new(setup: &Setup) -> Generator {
         let (rows, sources) = (setup.rows.clamp(10, 10_000), setup.sources.clamp(2, 8));
         let setup = Setup { rows, sources, ..*setup };
-        Making { data: Data::empty(), setup, uncounted: Vec::new() }
+        Generator { data: Data::empty(), setup, pending_statistics: Vec::new() }
     }
 
-    /// Counts a fragment or makes the next source; whether that was the last of it.
-    pub(super) fn go_on(&mut self) -> bool {
-        match self.uncounted.pop() {
+    /// Computes one fragment's statistics or generates the next source. Returns whether all data is
+    /// complete.
+    pub(super) fn advance(&mut self) -> bool {
+        match self.pending_statistics.pop() {
             Some((table, fragment)) => {
                 let table = &mut self.data.catalog.tables[table];
                 let fragment = &mut table.fragments[fragment];
@@ -182,7 +184,7 @@ impl Making {
             }
             None => self.next_source(),
         }
-        self.uncounted.is_empty() && self.data.sources.len() as u32 == self.setup.sources
+        self.pending_statistics.is_empty() && self.data.sources.len() as u32 == self.setup.sources
     }
 
     fn next_source(&mut self) {
@@ -198,7 +200,7 @@ impl Making {
         } else if at < shards + feeds {
             self.feed(at - shards, feeds, symbols, rows);
         }
-        // Without a source of its own, the first one has these tables, too.
+        // Without an analytics source, the first source also holds these tables.
         if self.data.sources.len() as u32 == shards + feeds {
             let home = if sources < 4 {
                 SourceId(0)
@@ -209,7 +211,7 @@ impl Making {
         }
     }
 
-    fn draws(&self, what: u64, which: u32) -> Pcg32 {
+    fn rng(&self, what: u64, which: u32) -> Pcg32 {
         Random::stream(self.setup.seed, Tag::Test, [what, u64::from(which), 0])
     }
 
@@ -230,7 +232,7 @@ impl Making {
         SourceId(self.data.sources.len() as u32 - 1)
     }
 
-    /// Puts a fragment of a table to a source and into the catalog.
+    /// Adds a table fragment to a source and to the catalog.
     fn put(
         &mut self,
         source: SourceId,
@@ -248,7 +250,7 @@ impl Making {
             let (name, schema) = (name.into(), schema(name));
             tables.push(Table { name, schema, fragments: Vec::new() });
         }
-        self.uncounted.push((table, tables[table].fragments.len()));
+        self.pending_statistics.push((table, tables[table].fragments.len()));
         tables[table].fragments.push(fragment);
     }
 
@@ -274,10 +276,10 @@ impl Making {
         let clients = (first..=last).map(client).collect();
         self.put(source, "clients", clients, range.clone(), Abilities::all());
         let names: Vec<Name> = (0..symbols).map(symbol).collect();
-        let mut draws = self.draws(1, shard);
-        let mut draw = |sides: u32| below(&mut draws, u64::from(sides)) as u32;
+        let mut rng = self.rng(1, shard);
+        let mut draw = |sides: u32| below(&mut rng, u64::from(sides)) as u32;
         let positions = (0..rows).map(|at| -> Row {
-            // Every client has a position before chance deals out the rest.
+            // Every client gets one position, and the rest are assigned at random.
             let among = last - first + 1;
             let client = first + if at < among { at } else { draw(among) };
             let quantity = i64::from(draw(40) + 1) * 5;
@@ -302,10 +304,10 @@ impl Making {
             greatest: bound(greatest),
             nulls,
         };
-        let mut draws = self.draws(2, feed);
-        let mut draw = |sides: u64| below(&mut draws, sides) as i64;
+        let mut rng = self.rng(2, feed);
+        let mut draw = |sides: u64| below(&mut rng, sides) as i64;
         let mut prices: Vec<i64> = mine.iter().map(|_| 20 + draw(1_980)).collect();
-        // The last minute, the oldest tick first. Every symbol has one.
+        // Ticks of the last minute, oldest first. Every symbol has at least one.
         let span = 60_000_000 / i64::from(rows);
         let mut as_of = vec![0; mine.len()];
         let mut ticks: Vec<Row> = Vec::new();
@@ -325,8 +327,8 @@ impl Making {
     }
 
     fn analytics(&mut self, source: SourceId, clients: u32, symbols: u32) {
-        let mut draws = self.draws(3, 0);
-        let mut draw = |sides: u64| below(&mut draws, sides);
+        let mut rng = self.rng(3, 0);
+        let mut draw = |sides: u64| below(&mut rng, sides);
         let mut profiles: Vec<Row> = Vec::new();
         for id in 1..=clients {
             let risk = draw(3) as usize;

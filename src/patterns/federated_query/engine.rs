@@ -1,9 +1,9 @@
-//! The engine: workers take queries, split them into sub-queries, and put the rows together.
+//! The query engine: workers take queries, split them into sub-queries, and combine the rows.
 //!
 //! ```text
 //! query ─▶ queue ─▶ worker ─▶ split ─▶ sub-queries ─▶ rows ─▶ result
 //!                                         │   ▲
-//!                                         └───┘ the cache, or replicas one after the other
+//!                                         └───┘ the cache, or each replica in turn
 //! ```
 
 use super::algorithm::Line;
@@ -18,136 +18,137 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-/// After so many rows a run copies no more of them: all that is sent is kept with the run.
+/// Number of copied rows after which a run stops copying, because the trace retains every message.
 const COPIED_ROWS_MAX: u64 = 1_000_000;
 
-/// How often all tables are copied when the engine reads from a central copy.
+/// Interval between two refreshes of the central copy.
 pub(super) const COPY_EVERY: Span = Span::ms(10_000);
 
-/// The engine.
+/// The engine's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Engine {
-    /// Queries that no worker has taken, and when each was asked.
+    /// Queries that wait for a worker, with their arrival times.
     pub queue: Vec<(u32, LocalTime)>,
-    /// Queries in work; 0 is the central copy.
+    /// Running queries by number. Number 0 is the refresh of the central copy.
     pub running: SortedMap<u32, Running>,
-    /// What it remembers of sub-queries, by source, version and normalised text.
+    /// Cached sub-query results, by source, version and normalized SQL.
     pub cache: SortedMap<(u8, u32, Rc<str>), Remembered>,
-    /// The highest version of each source that it has heard of.
+    /// The highest version seen of each source.
     pub versions: SortedMap<u8, u32>,
-    /// How long sub-queries took of late, by source, in microseconds.
+    /// Recent sub-query latencies in microseconds, by source.
     pub times: SortedMap<u8, Vec<u32>>,
     /// The central copy, by source and table.
     pub copies: SortedMap<(u8, Name), Got>,
-    /// How many rows were copied for it so far.
+    /// Total number of rows copied so far.
     pub copied: u64,
-    /// Of every query that is over, the sub-queries that had rows, a bit for each.
+    /// For each finished query, a bit mask of the sub-queries that returned rows.
     pub over: SortedMap<u32, u32>,
-    /// The query that was finished last, for the tree beside the stage.
+    /// The most recently finished query, for the plan tree.
     pub last: Option<Rc<Finished>>,
 }
 
-/// Rows in the cache.
+/// A cache entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Remembered {
-    /// The rows and where they are from.
+    /// The rows and their provenance.
     pub got: Got,
-    /// When they were put here, on the stopwatch.
+    /// The time of insertion, on the monotonic clock.
     pub since: LocalTime,
 }
 
-/// A query in work.
+/// A running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Running {
-    /// When it was asked, and when a worker took it.
+    /// The time at which the query arrived.
     pub asked: LocalTime,
-    /// See `asked`.
+    /// The time at which a worker took the query.
     pub begun: LocalTime,
-    /// Its sub-queries.
+    /// The query's sub-queries.
     pub branches: Vec<Branch>,
-    /// What they are bound to.
+    /// The freshness requirement of the sub-queries.
     pub bound: Bound,
 }
 
-/// How far a sub-query is.
+/// The state of a sub-query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// It waits for others.
+    /// Not sent yet, because it waits for other sub-queries.
     Waiting,
-    /// A replica is asked.
+    /// Sent to a replica.
     Asked,
-    /// Its rows are there.
+    /// Its rows have arrived.
     Done(Got),
-    /// No replica has what is needed.
+    /// No replica returned rows.
     Missing,
-    /// There are no keys to ask for.
+    /// Skipped, because the bind join has no keys to send.
     Needless,
 }
 
-/// A sub-query of a query in work.
+/// A sub-query of a running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Branch {
-    /// How far it is.
+    /// The sub-query's state.
     pub stage: Stage,
-    /// What is sent: with the keys, once they are known.
+    /// The request, including the bind join's keys once they are known.
     pub query: Rc<Request>,
-    /// Replicas that were asked, and when.
+    /// The attempts so far.
     pub attempts: Vec<Attempt>,
-    /// Without the rule that counts each source once: rows that are counted as well.
+    /// Duplicate replies that are also counted, because the `count-once` rule is off.
     pub doubled: Vec<Got>,
 }
 
-/// One sending of a sub-query.
+/// One attempt to run a sub-query at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
-    /// When, on the stopwatch.
+    /// The send time, on the monotonic clock.
     pub sent: LocalTime,
-    /// Whether nothing is expected of it any more.
+    /// Whether the attempt has been answered or abandoned.
     pub over: bool,
 }
 
-/// Rows, and where they are from.
+/// A sub-query's rows and their provenance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Got {
-    /// Which replica.
+    /// The node that served the rows.
     pub from: NodeId,
-    /// Which version.
+    /// The version that was read.
     pub version: u32,
-    /// From when on that was how things stood, by the source's clock.
+    /// The time at which this version became current, on the source's clock.
     pub since: LocalTime,
-    /// Until when that is known to have been so, by the source's clock: what age is counted from.
+    /// The latest time at which this version is known to have been current, on the source's clock.
+    /// Age is measured from this time.
     pub as_of: LocalTime,
-    /// When the source had worked them out, by its clock.
+    /// The time at which the source finished the sub-query, on its clock.
     pub done: LocalTime,
-    /// When they came here.
+    /// The time at which the engine received the rows.
     pub came: LocalTime,
-    /// How long that took from the first sending.
+    /// Latency since the first attempt.
     pub took: Span,
     /// The rows.
     pub rows: Relation,
-    /// Whether they come from the cache or the central copy.
+    /// Whether the rows come from the cache or the central copy.
     pub remembered: bool,
 }
 
-/// A query that is finished.
+/// A finished query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Finished {
-    /// How it was worked off.
+    /// The final state of its execution.
     pub running: Running,
-    /// What came of it.
+    /// Its result.
     pub answer: Rc<Answer>,
 }
 
 impl Branch {
-    /// A sub-query before it is sent.
+    /// Creates a sub-query that has not been sent.
     fn new(part: &Part) -> Branch {
         let (attempts, doubled) = (Vec::new(), Vec::new());
         Branch { stage: Stage::Waiting, query: part.query.clone(), attempts, doubled }
     }
 
-    /// The rows, if they are there.
+    /// Returns the rows, if they have arrived.
     pub fn got(&self) -> Option<&Got> {
         match &self.stage {
             Stage::Done(got) => Some(got),
@@ -155,12 +156,12 @@ impl Branch {
         }
     }
 
-    /// All rows that are counted: also those that should not be.
+    /// Returns all replies that are counted, including duplicates that should not be.
     pub fn all(&self) -> impl Iterator<Item = &Got> {
         self.got().into_iter().chain(&self.doubled)
     }
 
-    /// Whether nothing more is to come of it.
+    /// Returns whether the sub-query is in a final state.
     pub fn is_closed(&self) -> bool {
         matches!(self.stage, Stage::Done(_) | Stage::Missing | Stage::Needless)
     }
@@ -176,8 +177,8 @@ impl Federation {
         match input {
             Input::Boot if self.centralised == Switch::On => self.copy(node, io),
             Input::Timer(Timer::Copy) => self.copy(node, io),
-            Input::Timer(Timer::Patience(id)) => self.silent(node, id, io),
-            Input::Timer(Timer::Hedge(id)) => self.hedge_now(node, id, io),
+            Input::Timer(Timer::Patience(id)) => self.on_timeout(node, id, io),
+            Input::Timer(Timer::Hedge(id)) => self.send_hedge(node, id, io),
             Input::Message { from, message } => match message {
                 Message::Ask { number } => {
                     let known = node.running.contains_key(&number)
@@ -194,14 +195,14 @@ impl Federation {
                         Got { from, version, since, as_of, done, came, took, rows, remembered };
                     self.rows(node, id, got, io);
                 }
-                Message::TooOld { id, .. } => self.rejected(node, id, from, io),
+                Message::TooOld { id, .. } => self.on_rejection(node, id, from, io),
                 _ => {}
             },
             _ => {}
         }
     }
 
-    /// Every worker without a query takes the next one.
+    /// Assigns queued queries to idle workers.
     fn take_next(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         let ready = self.centralised == Switch::Off || !node.copies.is_empty();
         let busy = |node: &Engine| node.running.keys().filter(|number| **number > 0).count();
@@ -212,10 +213,11 @@ impl Federation {
     }
 
     fn begin(&self, node: &mut Engine, number: u32, asked: LocalTime, io: &mut Context<'_, Self>) {
-        self.planned(io);
+        self.mark_plan_lines(io);
         let now = io.now();
-        let back = i64::try_from(self.back().0).unwrap_or(i64::MAX);
-        let at = (self.cut == Moment::Common).then(|| LocalTime(now.0.saturating_sub(back)));
+        let snapshot_lag = i64::try_from(self.snapshot_lag().0).unwrap_or(i64::MAX);
+        let at =
+            (self.cut == Moment::Common).then(|| LocalTime(now.0.saturating_sub(snapshot_lag)));
         let bound = Bound { age: self.freshness.filter(|_| at.is_none()), at };
         let Split { asked: sources, pruned, parts, .. } = &*self.split;
         io.note(Note::Planned { number, asked: sources.clone(), pruned: pruned.clone() });
@@ -224,8 +226,9 @@ impl Federation {
         self.advance(node, number, io);
     }
 
-    /// The plan was made by these lines; `setup` told the planner which rules are off.
-    fn planned(&self, io: &mut Context<'_, Self>) {
+    /// Marks the pseudocode lines that made the plan. `setup` has already passed the disabled rules
+    /// to the planner.
+    fn mark_plan_lines(&self, io: &mut Context<'_, Self>) {
         if self.centralised == Switch::On {
             io.line(Line::ReadCopy);
             return;
@@ -240,13 +243,13 @@ impl Federation {
         }
     }
 
-    /// How long ago the common moment of all prices is: long enough for replicas to have heard of
-    /// it.
-    pub(super) fn back(&self) -> Span {
+    /// Returns how far in the past the common snapshot lies: long enough for the replicas to have
+    /// caught up to it.
+    pub(super) fn snapshot_lag(&self) -> Span {
         Span(self.tick.0 + self.lag.0 + self.delay.0)
     }
 
-    /// Sends what can be sent; with nothing left to wait for, puts the result together.
+    /// Issues every sub-query that is ready, and computes the result once none is outstanding.
     pub(super) fn advance(&self, node: &mut Engine, number: u32, io: &mut Context<'_, Self>) {
         loop {
             let Some(running) = node.running.get(&number) else { return };
@@ -269,7 +272,7 @@ impl Federation {
         }
     }
 
-    /// A sub-query needs rows: from the cache, from the central copy, or from a source.
+    /// Serves a sub-query from the cache or the central copy, or sends it to a source.
     fn issue(&self, node: &mut Engine, number: u32, at: u8, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.get_mut(&number) else { return };
         let needs = self.needs(number, at as usize);
@@ -287,7 +290,7 @@ impl Federation {
         if query.keys == Some(0) {
             return self.close(node, number, at, Stage::Needless);
         }
-        if let Some(got) = self.remembered(node, number, &query, io) {
+        if let Some(got) = self.cached_rows(node, number, &query, io) {
             let age = self.age_of(&got, io.now());
             let id = SubId { ask: number, branch: at, attempt: 1 };
             if self.centralised == Switch::Off {
@@ -300,14 +303,15 @@ impl Federation {
         }
     }
 
-    /// The sub-queries whose rows another one needs. For the central copy none does.
+    /// Returns the sub-queries that sub-query `at` depends on. Those of the central copy have no
+    /// dependencies.
     fn needs(&self, number: u32, at: usize) -> &[u8] {
         if number == 0 { &[] } else { &self.split.parts[at].needs }
     }
 
-    /// How old rows are, as the engine counts; without its rule from when they came.
+    /// Returns the age of rows. With the `age-of-data` rule off, age counts from their arrival.
     pub(super) fn age_of(&self, got: &Got, now: LocalTime) -> Span {
-        now.since(if self.keeps(Line::AgeOfData) { got.as_of } else { got.came })
+        now.since(if self.is_enabled(Line::AgeOfData) { got.as_of } else { got.came })
     }
 
     fn rows(&self, node: &mut Engine, id: SubId, mut got: Got, io: &mut Context<'_, Self>) {
@@ -322,7 +326,7 @@ impl Federation {
         let again = std::mem::replace(&mut attempt.over, true);
         let took = now.since(attempt.sent);
         if branch.stage != Stage::Asked {
-            // The same message twice is not counted either way.
+            // A duplicate of the same message is ignored even if the rule is off.
             if !once && !again && branch.got().is_some() {
                 io.note(Note::Doubled { id, from: got.from });
                 branch.doubled.push(got);
@@ -343,9 +347,9 @@ impl Federation {
         }
         let age = io.now().since(got.as_of);
         io.note(Note::Got { id, source, from: got.from, age, rows: count });
-        self.learn(node, source, &got, took);
+        self.record_reply(node, source, &got, took);
         if id.ask > 0 {
-            self.remember_rows(node, id, &got, now);
+            self.cache_rows(node, id, &got, now);
         }
         self.close(node, id.ask, id.branch, Stage::Done(got));
         self.advance(node, id.ask, io);
@@ -357,7 +361,7 @@ impl Federation {
         }
     }
 
-    /// Everything is there that will come: the result.
+    /// Completes a query whose sub-queries are all in a final state, and sends the result.
     fn finish(&self, node: &mut Engine, number: u32, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.remove(&number) else { return };
         let bit = |(at, branch): (u32, &Branch)| u32::from(branch.got().is_some()) << at;
@@ -376,7 +380,7 @@ impl Federation {
 
     fn answer(&self, number: u32, running: &Running, io: &mut Context<'_, Self>) -> Answer {
         let now = io.now();
-        let (rows, origins) = self.put_together(running, io);
+        let (rows, origins) = self.combine_rows(running, io);
         io.line(Line::AgeOfData);
         let mut reads: Vec<Read> = Vec::new();
         let (mut missing, mut stale, mut absent) = (Vec::new(), Vec::new(), Vec::new());
@@ -427,8 +431,9 @@ impl Federation {
         }
     }
 
-    /// The rows of all sub-queries, joined, and of each those that it is made from.
-    fn put_together(&self, running: &Running, io: &mut Context<'_, Self>) -> (Relation, Rc<[u32]>) {
+    /// Combines the rows of all sub-queries. Also returns each row's bit mask of contributing
+    /// sub-queries.
+    fn combine_rows(&self, running: &Running, io: &mut Context<'_, Self>) -> (Relation, Rc<[u32]>) {
         io.line(Line::JoinRows);
         if self.is_limited_twice() {
             io.line(Line::LimitAgain);
@@ -441,7 +446,7 @@ impl Federation {
         self.split.finish(&inputs)
     }
 
-    /// Copies all tables anew, unless that is still under way.
+    /// Starts a refresh of the central copy, unless one is still running.
     fn copy(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         if node.copied >= COPIED_ROWS_MAX {
             return io.note(Note::LastCopy);

@@ -1,5 +1,5 @@
-//! What the result of a federated query guarantees and under which settings, and what the checker
-//! proves of it.
+//! The guarantees of a federated query, the settings under which they apply, and their model
+//! checks.
 
 use super::answer::{Answer, Moments, Read};
 use super::cast::ENGINE;
@@ -13,38 +13,38 @@ use crate::patterns::kit::tables::{breaks, holds};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{LocalTime, Property, Span, World};
 
-/// The heart of it.
+/// The main guarantee: a result equals that of a single database with the same data.
 pub const EQUAL: &str = "equal";
-/// Every row says where it is from.
+/// Provenance: every row names its source and the time of its data.
 pub const TRACED: &str = "traced";
-/// Freshness.
+/// Bounded staleness: no data is older than the bound, unless the result reports it.
 pub const BOUND: &str = "bound";
-/// Once and no more.
+/// No source is counted twice.
 pub const ONCE: &str = "once";
-/// Nothing is dropped.
+/// A result reports every missing source.
 pub const SAID: &str = "said";
-/// Selection.
+/// Source pruning: only sources that can contribute are queried.
 pub const NEEDED: &str = "needed";
-/// The cut.
+/// A result claims a consistent snapshot only if it has one.
 pub const MOMENT: &str = "moment";
-/// Something good happens.
+/// Liveness: some query gets a complete result.
 pub const WHOLE: &str = "whole";
-/// There is a second way to every source.
+/// Failover: a source is missing only after all its replicas were tried.
 pub const TRIED: &str = "tried";
-/// What a source does for freshness.
+/// No source serves data that is older than the freshness bound.
 pub const YOUNG: &str = "young";
-/// What a replica owes to those who ask it twice.
+/// Monotonic reads: no replica goes back to older data.
 pub const FORWARD: &str = "forward";
-/// What an exchange owes to those who sell.
+/// Idempotent orders: no order is executed twice.
 pub const ORDER: &str = "order";
 
-type Held = Result<(), String>;
+type CheckResult = Result<(), String>;
 type Cluster = World<Federation>;
 
 pub(super) fn all() -> Vec<Property<Federation>> {
     vec![
         guarantee(EQUAL, Always, |it, world| {
-            results(world).try_for_each(|result| it.judge(result, world.history()))
+            results(world).try_for_each(|result| it.check_result(result, world.history()))
         })
         .of_history(),
         guarantee(TRACED, Always, |it, world| {
@@ -72,22 +72,22 @@ pub(super) fn all() -> Vec<Property<Federation>> {
     ]
 }
 
-/// Clocks may be set to anything while it runs; ages and moments compare clocks.
+/// Waives the guarantees that compare clocks (ages and snapshots) once a clock has been changed.
 pub(super) fn excuse(world: &Cluster, id: &str) -> Option<String> {
     let compares = matches!(id, BOUND | MOMENT | TRACED | EQUAL | YOUNG | FORWARD);
     (compares && world.history().skewed).then(|| unless::SKEWED.to_string())
 }
 
-/// What is wrong now, if anything is: the first guarantee that binds and is broken.
+/// Describes the first applicable guarantee that is currently violated, if any.
 pub(super) fn breach(it: &Federation, world: &Cluster) -> Option<String> {
-    let binds = |one: &Property<Federation>| {
+    let applies = |one: &Property<Federation>| {
         one.when == Always && (one.promised)(it).is_ok() && excuse(world, one.name).is_none()
     };
-    all().iter().filter(|one| binds(one)).find_map(|one| (one.holds)(it, world).err())
+    all().iter().filter(|one| applies(one)).find_map(|one| (one.holds)(it, world).err())
 }
 
-/// The results that the last step announced: one step may end a query and, from the cache, the
-/// next.
+/// Returns the results of the last step. There can be several, because a step may finish one query
+/// and serve the next from the cache.
 fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
     world.history().said.iter().filter_map(|said| match said {
         Said::Answered(answer) => Some(&**answer),
@@ -95,24 +95,24 @@ fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
     })
 }
 
-// Under which settings.
+// Preconditions on the settings.
 
-fn bounded(it: &Federation) -> Held {
+fn bounded(it: &Federation) -> CheckResult {
     it.freshness.map(|_| ()).ok_or_else(|| unless::NO_BOUND.to_string())
 }
 
-fn proven(it: &Federation) -> Held {
+fn proven(it: &Federation) -> CheckResult {
     match it.catalog {
         Known::Fresh => Ok(()),
         Known::Stale => Err(unless::STALE_CATALOG.to_string()),
     }
 }
 
-// Of a result.
+// Checks of a result.
 
-/// Every row is of sub-queries, and each of those of a version that its source had, at a time at
-/// which that was the latest.
-fn traced(it: &Federation, world: &Cluster, result: &Answer) -> Held {
+/// Checks that every row comes from a sub-query, and that every sub-query read a real version of
+/// its source at a time when that version was current.
+fn traced(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let history = world.history();
     for read in &result.reads {
         let of_source = (0..it.replicas).any(|at| it.replica(read.source, at) == read.from);
@@ -131,7 +131,7 @@ fn traced(it: &Federation, world: &Cluster, result: &Answer) -> Held {
     }
 }
 
-fn fresh(it: &Federation, result: &Answer) -> Held {
+fn fresh(it: &Federation, result: &Answer) -> CheckResult {
     let Some(bound) = it.freshness else { return Ok(()) };
     let silent = |read: &&Read| !result.stale.contains(&read.source);
     for read in result.reads.iter().filter(silent) {
@@ -143,7 +143,7 @@ fn fresh(it: &Federation, result: &Answer) -> Held {
     Ok(())
 }
 
-fn once(result: &Answer) -> Held {
+fn once(result: &Answer) -> CheckResult {
     for (at, read) in result.reads.iter().enumerate() {
         if result.reads[..at].iter().any(|before| before.branch == read.branch) {
             return Err(broken::once(result.number, read.rows));
@@ -152,7 +152,7 @@ fn once(result: &Answer) -> Held {
     Ok(())
 }
 
-fn said(it: &Federation, result: &Answer) -> Held {
+fn said(it: &Federation, result: &Answer) -> CheckResult {
     for at in &result.absent {
         let source = it.split.parts[*at as usize].query.source;
         if !result.missing.contains(&source) {
@@ -162,8 +162,8 @@ fn said(it: &Federation, result: &Answer) -> Held {
     Ok(())
 }
 
-/// That a result says that its prices are of one moment only when they are.
-pub(super) fn one_moment(it: &Federation, world: &Cluster, result: &Answer) -> Held {
+/// Checks that a result claims a consistent snapshot only if it has one.
+pub(super) fn one_moment(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let prices = result.reads.iter().filter(|read| it.is_feed(read.source));
     let versions = prices.map(|read| (read.source, read.version));
     match result.moments {
@@ -172,14 +172,15 @@ pub(super) fn one_moment(it: &Federation, world: &Cluster, result: &Answer) -> H
     }
 }
 
-fn whole(it: &Federation, world: &Cluster) -> Held {
+fn whole(it: &Federation, world: &Cluster) -> CheckResult {
     let young = |result: &Answer, read: &Read| {
         it.freshness.is_none_or(|bound| result.done.since(read.as_of) <= bound)
     };
-    // A source that was skipped on the word of a stale catalog had no sub-query that could be
-    // missing: only the rows tell.
-    let skipped =
-        |result: &Answer| !it.keeps(Line::ProveFirst) && it.judge(result, world.history()).is_err();
+    // A source that was pruned by a stale catalog has no sub-query that could be missing, so only
+    // the rows reveal the gap.
+    let skipped = |result: &Answer| {
+        !it.is_enabled(Line::ProveFirst) && it.check_result(result, world.history()).is_err()
+    };
     let is_whole = |result: &Answer| {
         let all_young = result.reads.iter().all(|read| young(result, read));
         result.absent.is_empty() && all_young && !skipped(result)
@@ -190,9 +191,9 @@ fn whole(it: &Federation, world: &Cluster) -> Held {
     }
 }
 
-// Of what engine and sources do.
+// Checks of the engine's and the sources' behavior.
 
-fn needed(it: &Federation, world: &Cluster) -> Held {
+fn needed(it: &Federation, world: &Cluster) -> CheckResult {
     for said in &world.history().said {
         if let Said::Sent(id, source) = said
             && id.ask > 0
@@ -204,8 +205,8 @@ fn needed(it: &Federation, world: &Cluster) -> Held {
     Ok(())
 }
 
-/// Of a source that counts as missing every replica was asked.
-fn tried(it: &Federation, world: &Cluster) -> Held {
+/// Checks that every replica of a missing source was tried.
+fn tried(it: &Federation, world: &Cluster) -> CheckResult {
     let Some(engine) = world.node(ENGINE).engine() else { return Ok(()) };
     let last = engine.last.iter().map(|last| &last.running);
     let branches = engine.running.values().chain(last).flat_map(|one: &Running| &one.branches);
@@ -215,36 +216,36 @@ fn tried(it: &Federation, world: &Cluster) -> Held {
         let mut replicas = branch.query.replicas.iter().filter(|at| **at < it.replicas.into());
         if let Some(left) = replicas.find(|at| !asked(it.replica(source, **at as u16))) {
             let id = it.replica(source, *left as u16);
-            return Err(broken::tried(&it.source_name(source), &it.node_said(id)));
+            return Err(broken::tried(&it.source_name(source), &it.node_in_sentence(id)));
         }
     }
     Ok(())
 }
 
-fn young(it: &Federation, world: &Cluster) -> Held {
+fn young(it: &Federation, world: &Cluster) -> CheckResult {
     world.history().said.iter().try_for_each(|said| match said {
-        Said::SentOld(who, age) => Err(broken::young(&it.node_said(*who), *age)),
+        Said::SentOld(who, age) => Err(broken::young(&it.node_in_sentence(*who), *age)),
         _ => Ok(()),
     })
 }
 
-fn forward(it: &Federation, world: &Cluster) -> Held {
+fn forward(it: &Federation, world: &Cluster) -> CheckResult {
     world.history().said.iter().try_for_each(|said| match said {
-        Said::WentBack(who) => Err(broken::forward(&it.node_said(*who))),
+        Said::WentBack(who) => Err(broken::forward(&it.node_in_sentence(*who))),
         _ => Ok(()),
     })
 }
 
-fn order(it: &Federation, world: &Cluster) -> Held {
+fn order(it: &Federation, world: &Cluster) -> CheckResult {
     world.history().said.iter().try_for_each(|said| match said {
-        Said::SoldAgain(who) => Err(broken::order(&it.node_said(*who))),
+        Said::SoldAgain(who) => Err(broken::order(&it.node_in_sentence(*who))),
         _ => Ok(()),
     })
 }
 
-// Checks are made in counted time. A tick is 100 ms: a sub-query is worked off in one, the timeout
-// is two, and messages arrive at once, in any order. Prices stand still meanwhile; the tables are
-// small.
+// The model checks use discrete time with 100 ms ticks. A sub-query takes one tick, the timeout is
+// two ticks, and messages arrive instantly in any order. Prices do not change during a check, and
+// the tables are small.
 
 const CALM: Pace =
     Pace { tick: Span::ms(100), ticks: 8, longest: 0, rates: &[], failing: &[], pauses: 0 };
@@ -265,7 +266,7 @@ pub(super) const PAUSE: Bounds = Bounds {
 const SMALL: &str = "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind";
 const ASK: &[&str] = &["ask.M"];
 
-/// What is tried in every order, and the shortest runs that break what a rule is there for.
+/// The exhaustive model checks, and the shortest counterexamples with a rule switched off.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("equal-crashes"), SMALL, ASK, CRASHES, EQUAL, 40_498),
     holds(check("said-crashes"), SMALL, ASK, CRASHES, SAID, 40_498),

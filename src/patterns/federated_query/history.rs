@@ -1,4 +1,4 @@
-//! What whoever sees everything remembers: every update of prices, what was sent, the results.
+//! The global history of a run: price updates, sub-queries sent, and results.
 
 use super::answer::{Answer, Moments};
 use super::message::{Note, SubId, Tick, Why};
@@ -7,71 +7,71 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
-/// The prices that every feed starts with.
+/// The initial tick of every feed.
 pub const FIRST: Tick = Tick { at: LocalTime(0), jump: 0 };
 
-/// What has happened.
+/// The global history that the guarantees and metrics are computed from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// Every update of every feed after its first prices, by source.
+    /// Each feed's updates after its initial prices, by source.
     pub ticks: SortedMap<u8, Vec<Tick>>,
-    /// What the last step that announced anything announced, as far as it is judged.
+    /// The events to check, from the last step that emitted a note.
     pub said: Vec<Said>,
-    /// Figures of the answers so far.
+    /// Statistics of the run so far.
     pub figures: Figures,
-    /// Whether a clock was set: then times of two nodes cannot be compared.
+    /// Whether a clock has been changed, so that the times of two nodes are not comparable.
     pub skewed: bool,
-    /// When something was announced last: cards tell ages by it.
+    /// The time of the latest note, from which cards compute ages.
     pub now: Shown<Time>,
 }
 
-/// An announcement that is judged.
+/// An event that the guarantees check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Said {
     /// A sub-query was sent to a source.
     Sent(SubId, u8),
     /// A query has a result.
     Answered(Rc<Answer>),
-    /// A source read data that was so old.
+    /// A source served data of this age, which violates the bound.
     SentOld(NodeId, Span),
     /// A replica went back to older data.
     WentBack(NodeId),
-    /// An exchange executed an order once more.
+    /// An exchange executed an order again.
     SoldAgain(NodeId),
 }
 
-/// Figures.
+/// Statistics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Figures {
-    /// When each query was sent that has no result yet, in true time.
+    /// The send time of each unanswered query, in simulation time.
     pub open: SortedMap<u32, Time>,
-    /// How long each finished query took, as the manager sees it.
+    /// The latency of each finished query, as seen by the manager.
     pub took: Vec<Span>,
-    /// How old the oldest part of every result was.
+    /// The age of each result's oldest input.
     pub ages: Vec<Span>,
-    /// When the first query was sent, and when the last result came.
+    /// The time at which the first query was sent.
     pub first: Option<Time>,
-    /// See `first`.
+    /// The time at which the last result arrived.
     pub last: Option<Time>,
-    /// Sub-queries sent, and of those the ones beside or after another.
+    /// Number of sub-query attempts sent.
     pub sent: u32,
-    /// See `sent`.
+    /// Number of attempts that were hedged requests.
     pub hedged: u32,
-    /// See `sent`.
+    /// Number of attempts that followed a timeout or a rejection.
     pub failed_over: u32,
-    /// Sub-queries whose rows were in the cache.
+    /// Number of sub-queries served from the cache or the central copy.
     pub remembered: u32,
-    /// Results that are partial, and that are stale.
+    /// Number of partial results.
     pub partial: u32,
-    /// See `partial`.
+    /// Number of results that report stale data.
     pub stale: u32,
-    /// Results whose prices are of one moment.
+    /// Number of results that claim a consistent snapshot.
     pub one_moment: u32,
-    /// Sales.
+    /// Number of sales.
     pub sold: u32,
-    /// What sales brought less than results showed, in cents.
+    /// The total by which sales fell short of the prices in the results, in cents.
     pub lost: i64,
-    /// Bytes of the last central copy.
+    /// Size of the last central copy, in bytes.
     pub copied: u64,
 }
 
@@ -117,14 +117,15 @@ impl History {
         }
     }
 
-    /// The updates of which a version of a source is made; fewer when it never had that version.
+    /// Returns the updates that make up a version of a source. Returns fewer if the source never
+    /// reached that version.
     pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let all = [FIRST].into_iter().chain(later.iter().copied());
         all.take(version as usize).collect()
     }
 
-    /// From when until when a version of a source was how things stood.
+    /// Returns the interval during which a version of a source was current.
     pub fn stood(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let at = |place: usize| later.get(place).map(|tick| tick.at);
@@ -133,14 +134,15 @@ impl History {
         (from, to)
     }
 
-    /// Whether all these versions stood at one moment.
+    /// Returns whether all these versions were current at one common moment.
     pub fn one_moment(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
         let (mut from, mut to) = (LocalTime(i64::MIN), LocalTime(i64::MAX));
         for (source, version) in versions {
             let stood = self.stood(source, version);
             (from, to) = (from.max(stood.0), to.min(stood.1));
         }
-        // At the moment of an update the price before it is there, too: a source reads on one side.
+        // The intervals are closed: at the instant of an update, a source may read either the old
+        // or the new price.
         from <= to
     }
 }

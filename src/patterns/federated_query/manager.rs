@@ -1,4 +1,4 @@
-//! The portfolio manager: sends the query, sends it again when no result comes, and trades on the
+//! The portfolio manager, who sends the query, retries it after a timeout, and trades on the
 //! result.
 
 use super::answer::Answer;
@@ -11,39 +11,40 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, OpId};
 use std::rc::Rc;
 
-/// Between two queries that are measured one after the other lie so many times of service.
+/// The pause between two sequentially measured queries, in multiples of the mean service time.
 const PAUSE: u64 = 12;
-/// A query is sent at most so many times.
-const TRIES: u8 = 4;
+/// Maximum number of attempts per query.
+const MAX_ATTEMPTS: u8 = 4;
 
-/// The portfolio manager.
+/// The portfolio manager's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Manager {
-    /// Queries sent so far. Durable.
+    /// Number of queries sent so far. Durable.
     pub asked: u32,
-    /// Queries without a result: how often each was sent, and when first.
+    /// Unanswered queries, each with its number of attempts and the time of the first.
     pub open: SortedMap<u32, (u8, LocalTime)>,
     /// The last result.
     pub last: Option<Rc<Answer>>,
-    /// Orders made so far. Durable.
+    /// Number of orders placed so far. Durable.
     pub orders: u32,
-    /// Orders that are not yet executed: symbol, shares, the price seen, in cents, and where.
+    /// Pending orders: symbol, shares, expected price in cents, and the result that showed this
+    /// price.
     pub selling: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
-    /// What sales brought less than results showed, in cents; below 0 when they brought more.
-    /// Durable.
+    /// The total by which sales fell short of the prices in the results, in cents. Negative for a
+    /// gain. Durable.
     pub lost: i64,
 }
 
 impl Manager {
-    /// What survives a crash.
-    pub(super) fn again(&self) -> Manager {
+    /// Returns the state that survives a crash.
+    pub(super) fn after_crash(&self) -> Manager {
         let Manager { asked, orders, lost, .. } = *self;
         Manager { asked, orders, lost, ..Manager::default() }
     }
 }
 
 impl Federation {
-    /// How many queries a run takes, those that people send by hand included.
+    /// Returns the maximum number of queries in a run, including those that the user sends.
     fn queries_max(&self) -> u32 {
         (80_000 / self.rows.max(1)).clamp(2, 400)
     }
@@ -62,7 +63,7 @@ impl Federation {
                 let asks = if self.workload == Workload::Burst { self.asks } else { 1 };
                 (0..asks).for_each(|_| self.ask(node, io));
             }
-            Input::Timer(Timer::Again(number)) => self.again(node, number, io),
+            Input::Timer(Timer::Again(number)) => self.retry(node, number, io),
             Input::Command(Command::Ask) => self.ask(node, io),
             Input::Command(Command::Sell(at)) => self.sell(node, at, io),
             Input::Message { message: Message::Answer(answer), .. } => {
@@ -88,15 +89,15 @@ impl Federation {
         node.open.insert(number, (1, io.now()));
         io.note(Note::Asked { op: OpId { at: io.me(), number } });
         io.send(ENGINE, Message::Ask { number });
-        io.arm(Timer::Again(number), self.patience());
+        io.arm(Timer::Again(number), self.manager_timeout());
     }
 
-    fn again(&self, node: &mut Manager, number: u32, io: &mut Context<'_, Self>) {
+    fn retry(&self, node: &mut Manager, number: u32, io: &mut Context<'_, Self>) {
         let Some((tries, _)) = node.open.get_mut(&number) else { return };
-        if *tries < TRIES {
+        if *tries < MAX_ATTEMPTS {
             *tries += 1;
             io.send(ENGINE, Message::Ask { number });
-            io.arm(Timer::Again(number), self.patience());
+            io.arm(Timer::Again(number), self.manager_timeout());
         } else {
             node.open.remove(&number);
             self.next(node, io);
@@ -114,14 +115,14 @@ impl Federation {
         self.next(node, io);
     }
 
-    /// When queries are measured one after the other: the next, once the sources rest again.
+    /// In the probe workload, schedules the next query for when the sources are idle again.
     fn next(&self, node: &Manager, io: &mut Context<'_, Self>) {
         if self.workload == Workload::Probe && node.asked < self.asks && node.open.is_empty() {
             io.arm(Timer::Begin, self.work.times(PAUSE));
         }
     }
 
-    /// Sells the largest holding that the result shows, of those that are traded there.
+    /// Sells the largest holding in the last result that the feed of node `at` trades.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
         let holding = |answer: &Rc<Answer>| Some((self.largest(answer, source)?, answer.clone()));
@@ -135,8 +136,8 @@ impl Federation {
         io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
     }
 
-    /// The largest holding in a result that a feed trades: its symbol, how many shares, and the
-    /// price in cents.
+    /// Returns the largest holding in a result that a feed trades: symbol, shares, and price in
+    /// cents.
     fn largest(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
         let schema = answer.rows.schema();
         let find = |name| schema.find(name).ok();

@@ -1,4 +1,4 @@
-//! What is measured: the figures of a run, what theory expects of them, and both over many seeds.
+//! The metrics of a run, their theoretical values, and parameter sweeps over many seeds.
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
@@ -8,7 +8,7 @@ use crate::lesson::{
 };
 use crate::sim::Span;
 
-/// Figures of a run.
+/// Returns the metrics of a run.
 pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     let it = &run.world.history().figures;
     let mean = |all: &[Span]| {
@@ -50,8 +50,9 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// The mean of the longest of n exponential times of mean m is m · H(n); of their sum, m · n.
-/// With a hash join every source is asked once, and all at once or one after another.
+/// Returns the expected latency, if the settings match the model. The maximum of n exponential
+/// times with mean m has mean m · H(n), and their sum has mean m · n. With a hash join every source
+/// is queried once, either in parallel or sequentially.
 pub(super) fn expected(it: &Federation) -> Vec<Theory> {
     let plain = it.service == Service::Exponential
         && it.latency == Latency::Constant
@@ -65,7 +66,7 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
         && it.mistake == Mistake::None
         && it.off.is_empty()
         && it.split.parts.len() == it.needed().len()
-        // What is read and sent takes next to nothing, and nobody is given up.
+        // Scan and transfer times must be negligible, and no request may time out.
         && it.rows <= 100
         && it.work.0 >= 5_000
         && it.timeout.0 > 20 * it.work.0;
@@ -84,8 +85,8 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
     vec![Theory { metric: "latency_ms", mean, source }]
 }
 
-/// What is measured over many seeds: the longest of many times, the bytes that pushdown saves, the
-/// age of what is cached, and workers until a replica has no pause.
+/// The parameter sweeps: latency by number of sources, bytes saved by pushdown, age of cached data,
+/// and throughput by number of workers until a replica saturates.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "sources",

@@ -1,4 +1,4 @@
-//! What manager, engine and sources say to each other, ask and announce; `text` has the words.
+//! The protocol's messages, timers, commands and notes. Their wording is in `text`.
 
 use super::answer::Answer;
 use super::relation::Relation;
@@ -6,51 +6,51 @@ use super::split::Request;
 use crate::sim::{LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
-/// Names one sending of a sub-query.
+/// Identifies one attempt of a sub-query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubId {
-    /// The query that it is for; 0 for the central copy.
+    /// The query's number; 0 for the central copy.
     pub ask: u32,
-    /// Which of the query's sub-queries.
+    /// Index of the sub-query within the query.
     pub branch: u8,
-    /// Which sending of it, from 1.
+    /// The attempt number, starting at 1.
     pub attempt: u8,
 }
 
 impl SubId {
-    /// The place of the sending among those of its sub-query.
+    /// Returns the zero-based index of the attempt.
     pub fn place(self) -> usize {
         usize::from(self.attempt.max(1) - 1)
     }
 }
 
-/// How fresh the data must be.
+/// The freshness requirement of a sub-query.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bound {
-    /// No older than this when it is read.
+    /// Maximum age of the data when it is read.
     pub age: Option<Span>,
-    /// As it was at this moment.
+    /// The timestamp of the snapshot to read.
     pub at: Option<LocalTime>,
 }
 
-/// A change of a feed's prices.
+/// An update of a feed's prices.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tick {
-    /// When the original had it, by its own clock.
+    /// The time of the update, on the primary's clock.
     pub at: LocalTime,
-    /// By how many percent all prices of the feed moved, besides what each does by itself.
+    /// The change of all of the feed's prices in percent, on top of each price's random walk.
     pub jump: i32,
 }
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// The manager: this query, please.
+    /// Manager to engine: run the query.
     Ask { number: u32 },
-    /// The engine: your part of a query.
+    /// Engine to source: run a sub-query.
     Query { id: SubId, query: Rc<Request>, bound: Bound },
-    /// A source: these rows, of a version that is known to have stood from `since` to `as_of`, and
-    /// worked off at `done`.
+    /// Source to engine: the rows, computed at `done` from a version that is known to have been
+    /// current from `since` to `as_of`.
     Rows {
         id: SubId,
         version: u32,
@@ -59,117 +59,119 @@ pub enum Message {
         done: LocalTime,
         rows: Relation,
     },
-    /// A source: what I have is not fresh enough.
+    /// Source to engine: the sub-query is rejected, because the data is too stale.
     TooOld { id: SubId, as_of: LocalTime },
-    /// The engine: the result.
+    /// Engine to manager: the result.
     Answer(Rc<Answer>),
-    /// An original to its replica: everything up to then.
+    /// Primary to replica: all updates up to `as_of`.
     Replicate { ticks: Rc<Vec<Tick>>, as_of: LocalTime },
-    /// The manager to an exchange: sell, as I have seen this price.
+    /// Manager to exchange: a sell order. `seen` is the expected price.
     Sell { number: u32, symbol: Rc<str>, shares: i64, seen: i64 },
-    /// The exchange: sold, for so many cents each.
+    /// Exchange to manager: the order was executed at `paid` cents per share.
     Sold { number: u32, paid: i64 },
 }
 
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The manager: no result of this query yet.
+    /// Manager: this query has timed out.
     Again(u32),
-    /// The manager, when queries are measured: time for the first.
+    /// Manager: send the next measured query or burst.
     Begin,
-    /// The engine: no rows for this sending.
+    /// Engine: this attempt has timed out.
     Patience(SubId),
-    /// The engine: this sending takes longer than most.
+    /// Engine: this attempt is slower than most, so send a hedged request.
     Hedge(SubId),
-    /// The engine: time to copy all tables again.
+    /// Engine: refresh the central copy.
     Copy,
-    /// A source: the sub-query in service is done.
+    /// Source: the sub-query in service is done.
     Served,
-    /// An original: new prices, or nothing new, and an update for the replicas.
+    /// Primary: update the prices, if it is a feed, and send an update to the replicas.
     Tick,
 }
 
-/// What a person asks for.
+/// A command from the user.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Of the manager: send the query.
+    /// To the manager: send the query.
     Ask,
-    /// Of the manager: sell the largest holding of the result that this feed trades, counting on
-    /// the price that the result shows.
+    /// To the manager: sell the largest holding in the result that this feed trades, expecting the
+    /// price in the result.
     Sell(NodeId),
-    /// Of the original of a feed: all prices move by so many percent.
+    /// To the primary of a feed: change all prices by this percentage.
     Tick(i32),
-    /// Of a source: from now on it works at so many percent of its speed.
+    /// To a source: run at this percentage of normal speed from now on.
     Speed(i32),
 }
 
-/// Why a sub-query is sent to a replica.
+/// The reason for sending a sub-query to a replica.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Why {
-    /// It is the first choice.
+    /// This is the first attempt.
     First,
-    /// The one before has too old data.
+    /// The previous replica rejected the sub-query, because its data is too stale.
     Rejected,
-    /// The one before sent nothing in time.
+    /// The previous attempt timed out.
     Silent,
-    /// The one before takes longer than most.
+    /// The previous attempt is slower than most, so this is a hedged request.
     Hedged,
 }
 
-/// What a node announces.
+/// An event that a node reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// The manager sends a query.
     Asked { op: OpId },
-    /// The engine has a plan for a query, and will ask these sources; those not.
+    /// The engine has planned a query. It will query the sources in `asked` and skip those in
+    /// `pruned`.
     Planned { number: u32, asked: Vec<u8>, pruned: Vec<u8> },
     /// The engine sends a sub-query to a replica.
     Sent { id: SubId, source: u8, to: NodeId, why: Why },
-    /// The engine has rows.
+    /// The engine has received a sub-query's rows.
     Got { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
-    /// Rows for something that nobody waits for: it had its rows already, or was given up.
+    /// The engine ignores a late reply. The sub-query either already `had` its rows or was
+    /// abandoned.
     Ignored { id: SubId, from: NodeId, had: bool },
-    /// A rule is off: they are counted as well.
+    /// With a rule off, the engine also counts a second reply.
     Doubled { id: SubId, from: NodeId },
-    /// The engine has rows for a sub-query in its cache.
+    /// The engine serves a sub-query from its cache or the central copy.
     Remembered { id: SubId, source: u8, age: Span },
-    /// No replica has what is needed.
+    /// No replica returned rows for a sub-query.
     Missing { id: SubId, source: u8 },
-    /// The engine has the result.
+    /// The engine has computed the result.
     Answered { answer: Rc<Answer> },
-    /// The manager has the result.
+    /// The manager has received the result.
     Received { op: OpId, answer: Rc<Answer> },
-    /// A source, whose data is so old, rejects a sub-query with this bound.
+    /// A source rejects a sub-query, because its data of this `age` does not meet the `bound`.
     TooOld { id: SubId, age: Span, bound: Bound },
-    /// An original has new prices, its so-manieth.
+    /// A primary has a new version of its prices.
     Ticked { source: u8, version: u32, jump: i32, at: LocalTime },
-    /// The manager sells.
+    /// The manager places a sell order.
     Sells { shares: i64, symbol: Rc<str>, seen: i64 },
-    /// The manager has sold.
+    /// The manager's order has been executed.
     Sold { shares: i64, symbol: Rc<str>, seen: i64, paid: i64, answer: Rc<Answer> },
-    /// The manager cannot sell.
+    /// The manager has no result with a holding to sell.
     NothingToSell,
-    /// Only the original of a feed has prices of its own.
+    /// A price change was ignored, because only the primary of a feed sets prices.
     NoFeed,
-    /// So many queries were sent already: a bound of the lab.
+    /// The lab's limit on the number of queries has been reached.
     Enough { most: u32 },
-    /// So many rows were copied already: a bound of the lab.
+    /// The lab's limit on the number of copied rows has been reached.
     LastCopy,
-    /// A source works at another speed.
+    /// A source has changed its speed.
     Speed(i32),
-    /// The engine has a new central copy, but for the tables of these sources.
+    /// The engine has refreshed the central copy, except for tables of the `missing` sources.
     Copied { bytes: u64, missing: Vec<u8> },
-    /// A rule is off: a source reads data that is older than the bound.
+    /// With a rule off, a source reads data that is older than the bound.
     SentOld { id: SubId, age: Span },
-    /// A rule is off: a replica takes over older data than it has.
+    /// With a rule off, a replica applies an update that is older than its data.
     WentBack { from: LocalTime, to: LocalTime },
-    /// A rule is off: an exchange executes an order once more.
+    /// With a rule off, an exchange executes an order again.
     SoldAgain { symbol: Rc<str>, paid: i64 },
 }
 
 impl Note {
-    /// What it says, as a short word that never changes.
+    /// Returns the stable id of this kind of note.
     pub fn fact(&self) -> &'static str {
         match self {
             Note::Asked { .. } => "asks",

@@ -1,21 +1,20 @@
-//! Federated queries, on a client's portfolio: several systems know a part of it and keep their
-//! data.
+//! Federated queries over a client's portfolio, whose data stays in several autonomous systems.
 //!
 //! ```text
-//! manager ──ASK───▶ engine ──QUERY──▶ Portfolio DB  positions      each an original and its
-//!                                     Feed A, B     prices         replicas, one of which is
-//! manager ◀─ANSWER─ engine ◀──ROWS─── Analytics     risk profiles  asked
+//! manager ──ASK───▶ engine ──QUERY──▶ Portfolio DB  positions      each has a primary and
+//!                                     Feed A, B     prices         replicas, and one of them
+//! manager ◀─ANSWER─ engine ◀──ROWS─── Analytics     risk profiles  is queried
 //! ```
 //!
-//! The engine (a mediator in the sense of Wiederhold 1992) splits a query into sub-queries by what
-//! its catalog knows, sends each to one replica of one source, and puts the rows together (Sheth
-//! and Larson 1990; Kossmann 2000). Sources are sent plans over their own tables and send the rows
-//! that those plans have over the version that they have: nothing of a result is made up. A result
-//! says of every sub-query which replica it was read from, which version, and when that was true.
-//! Every result is compared with what one place with all tables would say of the same versions.
+//! The engine (a mediator in the sense of Wiederhold 1992) uses its catalog to split a query into
+//! sub-queries, sends each to one replica of one source, and combines the rows (Sheth and Larson
+//! 1990; Kossmann 2000). A source receives a plan over its own tables and evaluates it on its
+//! current version, so no part of a result is faked. For every sub-query, a result records the
+//! replica, the version, and the time at which that version was current. Every result is checked
+//! against a single database that holds the same versions.
 //!
-//! A query is planned, its parts are worked out by their sources, and the engine puts the rows
-//! together. However these are spread, the result is that of one place that holds all tables:
+//! The engine plans a query, the sources evaluate its parts, and the engine combines the rows.
+//! However the data is distributed, the result equals that of a single database:
 //!
 //! ```
 //! use patternscope::patterns::federated_query::data::{Data, Setup};
@@ -37,17 +36,17 @@
 //! assert_eq!(result, evaluate(&query, &data.centralised()).unwrap());
 //! ```
 //!
-//! `relation`, `plan`, `sql`, `data` and `queries` are a database of their own, which knows nothing
-//! of time. `split` carries its plans out over time, and `cast`, `manager`, `engine`, `replicas`,
-//! `cache` and `source` are the protocol.
+//! `relation`, `plan`, `sql`, `data` and `queries` form a self-contained database that is
+//! independent of simulated time. `split` adapts its plans to asynchronous execution, and `cast`,
+//! `manager`, `engine`, `replicas`, `cache` and `source` implement the protocol.
 //!
-//! Left out of the planner: the order of joins is that of the query. Left out of the language:
-//! INTERSECT ALL and EXCEPT ALL, SUM and AVG of different values, GROUPING SETS, windows, LIKE and
-//! functions of texts; a sub-query that refers to the row around it is written as a join.
+//! The planner does not reorder joins. The language omits INTERSECT ALL, EXCEPT ALL, SUM(DISTINCT),
+//! AVG(DISTINCT), GROUPING SETS, window functions, LIKE and string functions. A correlated subquery
+//! must be written as a join.
 //!
-//! Left out of the protocol: sales do not change positions; sources do not write, but for prices;
-//! transfer takes time at the source (ten megabytes a second), not on the network; the engine
-//! itself works in no time.
+//! The protocol is simplified: sales do not change positions, only prices are ever written,
+//! transfer time (10 MB/s) is charged to the source instead of the network, and the engine's own
+//! work takes no time.
 
 pub mod algorithm;
 mod answer;
@@ -108,122 +107,124 @@ use text::{
     SETTINGS, WORKLOAD,
 };
 
-/// With so many rows in a source, a query can take longer than a frame.
+/// Number of rows per source from which a query can take longer than a frame.
 const SLOW_ROWS: u32 = 1_000;
 
 settings! {
     /// The pattern with its settings.
     pub struct Federation with SETTINGS {
-        /// What the portfolio manager wants to know.
+        /// The portfolio manager's query.
         query: Asked;
-        /// Whose holdings are valued.
+        /// The client whose holdings are valued.
         client: u32, range(|_| (1, 4)), default(|_| Value::Number(1)),
             when(|values| asked(values) == Asked::Holdings);
-        /// Which holdings are added up.
+        /// The sector whose holdings are summed.
         sector: Sector, when(|values| asked(values) == Asked::Sectors);
-        /// Which clients are checked.
+        /// The risk profile of the clients to check.
         risk: Risk, when(|values| asked(values) == Asked::Limits);
-        /// How many rows a result has at most.
+        /// Maximum number of rows in a result.
         top: u32, range(|_| (2, 20)), default(|_| Value::Number(5)),
             when(|values| asked(values).has_limit());
-        /// How old data may be when it is read.
+        /// Maximum age of data when it is read.
         freshness: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off);
-        /// Whether all prices must be of one moment.
+        /// Whether all prices must come from one consistent snapshot.
         cut as moment: Moment;
-        /// In which order sub-queries run.
+        /// Whether sub-queries run in parallel or sequentially.
         execution: Execution;
-        /// Whether sources filter, drop columns and add up.
+        /// Whether filters, projections and aggregates are pushed down to the sources.
         pushdown: Switch;
-        /// How sources are joined.
+        /// The join strategy.
         join: Join;
         /// Whether results come from a central copy.
         centralised: Switch, default(|_| Value::Choice(Switch::Off.word()));
-        /// How long rows are cached.
+        /// The TTL of cached rows.
         cache: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off),
             when(|values| !values.is_on("centralised"));
-        /// How many queries are worked on at once.
+        /// Number of queries that the engine runs concurrently.
         workers: u32, range(|_| (1, 8)), default(|_| Value::Number(1));
-        /// How many sources there are.
+        /// Number of sources.
         sources: u16, range(|_| (2, 8)), default(|_| Value::Number(4));
-        /// How many nodes each source has, the original included.
+        /// Number of nodes per source, including the primary.
         replicas: u16, range(|_| (1, 3)), default(|_| Value::Number(2));
-        /// How long an update takes to the replicas.
+        /// The replication lag.
         lag: Span, range(|_| (0, 60_000_000)), default(|_| Value::Span(Span::ms(300))),
             when(replicated);
-        /// When a sub-query is sent twice.
+        /// The policy for hedged requests.
         hedge: Hedge, when(replicated);
-        /// How many rows a source has.
+        /// Number of rows per source.
         rows: u32, range(|_| (10, 10_000)), default(|_| Value::Number(200));
-        /// What the catalog knows.
+        /// Whether the catalog is up to date.
         catalog: Known;
-        /// How times of service are spread.
+        /// The distribution of service times.
         service: Service, group(Group::More);
-        /// Their mean.
+        /// The mean service time.
         work: Span, group(Group::More), range(|_| (100, 1_000_000)),
             default(|_| Value::Span(Span::ms(10)));
-        /// How long the engine waits for a replica.
+        /// The engine's timeout for a replica.
         timeout: Span, group(Group::More), range(|_| (10_000, 10_000_000)),
             default(|_| Value::Span(Span::ms(500)));
-        /// The time between two updates of an original.
+        /// The interval between two updates of a primary.
         tick: Span, group(Group::More), range(|_| (100_000, 10_000_000)),
             default(|_| Value::Span(Span::ms(2_000)));
-        /// What happens by itself.
+        /// The workload that runs without user input.
         workload: Workload, group(Group::More);
-        /// How many queries, when they are measured.
+        /// Number of queries in a measured workload.
         asks: u32, group(Group::More), range(|values| (1, asks_max(values))),
             default(|values| Value::Number(asks_max(values).min(40))),
             when(|values| values.choice::<Workload>("workload") != Workload::Story);
     }
     and {
-        /// How delays are spread.
+        /// The distribution of network delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately omitted rule, under its name from the first release.
         mistake: Mistake = Param::mistake::<Mistake>().offering(matters),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// What the data is made of.
+        /// The seed of the generated data.
         seed: u64 = |it: &Values| it.number("seed").unsigned_abs();
-        /// The query in the terms of the planner.
+        /// The query in the planner's terms.
         question: Question = setup::question;
-        /// The sources' tables at the start; as the next two, made when all settings are known.
+        /// The sources' initial tables. This field and the next two are filled in once all settings
+        /// are known.
         data: Rc<Data> = |_| Rc::new(Data::empty());
-        /// What the engine knows of them, right or wrong.
+        /// The engine's catalog, which may be stale.
         known: Rc<Catalog> = |_| Rc::default();
-        /// The query, split.
+        /// The query, split into sub-queries.
         split: Rc<Split> = |_| Rc::new(Split::nothing());
-        /// Of every feed the symbol whose price stands on its card.
+        /// For each feed, the symbol whose price appears on its card.
         shown: Rc<[Option<Name>]> = |_| Rc::new([]);
     }
 }
 
-/// What is asked under these values.
+/// Returns the selected query.
 fn asked(values: &Values) -> Asked {
     values.choice("query")
 }
 
-/// Whether sources have replicas.
+/// Returns whether sources have replicas.
 fn replicated(values: &Values) -> bool {
     values.count("replicas") > 1
 }
 
-/// Whether the rule of this word can do anything beside these values.
+/// Returns whether the mistake named `word` can have an effect under these settings.
 fn matters(values: &Values, word: &str) -> bool {
     Mistake::read(word).is_some_and(|it| it.matters(values))
 }
 
-/// Many queries over many rows would take longer to work out than anybody waits.
+/// Returns the maximum number of measured queries. Many queries over many rows would take too long
+/// to simulate.
 fn asks_max(values: &Values) -> i64 {
     (40_000 / values.number("rows")).clamp(1, 200)
 }
 
 choice! {
-    /// What is asked.
+    /// The query to run.
     pub enum Asked with ASKED {
         Holdings = "holdings";
         Sectors = "sectors";
@@ -235,7 +236,7 @@ choice! {
 }
 
 choice! {
-    /// Which holdings are added up.
+    /// The sector whose holdings are summed.
     pub enum Sector with SECTOR {
         All = "all";
         Banks = "banks";
@@ -248,7 +249,7 @@ choice! {
 }
 
 choice! {
-    /// Which clients are checked.
+    /// The risk profile of the clients to check.
     pub enum Risk with RISK {
         Bold = "bold";
         Balanced = "balanced";
@@ -257,7 +258,7 @@ choice! {
 }
 
 choice! {
-    /// Whether all prices must come from one moment.
+    /// Whether all prices must come from one consistent snapshot.
     pub enum Moment with MOMENT {
         Latest = "latest";
         Common = "common";
@@ -265,7 +266,7 @@ choice! {
 }
 
 choice! {
-    /// In which order sub-queries run.
+    /// Whether sub-queries run in parallel or sequentially.
     pub enum Execution with EXECUTION {
         Parallel = "parallel";
         Sequential = "sequential";
@@ -273,7 +274,7 @@ choice! {
 }
 
 choice! {
-    /// How sources are joined.
+    /// The join strategy.
     pub enum Join with JOIN {
         Cheapest = "cheapest";
         Bind = "bind";
@@ -282,7 +283,7 @@ choice! {
 }
 
 choice! {
-    /// When a sub-query is sent twice.
+    /// The policy for hedged requests.
     pub enum Hedge with HEDGE {
         Off = "off";
         P95 = "p95";
@@ -290,7 +291,7 @@ choice! {
 }
 
 choice! {
-    /// What the catalog knows.
+    /// Whether the catalog is up to date.
     pub enum Known with KNOWN {
         Fresh = "fresh";
         Stale = "stale";
@@ -298,7 +299,7 @@ choice! {
 }
 
 choice! {
-    /// How times of service are spread.
+    /// The distribution of service times.
     pub enum Service with SERVICE {
         Constant = "constant";
         Exponential = "exponential";
@@ -307,7 +308,7 @@ choice! {
 }
 
 choice! {
-    /// What happens by itself.
+    /// The workload that runs without user input.
     pub enum Workload with WORKLOAD {
         Story = "story";
         Probe = "probe";
@@ -316,7 +317,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every rule of the algorithm can be, by `off`.
+    /// A deliberately omitted rule. The `off` setting can switch off any rule of the algorithm.
     pub enum Mistake with MISTAKE {
         None = "none";
         Double = "double";
@@ -330,18 +331,19 @@ choice! {
 }
 
 impl Asked {
-    /// Whether a result has so many rows at most.
+    /// Returns whether the query has a LIMIT.
     fn has_limit(self) -> bool {
         matches!(self, Asked::Movers | Asked::Largest | Asked::Crowded)
     }
 
-    /// Whether prices of several feeds can be in one result. With two sources there is one feed.
+    /// Returns whether a result can contain prices from several feeds. With two sources there is
+    /// only one feed.
     fn compares_prices(self, sources: u32) -> bool {
         sources > 2 && !matches!(self, Asked::Largest | Asked::Crowded)
     }
 
-    /// Whether several sources each send their first rows. From five sources on there are several
-    /// portfolio databases.
+    /// Returns whether several sources each send their top rows. With five or more sources there
+    /// are several portfolio databases.
     fn is_limited_twice(self, sources: u32) -> bool {
         match self {
             Asked::Movers => sources > 2,
@@ -350,14 +352,14 @@ impl Asked {
         }
     }
 
-    /// Whether several sources have positions that one average is made of.
+    /// Returns whether one average is computed from the positions of several sources.
     fn averages_sources(self, sources: u32) -> bool {
         self == Asked::Crowded && sources > 4
     }
 }
 
 impl Mistake {
-    /// Whether it can do anything beside these values.
+    /// Returns whether this mistake can have an effect under these settings.
     fn matters(self, values: &Values) -> bool {
         let (asked, sources) = (asked(values), values.count("sources"));
         let pushes = values.is_on("pushdown");
@@ -378,11 +380,11 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments for every claim and every broken rule, in the order of the claims.
 ///
-/// With constant delays of 10 ms and a service of 10 ms, sub-queries that run at once take 30 ms.
-/// Originals have news every 2 s in turn: portfolios at 0.4 s, Feed A at 0.8, Feed B at 1.2,
-/// analytics at 1.6; replicas hear of it 300 ms later.
+/// With constant delays of 10 ms and a service time of 10 ms, parallel sub-queries take 30 ms. The
+/// primaries send staggered updates every 2 s: portfolios at 0.4 s, Feed A at 0.8 s, Feed B at 1.2
+/// s and analytics at 1.6 s. The replicas receive them 300 ms later.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "stale-replica", "latency=constant"),
     WORDS.claim(1, "bound", "freshness=3s&latency=constant"),
@@ -582,7 +584,8 @@ impl Lesson for Federation {
         self.rows >= SLOW_ROWS
     }
 
-    /// The engine talks to everybody, originals to their replicas, the manager to exchanges.
+    /// The engine is linked to every node, each primary to its replicas, and the manager to the
+    /// exchanges.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let (low, high) = (a.min(b), a.max(b));
         let exchange = || self.feed_of(high).is_some() && self.replica_of(high) == 0;
@@ -597,7 +600,7 @@ impl Lesson for Federation {
         algorithm::algorithm(self)
     }
 
-    /// The sources have their prices before anybody asks.
+    /// The sources start updating their prices before the first query.
     fn opens_with_story(&self) -> bool {
         true
     }
@@ -645,10 +648,10 @@ impl Lesson for Federation {
         }
     }
 
-    /// A header of 20 bytes; the SQL of a sub-query with its keys; of rows what their values take,
-    /// and 12 for their version with its times; 8 for a time or a price; 16 for what a result says
-    /// of every sub-query, and 4 for who each of its rows is from. A replica is told only what is
-    /// new.
+    /// Every message has a 20-byte header. A sub-query adds its SQL, including keys. Rows add their
+    /// values and 12 bytes for the version and timestamps. A time or a price takes 8 bytes. A
+    /// result adds 16 bytes of provenance per sub-query and 4 per row. A replica update counts only
+    /// the delta.
     fn bytes(message: &Message) -> u64 {
         20 + match message {
             Message::Ask { .. } => 0,
@@ -729,7 +732,7 @@ impl Lesson for Federation {
     }
 }
 
-/// What is in `federated_query` itself now.
+/// Re-exports of items that have moved to `federated_query`.
 #[deprecated(note = "now in `federated_query` itself")]
 pub mod params {
     pub use super::{
@@ -737,14 +740,14 @@ pub mod params {
     };
 }
 
-/// What is in `federated_query` itself now.
+/// Re-exports of items that have moved to `federated_query`.
 #[deprecated(note = "now in `federated_query` itself")]
 pub mod protocol {
     pub use super::Federation;
     pub use super::cast::{ENGINE, MANAGER};
 
-    /// What reaches a node here.
+    /// An input to a node of this pattern.
     pub type Input = crate::sim::Input<Federation>;
-    /// A node's door here.
+    /// A node's interface to the simulator.
     pub type Out<'a> = crate::sim::Context<'a, Federation>;
 }

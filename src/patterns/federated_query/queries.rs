@@ -1,4 +1,4 @@
-//! The questions that can be asked.
+//! The predefined queries.
 
 use super::data::schema;
 use super::plan::{Plan, Query};
@@ -6,61 +6,61 @@ use super::relation::{
     Error, Name, Schema, Schemas, Value, avg, col, count_rows, lit, max, min, sum,
 };
 
-/// A question, with the values that it filters by.
+/// A predefined query with its parameters.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Question {
-    /// What a client's holdings are worth now, and how old the oldest price is.
+    /// The current value of a client's holdings, and the timestamp of the oldest price.
     Holdings {
-        /// Whose.
+        /// The client's id.
         client: i64,
     },
     /// Each holding of a client with its price, and the client's risk profile.
     Portfolio {
-        /// Whose.
+        /// The client's id.
         client: i64,
     },
-    /// What is held in each sector; symbols without a sector are in the group NULL.
+    /// The value of the holdings per sector. Symbols without a sector form the NULL group.
     Exposure {
-        /// Only this sector.
+        /// Restricts the result to this sector.
         sector: Option<Name>,
     },
     /// Clients whose holdings are worth more than their limit.
     OverLimit {
-        /// Only those who are like this.
+        /// Restricts the result to clients with this risk profile.
         risk: Name,
     },
     /// The symbols whose price moved most.
     Movers {
-        /// Ticks from this time on, in microseconds.
+        /// The start of the time window, in microseconds.
         since_us: i64,
-        /// How many symbols.
+        /// Maximum number of symbols.
         limit: u64,
     },
     /// The largest positions.
     Largest {
-        /// How many.
+        /// Maximum number of positions.
         limit: u64,
     },
-    /// The symbols that most positions are in, with the average size of a position.
+    /// The symbols with the most positions, and their average position size.
     Crowded {
-        /// How many symbols.
+        /// Maximum number of symbols.
         limit: u64,
     },
 }
 
-/// Whoever asks these questions knows the columns by heart.
-struct Known;
+/// The fixed schemas of the tables that the predefined queries use.
+struct FixedSchemas;
 
-impl Schemas for Known {
+impl Schemas for FixedSchemas {
     fn columns_of(&self, table: &str) -> Option<Schema> {
         Some(schema(table))
     }
 }
 
 impl Question {
-    /// The query.
+    /// Returns the logical plan of the query.
     pub fn plan(&self) -> Result<Plan, Error> {
-        let scan = |table, alias| Query::scan_as(&Known, table, alias);
+        let scan = |table, alias| Query::scan_as(&FixedSchemas, table, alias);
         let priced = || {
             let quotes = scan("quotes", "q");
             scan("positions", "p").join(quotes, col("p.symbol").eq(col("q.symbol")))

@@ -1,5 +1,4 @@
-//! Which replica a sub-query is sent to, and what becomes of it when that one rejects it, is silent
-//! or takes long.
+//! Replica selection, failover after a rejection or a timeout, and hedged requests.
 
 use super::algorithm::Line;
 use super::engine::{Attempt, Engine, Stage};
@@ -8,13 +7,13 @@ use super::{Federation, Hedge};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Context, NodeId, Span};
 
-/// From so many of the latest times on they say what is long.
-const ENOUGH: usize = 8;
+/// Minimum number of latency samples for estimating the 95th percentile.
+const MIN_SAMPLES: usize = 8;
 
 impl Federation {
-    /// The nodes of a source in the order in which the engine asks them: replicas take turns, to
-    /// spare the original, which comes last.
-    fn order(&self, source: u8, number: u32) -> Vec<NodeId> {
+    /// Returns the nodes of a source in the order in which the engine tries them. Replicas rotate
+    /// round-robin, and the primary comes last to keep load off it.
+    fn replica_order(&self, source: u8, number: u32) -> Vec<NodeId> {
         let replicas = self.replicas - 1;
         let turn =
             |at: u16| 1 + (at + (number.saturating_sub(1) % 60_000) as u16) % replicas.max(1);
@@ -22,8 +21,8 @@ impl Federation {
         all.map(|replica| self.replica(source, replica)).collect()
     }
 
-    /// Sends a sub-query to the next replica that was not asked; without one left, and with nothing
-    /// to wait for, its rows are missing.
+    /// Sends a sub-query to the next untried replica. If there is none and no attempt is
+    /// outstanding, marks the sub-query as missing.
     pub(super) fn send_next(
         &self,
         node: &mut Engine,
@@ -34,16 +33,16 @@ impl Federation {
     ) {
         let hedge_after = {
             let Some(running) = node.running.get(&number) else { return };
-            self.long(node, running.branches[at as usize].query.source)
+            self.hedge_delay(node, running.branches[at as usize].query.source)
         };
         let Some(running) = node.running.get_mut(&number) else { return };
         let bound = running.bound;
         let branch = &mut running.branches[at as usize];
         let source = branch.query.source;
-        let order = self.order(source, number);
+        let replica_order = self.replica_order(source, number);
         let may = |to: &NodeId| branch.query.replicas.contains(&u32::from(self.replica_of(*to)));
         let asked = |to: &NodeId| branch.attempts.iter().any(|attempt| attempt.to == *to);
-        let mut left = order.into_iter().filter(|to| may(to) && !asked(to));
+        let mut left = replica_order.into_iter().filter(|to| may(to) && !asked(to));
         let next = left.next().filter(|_| match why {
             Why::First => io.line(Line::SendQuery),
             Why::Hedged => io.line(Line::AskOneMore),
@@ -72,11 +71,12 @@ impl Federation {
         }
     }
 
-    /// Longer than 95 of 100 of the latest times of a source; before there are enough, three times
-    /// the mean time of service, which only one in twenty exceeds when they are exponential.
-    fn long(&self, node: &Engine, source: u8) -> Span {
+    /// Returns the hedging delay: the 95th percentile of the source's recent latencies. Until there
+    /// are enough samples, it allows three times the mean service time, which 1 in 20 exponential
+    /// service times exceeds.
+    fn hedge_delay(&self, node: &Engine, source: u8) -> Span {
         match node.times.get(&source) {
-            Some(times) if times.len() >= ENOUGH => {
+            Some(times) if times.len() >= MIN_SAMPLES => {
                 let mut times = times.clone();
                 sort_by_key(&mut times, |time| *time);
                 let at = (times.len() * 95).div_ceil(100) - 1;
@@ -86,7 +86,8 @@ impl Federation {
         }
     }
 
-    /// An attempt is over: the next replica, unless one that was asked as well may still send rows.
+    /// Abandons an attempt and tries the next replica. Without one, the sub-query keeps waiting for
+    /// any hedged attempt that is still outstanding.
     fn give_up(&self, node: &mut Engine, id: SubId, why: Why, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.get_mut(&id.ask) else { return };
         let Some(branch) = running.branches.get_mut(id.branch as usize) else { return };
@@ -101,11 +102,11 @@ impl Federation {
         self.advance(node, id.ask, io);
     }
 
-    pub(super) fn silent(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
+    pub(super) fn on_timeout(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
         self.give_up(node, id, Why::Silent, io);
     }
 
-    pub(super) fn rejected(
+    pub(super) fn on_rejection(
         &self,
         node: &mut Engine,
         id: SubId,
@@ -120,7 +121,7 @@ impl Federation {
         }
     }
 
-    pub(super) fn hedge_now(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
+    pub(super) fn send_hedge(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
         let branch = node.running.get(&id.ask).and_then(|it| it.branches.get(id.branch as usize));
         if branch.is_some_and(|branch| branch.stage == Stage::Asked) {
             self.send_next(node, id.ask, id.branch, Why::Hedged, io);

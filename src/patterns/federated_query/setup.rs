@@ -1,8 +1,8 @@
-//! From settings to the pattern: the data, what the engine's catalog says of it, the query split;
-//! and which sources that query concerns.
+//! Builds the pattern from its settings: generates the data and the catalog, plans the query, and
+//! determines the relevant sources.
 
 use super::algorithm::Line;
-use super::data::{Data, Making, SECTORS, Setup};
+use super::data::{Data, Generator, SECTORS, Setup};
 use super::plan::{self, Catalog, Federated, JoinChoice, Options};
 use super::queries::Question;
 use super::relation::{Name, Row, Tables, Value};
@@ -17,10 +17,10 @@ use crate::sim::sorted::SortedMap;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Prices of the last half minute count among the movers.
+/// The movers query covers the last 30 seconds before the run.
 const MOVERS_SINCE_US: i64 = -30_000_000;
 
-/// What is asked under these values, in the terms of the planner.
+/// Returns the selected query in the planner's terms.
 pub(super) fn question(values: &Values) -> Question {
     let client = values.number("client");
     let (sector, risk) = (values.choice::<Sector>("sector"), values.choice::<Risk>("risk"));
@@ -35,11 +35,11 @@ pub(super) fn question(values: &Values) -> Question {
     }
 }
 
-/// The pattern under these values.
+/// Builds the pattern for these settings.
 pub(super) fn federation(values: &Values) -> Federation {
     let mut it = Federation::set(values);
     if it.replicas == 1 {
-        // Without replicas nothing lags.
+        // Without replicas there is no replication lag.
         it.lag = Span(0);
     }
     let setup = Setup {
@@ -50,7 +50,7 @@ pub(super) fn federation(values: &Values) -> Federation {
         lag_us: it.lag.0,
         now_us: 0,
     };
-    (it.data, it.known) = made(Made(setup, it.catalog, it.delay.0 * 2 + it.work.0));
+    (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, it.delay.0 * 2 + it.work.0));
     if let Some(plan) = it.federated(&it.options()) {
         it.split = Rc::new(Split::new(plan, &it.known));
     }
@@ -58,36 +58,38 @@ pub(super) fn federation(values: &Values) -> Federation {
     it
 }
 
-/// What tables and catalog are made from: the setup, what the catalog knows, and the microseconds
-/// that it expects of a sub-query.
+/// The inputs that determine the tables and the catalog: the setup, the catalog's freshness, and
+/// the expected sub-query latency in microseconds.
 #[derive(Copy, Clone, PartialEq)]
-struct Made(Setup, Known, u64);
+struct DataKey(Setup, Known, u64);
 
-/// The tables, and what the engine's catalog says of them.
+/// The tables and the engine's catalog.
 type Sources = (Rc<Data>, Rc<Catalog>);
 
 thread_local! {
-    /// A page asks for the pattern of one link several times, and large tables take milliseconds.
-    /// They follow from what they are made from, so that nobody can tell that they are kept.
-    static LAST: RefCell<Option<(Made, Sources)>> = const { RefCell::new(None) };
-    /// Tables that are being made.
-    static MAKING: RefCell<Option<(Setup, Making)>> = const { RefCell::new(None) };
+    /// Memoizes the last data set, because the page builds the pattern for one link several times
+    /// and large tables take milliseconds. The data depends only on the key, so the cache is not
+    /// observable.
+    static LAST: RefCell<Option<(DataKey, Sources)>> = const { RefCell::new(None) };
+    /// A suspended data generator.
+    static GENERATOR: RefCell<Option<(Setup, Generator)>> = const { RefCell::new(None) };
 }
 
-fn made(from: Made) -> Sources {
-    let known = LAST.with_borrow(|last| last.clone().filter(|(made, _)| *made == from));
+fn cached_sources(from: DataKey) -> Sources {
+    let known = LAST.with_borrow(|last| last.clone().filter(|(key, _)| *key == from));
     if let Some((_, sources)) = known {
         return sources;
     }
-    let making = MAKING.take().filter(|(setup, _)| *setup == from.0);
-    let mut making = making.map_or_else(|| Making::new(&from.0), |(_, making)| making);
-    if !in_slices(u64::from(from.0.rows), || making.go_on()) {
-        MAKING.set(Some((from.0, making)));
+    let generator = GENERATOR.take().filter(|(setup, _)| *setup == from.0);
+    let mut generator =
+        generator.map_or_else(|| Generator::new(&from.0), |(_, generator)| generator);
+    if !in_slices(u64::from(from.0.rows), || generator.advance()) {
+        GENERATOR.set(Some((from.0, generator)));
         return (Rc::new(Data::empty()), Rc::default());
     }
-    let mut data = making.data;
+    let mut data = generator.data;
     for source in &mut data.catalog.sources {
-        // The engine knows how fast sources are; a row that is read takes next to nothing.
+        // The catalog has the sources' real speeds. Reading a row takes negligible time.
         (source.row_us, source.bytes_per_ms) = (0, BYTES_PER_US * 1_000);
         source.replicas.iter_mut().for_each(|replica| replica.latency_us = from.2);
     }
@@ -98,17 +100,17 @@ fn made(from: Made) -> Sources {
 }
 
 impl Sector {
-    /// As the table of sectors calls it; `None` for all of them.
+    /// Returns the name used in the `sectors` table, or `None` for all sectors.
     fn named(self) -> Option<Name> {
         let is = |name: &&&str| name.eq_ignore_ascii_case(self.word());
         SECTORS.iter().find(is).map(|name| (*name).into())
     }
 }
 
-// The plan.
+// Planning.
 
 impl Federation {
-    /// What the settings let the planner do, and which of its rules are off.
+    /// Returns the planner options for these settings, including the disabled rules.
     pub(super) fn options(&self) -> Options {
         let rules = [
             (Line::ProveFirst, plan::Mistake::StaleCatalog),
@@ -116,7 +118,7 @@ impl Federation {
             (Line::LimitAgain, plan::Mistake::LimitOnce),
             (Line::SumAndCount, plan::Mistake::AverageOfAverages),
         ];
-        let off = rules.into_iter().filter(|(line, _)| !self.keeps(*line));
+        let off = rules.into_iter().filter(|(line, _)| !self.is_enabled(*line));
         Options {
             pushdown: self.pushdown,
             join: match self.join {
@@ -128,19 +130,19 @@ impl Federation {
                 Execution::Parallel => plan::Execution::Parallel,
                 Execution::Sequential => plan::Execution::Sequential,
             },
-            // Replicas know best how far they are behind, and reject what they cannot answer.
+            // Replicas know their own lag best, and reject sub-queries that they cannot serve.
             lag_us: None,
             mistake: off.fold(plan::Mistake::None, |all, (_, one)| all.and(one)),
         }
     }
 
-    /// How the query is carried out under these options. Those that are shipped always can be.
+    /// Plans the query with these options. This always succeeds for the predefined queries.
     pub(super) fn federated(&self, options: &Options) -> Option<Federated> {
         plan::federate(&self.question.plan().ok()?, &self.known, options).ok()
     }
 
-    /// The choices that can be compared: how tables are joined, and what sources do. The links of
-    /// all say both.
+    /// Returns the comparable combinations of join strategy and pushdown, each with a label,
+    /// options and link parameters. Every link sets both parameters.
     pub(super) fn choices(&self) -> Vec<(String, Options, String)> {
         let joins = [(JoinChoice::Bind, Join::Bind), (JoinChoice::Hash, Join::Hash)];
         let mut all = Vec::new();
@@ -154,38 +156,38 @@ impl Federation {
         all
     }
 
-    /// Whether several sources each send their first rows, so that the engine limits them again.
+    /// Returns whether several sources each send their top rows, so that the engine must reapply
+    /// the limit.
     pub(super) fn is_limited_twice(&self) -> bool {
         self.pushdown == Switch::On && self.query.is_limited_twice(self.sources.into())
     }
 
-    /// Whether averages are made of what several sources send.
+    /// Returns whether an average is merged from several sources.
     pub(super) fn averages_sources(&self) -> bool {
         self.pushdown == Switch::On && self.query.averages_sources(self.sources.into())
     }
 
-    /// Whether rows are chosen by a column that a left join fills with NULL where there is no
-    /// partner.
+    /// Returns whether the query filters on a column that a left join pads with NULL.
     pub(super) fn filters_left_join(&self) -> bool {
         matches!(self.question, Question::Exposure { sector: Some(_) })
     }
 }
 
-// What the query concerns.
+// The data that is relevant to the query.
 
 impl Federation {
-    /// Whether the query is about prices.
+    /// Returns whether the query reads prices.
     pub(super) fn is_priced(&self) -> bool {
         let tables = self.split.plan.query.tables();
         tables.iter().any(|table| matches!(&**table, "quotes" | "ticks"))
     }
 
-    /// Whether a result shows holdings with their prices, so that one can be sold.
+    /// Returns whether the result lists holdings with prices, so that the manager can sell one.
     pub(super) fn is_sellable(&self) -> bool {
         matches!(self.question, Question::Portfolio { .. })
     }
 
-    /// The client whose holdings are asked for.
+    /// Returns the client whose holdings are queried.
     fn asked_client(&self) -> Option<i64> {
         match &self.question {
             Question::Holdings { client } | Question::Portfolio { client } => Some(*client),
@@ -193,14 +195,15 @@ impl Federation {
         }
     }
 
-    /// The feed that the story is about: the last one that the query concerns.
+    /// Returns the feed that the story follows: the last one that is relevant to the query.
     pub(super) fn last_feed(&self) -> u8 {
         let mut feeds = self.feeds();
         feeds.retain(|feed| self.may_matter(*feed));
         feeds.last().copied().unwrap_or(1)
     }
 
-    /// Whether a source has rows that the query may concern, as whoever sees everything knows.
+    /// Returns whether a source has rows that may be relevant to the query, judged from the actual
+    /// data.
     pub(super) fn may_matter(&self, source: u8) -> bool {
         let tables = self.split.plan.query.tables();
         tables.iter().filter(|table| self.has(source, table)).any(|table| {
@@ -217,18 +220,18 @@ impl Federation {
         })
     }
 
-    /// Whether prices of a feed are only asked for by their keys.
+    /// Returns whether a feed is queried only by key.
     fn by_keys(&self, source: u8) -> bool {
         let mut parts = self.split.parts.iter().filter(|part| part.query.source == source);
         parts.all(|part| !part.needs.is_empty())
     }
 
-    /// The sources that the query concerns.
+    /// Returns the sources that are relevant to the query.
     pub(super) fn needed(&self) -> Vec<u8> {
         self.all_sources().filter(|source| self.may_matter(*source)).collect()
     }
 
-    /// The symbols that a portfolio database has of a client, each with a number of shares.
+    /// Returns a client's symbols and share counts in one portfolio database.
     fn holdings(&self, source: u8, client: i64) -> impl Iterator<Item = (&Name, i64)> {
         let table = self.data.sources[source as usize].table("positions");
         let rows = table.into_iter().flat_map(|table| table.rows());
@@ -240,8 +243,8 @@ impl Federation {
         })
     }
 
-    /// The symbol whose price stands on the cards of a feed: the largest holding that is asked for,
-    /// or the first symbol that the feed has.
+    /// Returns the symbol whose price appears on a feed's cards: the queried client's largest
+    /// holding, or else the feed's first symbol.
     fn shown_at(&self, feed: u8) -> Option<Name> {
         let quotes = self.data.sources.get(feed as usize)?.table("quotes")?;
         let mut held: SortedMap<&Name, i64> = SortedMap::new();

@@ -1,5 +1,5 @@
-//! A source: an original, which has news and tells its replicas, or a replica. It works off one
-//! sub-query at a time; what it reads, it reads at the start of the service.
+//! A data source node: either a primary, which produces updates and replicates them, or a replica.
+//! It serves one sub-query at a time, and reads its data when service starts.
 
 use super::algorithm::Line;
 use super::history::FIRST;
@@ -11,60 +11,60 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-/// A source sends so many bytes in a microsecond: ten megabytes in a second.
+/// A source's bandwidth in bytes per microsecond, which equals 10 MB/s.
 pub(super) const BYTES_PER_US: u64 = 10;
 
-/// An original or a replica.
+/// The state of a primary or a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Source {
-    /// Every update of prices so far. Durable.
+    /// All price updates so far. Durable.
     pub ticks: Rc<Vec<Tick>>,
-    /// Of a replica: up to when it has everything. Durable.
+    /// For a replica, the time up to which it has all updates. Durable.
     pub as_of: LocalTime,
     /// Sub-queries that wait for service.
     pub queue: Vec<Job>,
-    /// The one in service, and what comes of it.
+    /// The sub-query in service, with its result.
     pub serving: Option<(Job, Served)>,
-    /// At how many percent of its speed it works; 0 stands for 100.
+    /// Speed as a percentage of normal; 0 means 100.
     pub speed: i32,
-    /// How many sub-queries it has worked off.
+    /// Number of sub-queries served.
     pub served: u32,
-    /// Orders that it has executed, by manager and number, with the price paid. Durable.
+    /// Executed orders by manager and order number, with the price paid. Durable.
     pub sold: SortedMap<(NodeId, u32), i64>,
 }
 
 /// A sub-query at a source.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Job {
-    /// Who asks.
+    /// The sender.
     pub from: NodeId,
-    /// Which sending.
+    /// The attempt's id.
     pub id: SubId,
     /// The sub-query.
     pub query: Rc<Request>,
-    /// How fresh it has to be.
+    /// The freshness requirement.
     pub bound: Bound,
 }
 
-/// What a source has read for a sub-query in service.
+/// The result of the sub-query in service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Served {
     /// The rows.
     pub rows: Relation,
-    /// The version they were read from.
+    /// The version that was read.
     pub version: u32,
-    /// From when on that was how things stood.
+    /// The time at which this version became current.
     pub since: LocalTime,
-    /// Until when that is known to have been so.
+    /// The latest time at which this version is known to have been current.
     pub as_of: LocalTime,
 }
 
-/// So many updates, and until when that is known to be how things stood.
+/// A number of updates, and the latest time at which that version is known to have been current.
 type Version = (usize, LocalTime);
 
 impl Source {
-    /// What survives a crash.
-    pub(super) fn again(&self) -> Source {
+    /// Returns the state that survives a crash.
+    pub(super) fn after_crash(&self) -> Source {
         Source {
             ticks: self.ticks.clone(),
             as_of: self.as_of,
@@ -76,7 +76,8 @@ impl Source {
 }
 
 impl Federation {
-    /// How many updates a feed has at most, by its rows: every price that it ever had is kept.
+    /// Returns the maximum number of updates per feed. It depends on the row count, because all
+    /// past prices are retained.
     fn ticks_max(&self) -> usize {
         (40_000 / self.rows.max(1)).clamp(40, 1_000) as usize
     }
@@ -87,13 +88,13 @@ impl Federation {
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
-        let is_original = self.replica_of(io.me()) == 0;
+        let is_primary = self.replica_of(io.me()) == 0;
         match input {
-            Input::Boot if is_original => self.wake(io),
+            Input::Boot if is_primary => self.arm_first_tick(io),
             Input::Timer(Timer::Tick) => self.tick(node, 0, io),
             Input::Timer(Timer::Served) => self.served(node, io),
             Input::Command(Command::Tick(jump)) => {
-                match is_original && self.feed_of(io.me()).is_some() {
+                match is_primary && self.feed_of(io.me()).is_some() {
                     true => self.tick(node, jump, io),
                     false => io.note(Note::NoFeed),
                 }
@@ -108,8 +109,8 @@ impl Federation {
                     node.queue.push(Job { from, id, query, bound });
                     self.serve(node, io);
                 }
-                Message::Replicate { ticks, as_of } if !is_original => {
-                    self.follow(node, ticks, as_of, io);
+                Message::Replicate { ticks, as_of } if !is_primary => {
+                    self.apply_update(node, ticks, as_of, io);
                 }
                 Message::Sell { number, symbol, .. } => {
                     self.execute(node, (from, number), &symbol, io);
@@ -120,13 +121,14 @@ impl Federation {
         }
     }
 
-    /// Originals have news one after the other.
-    fn wake(&self, io: &mut Context<'_, Self>) {
+    /// Arms a primary's first update timer, staggered by source.
+    fn arm_first_tick(&self, io: &mut Context<'_, Self>) {
         let turn = u64::from(self.source_of(io.me())) + 1;
         io.arm(Timer::Tick, Span(self.tick.0 * turn / (u64::from(self.sources) + 1)));
     }
 
-    /// An original: a feed has new prices; and the replicas are told how things stand.
+    /// Runs a primary's periodic update: changes the prices if it is a feed, and sends its state to
+    /// the replicas.
     fn tick(&self, node: &mut Source, jump: i32, io: &mut Context<'_, Self>) {
         io.line(Line::NewPrices);
         let (me, now) = (io.me(), io.now());
@@ -142,8 +144,8 @@ impl Federation {
         io.arm(Timer::Tick, self.tick);
     }
 
-    /// A replica takes over what its original has. Updates may overtake each other.
-    fn follow(
+    /// Applies an update from the primary to a replica. Updates may arrive out of order.
+    fn apply_update(
         &self,
         node: &mut Source,
         ticks: Rc<Vec<Tick>>,
@@ -159,7 +161,7 @@ impl Federation {
         (node.ticks, node.as_of) = (ticks, as_of);
     }
 
-    /// The exchange sells at its own price of the moment. An order may arrive twice.
+    /// Executes a sell order at the exchange's current price. An order may arrive twice.
     fn execute(
         &self,
         node: &mut Source,
@@ -178,44 +180,47 @@ impl Federation {
         io.send(order.0, Message::Sold { number: order.1, paid });
     }
 
-    /// Until when what this source has is known to be how things stood: of an original now, of a
-    /// replica when it last heard of its original. Since when it has not changed says nothing of
-    /// that.
-    fn stands(&self, node: &Source, io: &Context<'_, Self>) -> LocalTime {
+    /// Returns the latest time at which this node's data is known to have been current: now for a
+    /// primary, and the last update's timestamp for a replica. The time of the last change is
+    /// irrelevant.
+    fn current_as_of(&self, node: &Source, io: &Context<'_, Self>) -> LocalTime {
         match self.replica_of(io.me()) {
             0 => io.now(),
             _ => node.as_of,
         }
     }
 
-    /// The version that a job may read, or how old this source's data is when that is too much.
+    /// Returns the version that a job may read or, if the data is too stale, its timestamp as the
+    /// error.
     fn readable(
         &self,
         node: &Source,
         job: &Job,
         io: &mut Context<'_, Self>,
     ) -> Result<Version, LocalTime> {
-        let stands = self.stands(node, io);
-        let old = io.now().since(stands);
+        let current_as_of = self.current_as_of(node, io);
+        let old = io.now().since(current_as_of);
         let (version, is_fresh) = match job.bound.at {
-            // A feed's first prices are those that it had before the run began.
+            // A feed's initial prices also apply to any time before the run began.
             Some(at) => {
                 let first = node.ticks.len().min(1);
                 let ticks = node.ticks.iter().take_while(|tick| tick.at <= at).count().max(first);
-                ((ticks, at.min(stands)), stands >= at)
+                ((ticks, at.min(current_as_of)), current_as_of >= at)
             }
-            None => ((node.ticks.len(), stands), job.bound.age.is_none_or(|bound| old <= bound)),
+            None => {
+                ((node.ticks.len(), current_as_of), job.bound.age.is_none_or(|bound| old <= bound))
+            }
         };
         if !is_fresh {
             if io.line(Line::RejectOld) {
-                return Err(stands);
+                return Err(current_as_of);
             }
             io.note(Note::SentOld { id: job.id, age: old });
         }
         Ok(version)
     }
 
-    /// Takes the next job, when there is one and none is in service.
+    /// Starts serving the next queued job, unless one is already in service.
     fn serve(&self, node: &mut Source, io: &mut Context<'_, Self>) {
         while node.serving.is_none() && !node.queue.is_empty() {
             let job = node.queue.remove(0);
@@ -248,8 +253,8 @@ impl Federation {
         self.serve(node, io);
     }
 
-    /// How long the service takes: a time drawn for it, a tenth of a microsecond for a row that
-    /// is read, and the sending.
+    /// Returns the service time: a random base time, plus 0.1 µs per scanned row, plus the transfer
+    /// time.
     fn service(&self, node: &Source, scanned: u64, bytes: u64, io: &mut Context<'_, Self>) -> Span {
         let mean = self.work.0;
         let drawn = match self.service {
@@ -258,7 +263,8 @@ impl Federation {
                 let share = (f64::from(io.roll(10_000)) + 0.5) / 10_000.0;
                 (-libm::log(share) * mean as f64) as u64
             }
-            // Forty-nine of about one length and one of ten of it: the mean of the fifty is 1.18.
+            // One request in 50 takes ten times as long as the others. Dividing by the mean factor
+            // of 1.18 preserves the configured mean.
             Service::Tail if io.roll(50) == 0 => mean * 1_000 / 118,
             Service::Tail => mean * u64::from(50 + io.roll(101)) / 118,
         };

@@ -1,8 +1,9 @@
-//! A query split into sub-queries: what the planner made of it, as the engine carries it out.
+//! A planned query in the form that the engine executes: sub-queries, their dependencies, and the
+//! final step.
 //!
 //! ```text
-//! Federated (plan)  ──▶  Split: parts, which wait for which, who is left out
-//! part + keys       ──▶  Request: what a source is sent
+//! Federated (plan)  ──▶  Split: parts, their dependencies, pruned sources
+//! part + keys       ──▶  Request: the sub-query sent to a source
 //! rows of all parts ──▶  finish: the result
 //! ```
 
@@ -14,49 +15,49 @@ use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
 use std::rc::Rc;
 
-/// What a source is sent.
+/// A sub-query as it is sent to a source.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
-    /// Which source.
+    /// Index of the source.
     pub source: u8,
-    /// The tables that are read there.
+    /// The tables that the sub-query reads.
     pub tables: Vec<Name>,
-    /// What is asked for, over the source's own tables.
+    /// The plan over the source's own tables.
     pub plan: Plan,
-    /// The same as SQL: what the cache knows it by.
+    /// The plan as SQL, which also serves as the cache key.
     pub text: Rc<str>,
-    /// How many keys are shipped with it; `None` when it needs none.
+    /// Number of keys shipped for a bind join; `None` if the sub-query needs no keys.
     pub keys: Option<u32>,
-    /// The replicas that may be asked, by the catalog.
+    /// The eligible replicas, according to the catalog.
     pub replicas: Vec<u32>,
 }
 
 /// A sub-query before it is sent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
-    /// What is sent, when it needs no keys.
+    /// The request, without any bind join keys.
     pub query: Rc<Request>,
-    /// The parts whose rows it needs.
+    /// The parts that this one depends on.
     pub needs: Vec<u8>,
 }
 
-/// A query, split.
+/// A query that has been split into sub-queries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Split {
-    /// How it is carried out.
+    /// The physical plan.
     pub plan: Rc<Federated>,
     /// The sub-queries.
     pub parts: Vec<Part>,
-    /// Sources that are asked.
+    /// The sources that are queried.
     pub asked: Vec<u8>,
-    /// Sources that hold a part of the tables and cannot contribute.
+    /// Sources that hold fragments of the query's tables but cannot contribute.
     pub pruned: Vec<u8>,
-    /// The last step, by which every row tells which parts it is made from.
+    /// The final step, instrumented to track the parts that contribute to each row.
     lineage: Option<Rc<Lineage>>,
 }
 
 impl Split {
-    /// A plan, ready to be carried out; `catalog` is what the engine knows.
+    /// Prepares a physical plan for execution with the engine's `catalog`.
     pub fn new(plan: Federated, catalog: &Catalog) -> Split {
         let request = |part: &super::plan::SubQuery| Request {
             source: part.source.0 as u8,
@@ -87,7 +88,7 @@ impl Split {
         Split { plan: Rc::new(plan), parts, asked, pruned, lineage }
     }
 
-    /// What the sources are sent for a copy of everything.
+    /// Returns the sub-queries that copy every table from every source.
     pub fn whole(catalog: &Catalog) -> Split {
         let mut parts = Vec::new();
         for table in &catalog.tables {
@@ -109,7 +110,7 @@ impl Split {
         Split { parts, ..Split::nothing() }
     }
 
-    /// Nothing is asked of anybody.
+    /// Returns a split without sub-queries.
     pub fn nothing() -> Split {
         let plan = Federated {
             query: Plan::Union(Rc::new([])),
@@ -123,7 +124,8 @@ impl Split {
         Split { plan, parts, asked, pruned, lineage: None }
     }
 
-    /// What is sent for part `at`, with the keys in the rows of those it waits for.
+    /// Returns the request for part `at`, with its keys computed from the `rows` of the parts that
+    /// it depends on.
     pub fn bound(&self, at: u8, rows: &[Option<&Relation>], protocol: &Federation) -> Rc<Request> {
         let part = &self.parts[at as usize];
         let Some(sub) = self.plan.parts.get(at as usize) else { return part.query.clone() };
@@ -131,12 +133,12 @@ impl Split {
         let mut answers = Snapshot::new();
         for (number, rows) in bind.after.iter().zip(rows) {
             let other = &self.plan.parts[*number as usize];
-            answers.set(&other.table(), given(*rows, other));
+            answers.set(&other.table(), rows_or_empty(*rows, other));
         }
         let keys = evaluate(&bind.keys, &answers);
         let Ok(keys) = keys else { return part.query.clone() };
         let column = keys.schema().columns().first().map_or("", |column| column.bare());
-        let ranges = sub.fragments.iter().filter_map(|fragment| protocol.proof(fragment));
+        let ranges = sub.fragments.iter().filter_map(|fragment| protocol.trusted_range(fragment));
         let ranges: Vec<&Range> = ranges.filter(|range| *range.column == *column).collect();
         let of_range = |row: &&Row| ranges.iter().all(|range| admits(range, row));
         let mut distinct: Vec<Row> = keys.rows().iter().filter(of_range).cloned().collect();
@@ -150,14 +152,15 @@ impl Split {
         Rc::new(Request { plan, text, keys: Some(count), ..(*part.query).clone() })
     }
 
-    /// The result from the rows of every part; of some parts there may be none, or too many. And of
-    /// each of its rows the parts that it is made from, a bit for each.
+    /// Computes the result from the parts' replies. A part may have no reply, or several. Also
+    /// returns each row's bit mask of contributing parts.
     pub fn finish(&self, inputs: &[Vec<Relation>]) -> (Relation, Rc<[u32]>) {
         let traced = self.lineage.as_ref().and_then(|it| self.traced(it, &self.answers(inputs)));
         traced.unwrap_or_else(|| (nothing(), Rc::new([])))
     }
 
-    /// The rows of a plan over the rows of parts, and of each the parts that it is made from.
+    /// Evaluates an instrumented plan over the parts' results. Returns the rows, and each row's bit
+    /// mask of contributing parts.
     pub fn traced(&self, lineage: &Lineage, answers: &Snapshot) -> Option<(Relation, Rc<[u32]>)> {
         let (rows, marks) = lineage.read(&evaluate(lineage.plan(), answers).ok()?);
         let bit = |table: &Name| {
@@ -172,27 +175,27 @@ impl Split {
         Some((rows, marks.iter().map(parts).collect()))
     }
 
-    /// The rows of every part as the tables of the last step.
+    /// Returns the parts' replies as the input tables of the final step.
     pub fn answers(&self, inputs: &[Vec<Relation>]) -> Snapshot {
         let mut tables = Snapshot::new();
         for (part, rows) in self.plan.parts.iter().zip(inputs) {
             let all = match rows.first() {
-                Some(first) => evaluation::stacked(first.schema().clone(), rows),
-                None => given(None, part),
+                Some(first) => evaluation::concatenated(first.schema().clone(), rows),
+                None => rows_or_empty(None, part),
             };
             tables.set(&part.table(), all);
         }
         tables
     }
 
-    /// The rows that every operator of the engine has handed on so far, by its number.
+    /// Returns the output so far of each of the engine's operators, indexed by operator number.
     pub fn handed_on(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
         evaluation::handed_on(&self.plan.finish, &self.answers(inputs))
     }
 }
 
-/// The rows, or none with the right columns.
-fn given(rows: Option<&Relation>, part: &super::plan::SubQuery) -> Relation {
+/// Returns `rows`, or else an empty relation with the part's schema.
+fn rows_or_empty(rows: Option<&Relation>, part: &super::plan::SubQuery) -> Relation {
     let empty = || part.schema().map_or_else(|_| nothing(), Relation::empty);
     rows.cloned().unwrap_or_else(empty)
 }
@@ -206,10 +209,10 @@ fn admits(range: &Range, row: &Row) -> bool {
 }
 
 impl Federation {
-    /// What proves that keys outside of it have no rows in a fragment; a stale catalog proves
-    /// nothing, unless that rule is off.
-    fn proof(&self, fragment: &(Name, u32)) -> Option<&Range> {
-        let trusts = !self.known.is_stale() || !self.keeps(Line::ProveFirst);
+    /// Returns the range outside of which a fragment has no rows. A stale catalog yields `None`,
+    /// unless the `prove-first` rule is off.
+    fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
+        let trusts = !self.known.is_stale() || !self.is_enabled(Line::ProveFirst);
         let table = self.known.table(&fragment.0).filter(|_| trusts)?;
         table.fragments.get(fragment.1 as usize)?.range.as_ref()
     }

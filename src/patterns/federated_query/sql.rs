@@ -1,4 +1,4 @@
-//! Any plan as one SELECT that SQLite accepts.
+//! Renders any plan as a single SELECT statement that SQLite accepts.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::Query;
@@ -11,20 +11,20 @@
 //! assert_eq!(sql(&rich.build().unwrap()), "SELECT e.ename\nFROM emp AS e\nWHERE e.sal > 2000");
 //! ```
 //!
-//! Operators are gathered in one block as long as their order is that of a SELECT (a projection
-//! only changes what labels stand for); where it is not, the block becomes a table in FROM.
-//! Decimals are REAL in SQLite, booleans are 0 and 1, times whole microseconds. A column of a
-//! result is called as its label without the table, or `table_column` where that is not unique.
+//! Operators are merged into one query block as long as they follow SQL's clause order (a
+//! projection only redefines labels). Otherwise the block becomes a derived table in FROM. In
+//! SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds. An output
+//! column is named by its unqualified label, or `table_column` if that is not unique.
 
 use super::plan::{Join, JoinKind, Plan, Scan, Window};
 use super::relation::{Aggregate, Expr, Name, Named, Schema, bare};
 
-/// The plan as one SELECT, a clause a line.
+/// Returns the plan as a SELECT statement, with one clause per line.
 pub fn sql(plan: &Plan) -> String {
     block(plan, &mut 0).select()
 }
 
-/// What the columns of a result are called in SQL, in order.
+/// Returns the SQL names of a result's columns, in order.
 pub fn column_names(schema: &Schema) -> Vec<String> {
     let labels: Vec<Name> = schema.columns().iter().map(|column| column.label.clone()).collect();
     names(&labels)
@@ -39,9 +39,9 @@ fn names(labels: &[Name]) -> Vec<String> {
     labels.iter().map(name).collect()
 }
 
-/// A name as SQL: in quotes when it is a word of SQL, or no word at all.
+/// Returns a name as an SQL identifier, quoted if it is a keyword or not a plain identifier.
 pub fn quoted(name: &str) -> String {
-    // What SQLite takes for a word of its own where a name may stand, and what others do.
+    // Keywords that SQLite or other databases do not accept as identifiers.
     const WORDS: &str = "add all alter and as asc autoincrement between by case cast check collate \
         commit constraint create cross default deferrable delete desc distinct drop else end \
         escape except exists false foreign from full group having in index indexed inner insert \
@@ -57,9 +57,9 @@ pub fn quoted(name: &str) -> String {
     }
 }
 
-/// A SELECT in the making.
+/// A query block (one SELECT) under construction.
 struct Block {
-    /// What every label of the result stands for.
+    /// The SQL expression for each output label.
     columns: Vec<(Name, Text)>,
     from: String,
     /// The names of the tables in FROM.
@@ -70,13 +70,13 @@ struct Block {
     distinct: Distinct,
     order: Vec<(String, &'static str)>,
     window: Option<Window>,
-    /// Whether the columns are all those of the only table in FROM.
+    /// Whether the select list is `*`, meaning all columns of the only table in FROM.
     list: List,
-    /// The text of a union, as long as nothing is done with its rows.
+    /// The SQL of a union, as long as no operator has been applied to it.
     whole: Option<String>,
 }
 
-/// What a label stands for.
+/// The SQL expression for a label.
 #[derive(Clone)]
 struct Text {
     sql: String,
@@ -89,7 +89,7 @@ enum Shape {
     Plain,
     /// An aggregate, or another expression that needs no parentheses.
     Aggregate,
-    /// Something computed.
+    /// Any other computed expression.
     Computed,
 }
 
@@ -136,7 +136,7 @@ fn block(plan: &Plan, nested: &mut u32) -> Block {
             }
             let mut order: Vec<_> =
                 keys.iter().map(|key| (block.written(&key.expr).sql, key.words())).collect();
-            // Of rows that are equal, those stay first that came first.
+            // Keep the earlier sort keys as tie-breakers, because the sort is stable.
             order.append(&mut block.order);
             Block { order, whole: None, ..block }
         }
@@ -156,7 +156,7 @@ fn block(plan: &Plan, nested: &mut u32) -> Block {
     }
 }
 
-/// A window on the rows of another window.
+/// Composes two nested LIMIT/OFFSET clauses into one.
 fn inside(inner: Window, outer: Window) -> Window {
     let left = match inner.take {
         Window::ALL => Window::ALL,
@@ -166,13 +166,13 @@ fn inside(inner: Window, outer: Window) -> Window {
 }
 
 fn joined(join: &Join, nested: &mut u32) -> Block {
-    let free = |block: &Block| block.groups.is_none() && block.is_whole_table();
+    let free = |block: &Block| block.groups.is_none() && block.has_no_modifiers();
     let (mut left, mut right) = (block(&join.left, nested), block(&join.right, nested));
     if !free(&left) {
         left = left.nested(nested);
     }
-    // NULLs in place of a right row are filled in after the join, so nothing may be computed
-    // from them before it.
+    // A left join pads the right side with NULLs afterward, so computed columns must stay in a
+    // derived table.
     let computed = right.columns.iter().any(|(_, text)| text.shape != Shape::Plain);
     let filled = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));
@@ -224,7 +224,7 @@ impl Block {
         Block::over(from, &scan.alias, &labels)
     }
 
-    /// A block over one table in FROM with these labels.
+    /// Returns a block over a single FROM item with these labels.
     fn over(from: String, alias: &str, labels: &[Name]) -> Block {
         let text = |name: String| {
             let sql = format!("{}.{}", quoted(alias), quoted(&name));
@@ -246,7 +246,7 @@ impl Block {
         }
     }
 
-    /// A block over the rows of a SELECT.
+    /// Returns a block that has a SELECT as its derived table.
     fn of(select: &str, labels: &[Name], nested: &mut u32) -> Block {
         *nested += 1;
         let alias = format!("nested_{nested}");
@@ -254,18 +254,18 @@ impl Block {
         Block::over(from, &alias, labels)
     }
 
-    /// The block as a table of another.
+    /// Wraps this block as the derived table of a new block.
     fn nested(self, nested: &mut u32) -> Block {
         let labels: Vec<Name> = self.columns.iter().map(|(label, _)| label.clone()).collect();
         Block::of(&self.select(), &labels, nested)
     }
 
-    /// Whether nothing but filters has been applied to what stands in FROM.
-    fn is_whole_table(&self) -> bool {
+    /// Returns whether the block has no DISTINCT, ORDER BY or LIMIT.
+    fn has_no_modifiers(&self) -> bool {
         self.distinct == Distinct::No && self.order.is_empty() && self.window.is_none()
     }
 
-    /// What an expression over the labels is in this block.
+    /// Renders an expression over this block's labels.
     fn written(&self, expr: &Expr) -> Text {
         let found = |label: &str| self.columns.iter().find(|(other, _)| **other == *label);
         if let Expr::Column(label) = expr
@@ -282,7 +282,7 @@ impl Block {
         Text { sql, shape: Shape::Computed }
     }
 
-    /// An expression as a part of an AND.
+    /// Renders an expression as an operand of AND.
     fn part(&self, expr: &Expr) -> String {
         let text = self.written(expr).sql;
         if matches!(expr, Expr::Or(_)) { format!("({text})") } else { text }
@@ -302,13 +302,13 @@ impl Block {
         if self.groups.is_some() || self.window.is_some() || self.distinct == Distinct::Yes {
             self = self.nested(nested);
         }
-        // An order among the rows of a group says nothing.
+        // The order of rows within a group is irrelevant.
         self.order.clear();
         let mut columns = Vec::new();
         let mut groups = Vec::new();
         for key in keys {
             let text = self.written(&key.expr);
-            groups.push(no_number(&text.sql));
+            groups.push(avoid_ordinal(&text.sql));
             columns.push((key.name.clone(), text));
         }
         for aggregate in made {
@@ -320,7 +320,7 @@ impl Block {
         Block { columns, groups: Some(groups), list: List::Columns, whole: None, ..self }
     }
 
-    /// The text.
+    /// Renders the block as SQL.
     fn select(&self) -> String {
         if let Some(whole) = &self.whole {
             return whole.clone();
@@ -352,11 +352,11 @@ impl Block {
         clause("GROUP BY", self.groups.as_deref().unwrap_or_default(), ", ");
         clause("HAVING", &self.havings, " AND ");
         let key = |(sql, words): &(String, &'static str)| {
-            // What has a name of its own is ordered by that.
+            // Sort by the output alias if the key is a computed output column.
             let own = self.columns.iter().position(|(_, text)| text.sql == *sql);
             match own.filter(|at| self.columns[*at].1.shape != Shape::Plain) {
                 Some(at) => format!("{}{words}", quoted(&names[at])),
-                None => format!("{}{words}", no_number(sql)),
+                None => format!("{}{words}", avoid_ordinal(sql)),
             }
         };
         clause("ORDER BY", &self.order.iter().map(key).collect::<Vec<_>>(), ", ");
@@ -372,8 +372,8 @@ impl Block {
     }
 }
 
-/// A number alone would be taken for the number of a column.
-fn no_number(sql: &str) -> String {
+/// Wraps an integer literal in a CAST, because SQL would read a bare integer as a column position.
+fn avoid_ordinal(sql: &str) -> String {
     match sql.parse::<i64>() {
         Ok(number) => format!("CAST({number} AS INTEGER)"),
         Err(_) => sql.to_string(),

@@ -1,7 +1,6 @@
-//! The manager's story: what happens by itself, when each part is told, and its questions.
+//! The manager's story: the scripted events, the trigger of each story part, and the questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
-//! `text`.
+//! A story part is triggered only by events, so it can narrate any run. The wording is in `text`.
 
 use super::algorithm::broken;
 use super::answer::{Answer, Moments};
@@ -19,12 +18,12 @@ use crate::sim::{Event, Fault, Intervention, Journey, Lines, NodeId, Outcome, Sp
 
 pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
 
-/// By how many percent the market moves while the replica is behind.
+/// The price change in percent that happens while the replica is cut off.
 const FALL: i32 = -8;
 
-/// What happens by default, in time between updates: a query; the connection from the last feed to
-/// its replicas breaks; its prices fall; the same query; a trade on the result; the connection
-/// works again; the query once more.
+/// Returns the default script, timed in update intervals. The manager queries, the last feed is cut
+/// off from its replicas, and its prices fall. She queries again and trades on the result. Then the
+/// connection heals, and she queries once more.
 pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     if it.workload != Workload::Story {
         return Vec::new();
@@ -32,9 +31,9 @@ pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     let at = |tenths: u64, act| Cue::at(Time(it.tick.0 * tenths / 10), act);
     let ask = || Intervention::Command(MANAGER, Command::Ask);
     let feed = it.last_feed();
-    let original = it.replica(feed, 0);
+    let primary = it.replica(feed, 0);
     let replicas = (1..it.replicas).map(|replica| it.replica(feed, replica));
-    let links: Vec<(NodeId, NodeId)> = replicas.map(|replica| (original, replica)).collect();
+    let links: Vec<(NodeId, NodeId)> = replicas.map(|replica| (primary, replica)).collect();
     let mut cues = vec![at(10, ask())];
     if !it.is_priced() {
         return cues;
@@ -42,15 +41,15 @@ pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     if !links.is_empty() {
         cues.push(at(14, Intervention::Fault(Fault::Cut(links))));
     }
-    cues.extend([at(19, Intervention::Command(original, Command::Tick(FALL))), at(32, ask())]);
+    cues.extend([at(19, Intervention::Command(primary, Command::Tick(FALL))), at(32, ask())]);
     if it.is_sellable() {
-        cues.push(at(36, Intervention::Command(MANAGER, Command::Sell(original))));
+        cues.push(at(36, Intervention::Command(MANAGER, Command::Sell(primary))));
     }
     cues.extend([at(38, Intervention::Fault(Fault::Heal)), at(44, ask())]);
     cues
 }
 
-/// The parts that may come under these settings.
+/// Returns the story parts that can occur under these settings.
 pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     let copies = it.centralised == Switch::On;
     let mut all = Vec::new();
@@ -67,7 +66,7 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
         all.push(part("queue", queue));
     }
     if !copies {
-        all.extend(detours(it));
+        all.extend(fallback_parts(it));
     }
     all.push(part("result", result));
     if !broken(it).is_empty() {
@@ -81,8 +80,8 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
-/// What may become of a sub-query that does not go as planned.
-fn detours(it: &Federation) -> Vec<Beat<Federation>> {
+/// Returns the story parts for cache hits, rejections, hedging, failover and missing sources.
+fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     let is_replicated = it.replicas > 1;
     let mut all = Vec::new();
     if it.cache.is_some() {
@@ -93,15 +92,15 @@ fn detours(it: &Federation) -> Vec<Beat<Federation>> {
     }
     if it.hedge == Hedge::P95 && is_replicated {
         let hedge = part("hedge", hedges);
-        // Without the rule the result may be made before the second rows come.
-        all.push(match it.keeps(Line::CountOnce) {
+        // With the rule off, the result may be computed before the second reply arrives.
+        all.push(match it.is_enabled(Line::CountOnce) {
             true => hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows),
             false => hedge,
         });
     }
     if is_replicated {
         all.push(part("next-replica", next_replica));
-        all.push(match it.keeps(Line::CountOnce) {
+        all.push(match it.is_enabled(Line::CountOnce) {
             true => part("late", late),
             false => part("doubled", doubled),
         });
@@ -110,13 +109,13 @@ fn detours(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
-/// What the market does meanwhile.
+/// Returns the story parts about price changes and the sale.
 fn market(it: &Federation) -> Vec<Beat<Federation>> {
     let (is_replicated, is_sellable) = (it.replicas > 1, it.is_sellable());
     let mut all = Vec::new();
     if is_replicated {
         let lost = part("update-lost", update_lost);
-        all.push(lost.asking(text::WHAT_WILL_IT_BE, is_read_anew, how_it_is));
+        all.push(lost.asking(text::WHAT_WILL_IT_BE, reads_from_sources, next_result_answer));
     }
     all.push(part("jump", jump));
     all.push(part("old-prices", old_prices));
@@ -124,7 +123,7 @@ fn market(it: &Federation) -> Vec<Beat<Federation>> {
         all.push(part("sells", sells).asking(
             text::WHAT_WILL_IT_PAY,
             something_is_sold,
-            what_it_paid,
+            sale_answer,
         ));
         all.push(part("pays", pays));
     }
@@ -137,7 +136,8 @@ fn market(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which the questions have different answers than in the default story, each opened at the
+/// question's event.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("split", 1, "execution=sequential&at=10"),
     when("hedge", 2, "hedge=p95&skip=all&do=1.9s.crash.FB2~1.95s.crash.FB1~2s.ask.M&at=23"),
@@ -147,14 +147,14 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("sells", 2, "skip=3&do=3.8s.tick.FB1.8&at=62"),
 ];
 
-// What has just happened.
+// Helpers for inspecting the current event.
 
-/// What `see` makes of the first announcement that it knows.
-fn note<'m, T>(now: &Now<'m>, see: impl Fn(NodeId, &'m Note) -> Option<T>) -> Option<T> {
-    now.notes().find_map(|(who, note)| see(who, note))
+/// Returns the first value that `select` produces for the current event's notes.
+fn note<'m, T>(now: &Now<'m>, select: impl Fn(NodeId, &'m Note) -> Option<T>) -> Option<T> {
+    now.notes().find_map(|(who, note)| select(who, note))
 }
 
-/// The result that the engine has now.
+/// Returns the result that the engine computed in this event.
 fn has_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Answered { answer } => Some(&**answer),
@@ -162,7 +162,7 @@ fn has_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     })
 }
 
-/// The result that the manager has now.
+/// Returns the result that the manager received in this event.
 fn has_received<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Received { answer, .. } => Some(&**answer),
@@ -207,7 +207,7 @@ fn query(now: &Now) -> Option<String> {
     Some(text::query(&text::asks(&it.question), &places, has))
 }
 
-/// The number of the query that a worker has just taken.
+/// Returns the number of the query that a worker has just taken.
 fn planned(now: &Now) -> Option<u32> {
     note(now, |_, note| match note {
         Note::Planned { number, .. } => Some(*number),
@@ -223,7 +223,7 @@ fn split(now: &Now) -> Option<String> {
         asked: &it.names(&it.split.asked),
         left_out: &it.names(&it.split.pruned),
         pushes: it.pushdown == Switch::On,
-        catalog: match (it.catalog, it.keeps(Line::ProveFirst)) {
+        catalog: match (it.catalog, it.is_enabled(Line::ProveFirst)) {
             (Known::Fresh, _) => Catalog::Fresh,
             (Known::Stale, true) => Catalog::Stale,
             (Known::Stale, false) => Catalog::Trusted,
@@ -248,7 +248,7 @@ fn queue(now: &Now) -> Option<String> {
     (waiting > 0).then(|| text::queue(now.protocol.workers, waiting))
 }
 
-// Detours.
+// Cache hits, rejections, hedging and failover.
 
 fn uses_cache(now: &Now) -> Option<String> {
     let found = |(_, note)| match note {
@@ -259,14 +259,14 @@ fn uses_cache(now: &Now) -> Option<String> {
     let oldest = all.iter().map(|(_, age)| *age).max()?;
     let mut sources: Vec<u8> = all.iter().map(|(source, _)| *source).collect();
     sources.dedup();
-    let by_data = now.protocol.keeps(Line::AgeOfData);
+    let by_data = now.protocol.is_enabled(Line::AgeOfData);
     Some(text::cache(&now.protocol.names(&sources), oldest, by_data))
 }
 
 fn rejects(now: &Now) -> Option<String> {
     note(now, |who, note| match note {
         Note::TooOld { age, bound, .. } => {
-            Some(text::rejects(&now.protocol.node_said(who), *age, bound.age))
+            Some(text::rejects(&now.protocol.node_in_sentence(who), *age, bound.age))
         }
         _ => None,
     })
@@ -276,9 +276,11 @@ fn next_replica(now: &Now) -> Option<String> {
     let it = now.protocol;
     note(now, |_, note| match note {
         Note::Sent { to, why: Why::Silent, .. } => {
-            Some(text::times_out(it.timeout, &it.node_said(*to)))
+            Some(text::times_out(it.timeout, &it.node_in_sentence(*to)))
         }
-        Note::Sent { to, why: Why::Rejected, .. } => Some(text::asks_for_newer(&it.node_said(*to))),
+        Note::Sent { to, why: Why::Rejected, .. } => {
+            Some(text::asks_for_newer(&it.node_in_sentence(*to)))
+        }
         _ => None,
     })
 }
@@ -287,7 +289,7 @@ fn hedges(now: &Now) -> Option<String> {
     let it = now.protocol;
     note(now, |_, note| match note {
         Note::Sent { source, to, why: Why::Hedged, .. } => {
-            Some(text::hedges(&it.source_name(*source), &it.node_said(*to)))
+            Some(text::hedges(&it.source_name(*source), &it.node_in_sentence(*to)))
         }
         _ => None,
     })
@@ -295,14 +297,16 @@ fn hedges(now: &Now) -> Option<String> {
 
 fn late(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Ignored { from, had, .. } => Some(text::late(&now.protocol.node_said(*from), *had)),
+        Note::Ignored { from, had, .. } => {
+            Some(text::late(&now.protocol.node_in_sentence(*from), *had))
+        }
         _ => None,
     })
 }
 
 fn doubled(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Doubled { from, .. } => Some(text::doubled(&now.protocol.node_said(*from))),
+        Note::Doubled { from, .. } => Some(text::doubled(&now.protocol.node_in_sentence(*from))),
         _ => None,
     })
 }
@@ -311,7 +315,7 @@ fn missing(now: &Now) -> Option<String> {
     let it = now.protocol;
     note(now, |_, note| match note {
         Note::Missing { id, source } if id.ask > 0 => {
-            Some(text::missing(&it.source_name(*source), it.keeps(Line::SayMissing)))
+            Some(text::missing(&it.source_name(*source), it.is_enabled(Line::SayMissing)))
         }
         _ => None,
     })
@@ -319,8 +323,8 @@ fn missing(now: &Now) -> Option<String> {
 
 // Results.
 
-/// What a result says, and whether that is so.
-fn told(now: &Now, result: &Answer, turns: Turns) -> String {
+/// Returns the caption for a result: its claims, and whether they are true.
+fn result_caption(now: &Now, result: &Answer, turns: Turns) -> String {
     let it = now.protocol;
     let prices = result.reads.iter().filter(|read| it.is_feed(read.source)).count();
     text::result(&Arrives {
@@ -340,20 +344,20 @@ fn told(now: &Now, result: &Answer, turns: Turns) -> String {
     })
 }
 
-/// How long the query took whose result has just arrived.
+/// Returns the latency of the query whose result has just arrived.
 fn took(now: &Now) -> Span {
     now.world.history().figures.took.last().copied().unwrap_or_default()
 }
 
 fn result(now: &Now) -> Option<String> {
-    has_received(now).map(|result| told(now, result, turns(now, result)))
+    has_received(now).map(|result| result_caption(now, result, turns(now, result)))
 }
 
-/// How long the sub-queries of a result took together, and how long the engine waited for them.
+/// Returns the sum of a result's sub-query latencies, and the time that the engine actually waited.
 fn waits(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     let last: Option<&Finished> = now.world.node(ENGINE).engine()?.last.as_deref();
     let Finished { running, .. } = last.filter(|it| it.answer.number == result.number)?;
-    // A sub-query without rows was waited for until the end.
+    // The engine waited until the end for a sub-query that returned no rows.
     let took = running.branches.iter().filter_map(|branch| match branch.got() {
         Some(got) => Some(got.took.0),
         None => branch.attempts.first().map(|attempt| result.done.since(attempt.sent).0),
@@ -361,12 +365,13 @@ fn waits(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     Some((Span(took.sum()), result.done.since(running.begun)))
 }
 
-/// Why a complete result came as soon as it did. In a burst queries also wait for each other.
+/// Returns how the scheduling of sub-queries explains a complete result's latency. Bursts are
+/// excluded, because their queries also wait for each other.
 fn turns(now: &Now, result: &Answer) -> Turns {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;
-    let is_told = is_alone && has_several(now) && result.is_whole();
-    match (waits(now, result).filter(|_| is_told), it.execution) {
+    let is_explained = is_alone && has_several(now) && result.is_whole();
+    match (waits(now, result).filter(|_| is_explained), it.execution) {
         (None, _) => Turns::Unsaid,
         (Some(_), Execution::Sequential) => Turns::Taken,
         (Some((together, waited)), Execution::Parallel) => {
@@ -375,7 +380,7 @@ fn turns(now: &Now, result: &Answer) -> Turns {
     }
 }
 
-/// A guarantee that binds has just been broken.
+/// Narrates the violation of an applicable guarantee.
 fn rule_off(now: &Now) -> Option<String> {
     now.notes().next()?;
     breach(now.protocol, now.world).map(|why| text::rule_off(&why))
@@ -403,7 +408,7 @@ fn all_results(now: &Now) -> Option<String> {
 
 // The market.
 
-/// News that did not arrive.
+/// Narrates a lost price update.
 fn update_lost(now: &Now) -> Option<String> {
     let (_, to, message) = now.lost()?;
     let Message::Replicate { ticks, .. } = message else { return None };
@@ -422,7 +427,7 @@ fn jump(now: &Now) -> Option<String> {
     })
 }
 
-/// Of a result, the feed whose prices are from before a jump, and how old they are.
+/// Returns the feed whose prices in a result predate a jump, and the age of those prices.
 fn behind(now: &Now, result: &Answer) -> Option<(u8, Span)> {
     let history = now.world.history();
     result.reads.iter().find_map(|read| {
@@ -440,9 +445,9 @@ fn old_prices(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let history = now.world.history();
-    // A total that is wrong for other reasons than its prices says nothing of them.
-    let is_right = now.protocol.judge(result, history).is_ok();
-    let is = now.protocol.worth_now(result, history).filter(|_| is_right);
+    // Do not compare totals if the result is also wrong for reasons other than its prices.
+    let is_right = now.protocol.check_result(result, history).is_ok();
+    let is = now.protocol.current_total(result, history).filter(|_| is_right);
     let says_so = result.stale.contains(&feed);
     Some(text::old_prices(&now.protocol.source_name(feed), age, result.total.zip(is), says_so))
 }
@@ -453,7 +458,7 @@ fn sells(now: &Now) -> Option<String> {
     let exchange = it.replica(it.source_of(*at), 0);
     note(now, |_, note| match note {
         Note::Sells { shares, symbol, seen } => {
-            Some(text::sells(*shares, symbol, *seen, &it.node_said(exchange)))
+            Some(text::sells(*shares, symbol, *seen, &it.node_in_sentence(exchange)))
         }
         Note::NothingToSell => Some(text::NOTHING_TO_SELL.to_string()),
         _ => None,
@@ -463,21 +468,21 @@ fn sells(now: &Now) -> Option<String> {
 fn pays(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
         Note::Sold { shares, seen, paid, answer, .. } => {
-            Some(text::pays(*shares, *seen, *paid, avoidable(now, answer)))
+            Some(text::pays(*shares, *seen, *paid, preventing_bound(now, answer)))
         }
         _ => None,
     })
 }
 
-/// How old the prices of the exchange that has just paid were at least when a replica of it read
-/// them for this result, if it had newer ones by then: what a bound on their age would have
-/// rejected.
-fn avoidable(now: &Now, result: &Answer) -> Option<Span> {
+/// Returns a freshness bound that would have prevented this sale at a stale price, if there is one.
+/// It is a lower bound on the age of the exchange's prices when a replica read them for this
+/// result, provided that the primary had newer prices by then.
+fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let (exchange, history) = (now.arrived()?.0, now.world.history());
     let source = now.protocol.source_of(exchange);
     let read = result.reads.iter().find(|read| read.source == source)?;
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
-    // Rows that came before the query was sent were in the cache, not read for it.
+    // Rows that arrived before the query was sent came from the cache.
     let read_for_it = now.protocol.replica_of(read.from) > 0 && read.came >= result.asked;
     // A bound keeps the replica out only if it knows its age and rejects the sub-query.
     let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
@@ -488,7 +493,7 @@ fn avoidable(now: &Now, result: &Answer) -> Option<Span> {
     (read_for_it && bounded && next.at <= result.asked && old > Span(0)).then_some(old)
 }
 
-/// A replica hears of what it has missed.
+/// Narrates a replica receiving the updates that it had missed.
 fn catches_up(now: &Now) -> Option<String> {
     let (_, to, message) = now.arrived()?;
     let Message::Replicate { ticks, .. } = message else { return None };
@@ -506,17 +511,18 @@ fn catches_up(now: &Now) -> Option<String> {
 fn again(now: &Now) -> Option<String> {
     let result = has_received(now)?;
     let has_sold = now.world.history().figures.sold > 0;
-    (has_sold && behind(now, result).is_none()).then(|| told(now, result, Turns::Unsaid))
+    (has_sold && behind(now, result).is_none()).then(|| result_caption(now, result, Turns::Unsaid))
 }
 
-// What questions take for granted, and which answer is right: by its place in `text`.
+// The questions' preconditions and correct answers. An answer is an index into the options in
+// `text`.
 
 fn has_several(now: &Now) -> bool {
     now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
 }
 
-/// Whether a result took less time than all its sub-queries together. That is seen when it arrives:
-/// the part that is told there says why.
+/// Answers whether a result took less time than the sum of its sub-queries. The answer is revealed
+/// when the result arrives, where the story part explains it.
 fn is_faster(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;
@@ -537,13 +543,13 @@ fn whose_rows(now: &Now) -> Option<usize> {
     })
 }
 
-/// Whether the next result is read at the sources, and will say what is missing.
-fn is_read_anew(now: &Now) -> bool {
+/// Returns whether the next result is read from the sources and reports missing ones.
+fn reads_from_sources(now: &Now) -> bool {
     let it = now.protocol;
-    it.centralised == Switch::Off && it.cache.is_none() && it.keeps(Line::SayMissing)
+    it.centralised == Switch::Off && it.cache.is_none() && it.is_enabled(Line::SayMissing)
 }
 
-fn how_it_is(now: &Now) -> Option<usize> {
+fn next_result_answer(now: &Now) -> Option<usize> {
     const WITH_OLD_PRICES: usize = 0;
     const COMPLETE: usize = 1;
     const PARTIAL: usize = 2;
@@ -559,7 +565,7 @@ fn something_is_sold(now: &Now) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Sells { .. }))
 }
 
-fn what_it_paid(now: &Now) -> Option<usize> {
+fn sale_answer(now: &Now) -> Option<usize> {
     const AS_EXPECTED: usize = 0;
     const LESS: usize = 1;
     const MORE: usize = 2;
@@ -570,7 +576,7 @@ fn what_it_paid(now: &Now) -> Option<usize> {
     })
 }
 
-/// What is said of a command where the general sentence would not do.
+/// Returns the caption for a command or timer for which the generic caption does not fit.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some(Event::Timer { timer, .. }) = &now.step.event {
         let is_done = now.step.applied.outcome == Outcome::Done;

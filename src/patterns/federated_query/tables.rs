@@ -1,11 +1,11 @@
-//! What a source has: its tables as they are after so many updates.
+//! Computes a source's tables after a given number of updates.
 //!
-//! Tables are not kept in the state of nodes. A source keeps its updates, and what its tables look
-//! like follows from them and from the seed, whenever somebody reads.
+//! Tables are not part of a node's state. A source stores only its updates, and its tables are
+//! derived from those and the seed on every read.
 
 use super::data::{self, Data};
 use super::engine::{Engine, Got};
-use super::evaluation::{evaluate, stacked};
+use super::evaluation::{concatenated, evaluate};
 use super::message::Tick;
 use super::plan::{Catalog, Plan};
 use super::relation::{Decimal, Relation, Row, Schema, Snapshot, Tables, Value};
@@ -16,8 +16,9 @@ use crate::sim::{Random, SortedMap};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Prices of the feeds of the data that was read last, by what they were made from: reading one
-/// version twice shares its rows. They follow from it, so that nobody can tell that they are kept.
+/// Memoized price versions for the most recently read data set, so that two reads of one version
+/// share their rows. The prices depend only on the data and the updates, so the cache is not
+/// observable.
 #[derive(Default)]
 struct Prices {
     data: Option<Rc<Data>>,
@@ -27,7 +28,7 @@ struct Prices {
 #[derive(Default)]
 struct Feed {
     moves: Vec<Tick>,
-    /// Before the first move, and after each.
+    /// The prices before the first update and after each update.
     versions: Vec<Relation>,
 }
 
@@ -35,11 +36,12 @@ thread_local! {
     static LAST: RefCell<Prices> = RefCell::default();
 }
 
-/// Millionths in a cent.
+/// Number of millionths in a cent.
 const CENT: i64 = 10_000;
 
 impl Federation {
-    /// The rows of a sub-query at a source after these updates, and how many rows were read for it.
+    /// Evaluates a sub-query at a source after these updates. Also returns the number of rows
+    /// scanned.
     pub(super) fn read(&self, source: u8, ticks: &[Tick], query: &Request) -> (Relation, u64) {
         let tables = self.tables(source, ticks, &query.plan);
         let scanned = tables.iter().map(|(_, table)| table.rows().len() as u64).sum();
@@ -47,7 +49,8 @@ impl Federation {
         (rows.unwrap_or_else(|_| Relation::empty(Schema::new(&[]))), scanned)
     }
 
-    /// The rows of a sub-query in the central copy of its tables; the oldest says how old.
+    /// Evaluates a sub-query on the central copy. The oldest copied table determines the
+    /// provenance.
     pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Got> {
         let mut tables = Snapshot::new();
         let mut oldest: Option<&Got> = None;
@@ -60,7 +63,7 @@ impl Federation {
         Some(Got { rows, ..oldest?.clone() })
     }
 
-    /// A source's tables after these updates, as far as a plan reads them.
+    /// Returns the tables that `plan` reads from a source, as of these updates.
     pub(super) fn tables(&self, source: u8, ticks: &[Tick], plan: &Plan) -> Snapshot {
         let base = &self.data.sources[source as usize];
         let mut tables = Snapshot::new();
@@ -77,27 +80,27 @@ impl Federation {
         tables
     }
 
-    /// The latest prices of a feed.
+    /// Returns the latest prices of a feed.
     fn quotes(&self, source: u8, base: &Relation, ticks: &[Tick]) -> Relation {
         self.versions(source, base, ticks, |all| all[all.len() - 1].clone())
     }
 
-    /// Every price that a feed has had.
+    /// Returns the full price history of a feed.
     fn archive(&self, source: u8, base: &Relation, old: &Relation, ticks: &[Tick]) -> Relation {
         let mut parts = vec![old.clone()];
         self.versions(source, base, ticks, |all| parts.extend_from_slice(&all[1..]));
-        stacked(old.schema().clone(), &parts)
+        concatenated(old.schema().clone(), &parts)
     }
 
-    /// What `see` says of the prices of a feed before and after each of these updates.
+    /// Applies `inspect` to a feed's prices before and after each of these updates.
     fn versions<T>(
         &self,
         source: u8,
         base: &Relation,
         ticks: &[Tick],
-        see: impl FnOnce(&[Relation]) -> T,
+        inspect: impl FnOnce(&[Relation]) -> T,
     ) -> T {
-        // The first is no change: it is when the base was as it is.
+        // The first tick is not a change. It only dates the initial prices.
         let moves = ticks.get(1..).unwrap_or_default();
         LAST.with_borrow_mut(|last| {
             let known = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
@@ -118,25 +121,25 @@ impl Federation {
                     feed.versions.push(next);
                 }
             }
-            see(&feed.versions[..=moves.len()])
+            inspect(&feed.versions[..=moves.len()])
         })
     }
 
-    /// The prices after one more update: each moves by up to a hundredth, and all of them by its
-    /// jump.
+    /// Returns the prices after one more update. Each price moves randomly by up to 1%, and all
+    /// move by the tick's jump.
     fn moved(&self, source: u8, before: &[Relation], tick: &Tick) -> Relation {
         let (number, last) = (before.len() as u64, &before[before.len() - 1]);
-        let mut draws = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
+        let mut rng = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
         let one = |row: &Row| {
             let Some(price) = cents(&row[1]) else { return row.clone() };
             let reach = price / 100;
-            let step = below(&mut draws, 2 * reach.unsigned_abs() + 1) as i64 - reach;
+            let step = below(&mut rng, 2 * reach.unsigned_abs() + 1) as i64 - reach;
             quote(row, ((price + step) * i64::from(100 + tick.jump) / 100).max(1), tick)
         };
         Relation::trusted(last.schema().clone(), last.rows().iter().map(one).collect())
     }
 
-    /// The price of a symbol at a feed, in cents.
+    /// Returns the price of a symbol at a feed, in cents.
     pub(super) fn price(&self, source: u8, symbol: &str, ticks: &[Tick]) -> Option<i64> {
         let base = self.data.sources.get(source as usize)?.table("quotes")?;
         let is = |row: &Row| matches!(&row[0], Value::Text(text) if **text == *symbol);
@@ -144,8 +147,8 @@ impl Federation {
         self.versions(source, base, ticks, |all| cents(&all[all.len() - 1].rows()[at][1]))
     }
 
-    /// What the engine's catalog says of the sources: it is up to date, or older than the last move
-    /// of symbols from one feed to the other.
+    /// Returns the engine's catalog. To make it stale, moves symbols from one feed to the other in
+    /// `data` after copying the catalog.
     pub(super) fn catalog_of(data: &mut Data, known: Known) -> Catalog {
         if known == Known::Fresh {
             return data.catalog.clone();
@@ -156,7 +159,7 @@ impl Federation {
     }
 }
 
-/// The symbols in the lower half of the last feed move to the one before it, where there is one.
+/// Moves the lower half of the last feed's symbols to the previous feed, if there is one.
 fn move_symbols(data: &mut Data) {
     let feeds: Vec<usize> =
         (0..data.sources.len()).filter(|at| data.sources[*at].table("quotes").is_some()).collect();
@@ -183,7 +186,7 @@ fn quote(row: &Row, cents: i64, tick: &Tick) -> Row {
     [row[0].clone(), price, Value::Time(tick.at.0)].into()
 }
 
-/// A value in cents, when it is a number.
+/// Returns a numeric value in cents.
 pub(super) fn cents(value: &Value) -> Option<i64> {
     match value {
         Value::Decimal(Decimal(millionths)) => Some(millionths / CENT),
@@ -192,7 +195,7 @@ pub(super) fn cents(value: &Value) -> Option<i64> {
     }
 }
 
-/// The sum of the column `value`, in cents, when there is one.
+/// Returns the sum of the `value` column in cents, if there is such a column.
 pub(super) fn total(rows: &Relation) -> Option<i64> {
     let at = rows.schema().find("value").ok()?;
     Some(rows.rows().iter().filter_map(|row| cents(&row[at])).sum())

@@ -1,8 +1,7 @@
-//! The plan as a tree beside the stage: what every operator has handed on so far, from where, how
-//! long it took and how old it is.
+//! The plan tree view: each operator's output so far, with its origin, latency and age.
 
 mod detail;
-mod kept;
+mod memo;
 
 use super::answer::Answer;
 use super::cast::ENGINE;
@@ -13,35 +12,35 @@ use super::{Federation, evaluation};
 use crate::lesson::Tone;
 use crate::lesson::tree::{Operator, Progress, Reading, Tree};
 use crate::sim::{LocalTime, NodeId, Span, Time, World};
-use kept::Operators;
+use memo::Operators;
 use std::rc::Rc;
 
 pub(super) use detail::operator;
 
-/// What the tree is worked out from.
+/// The state from which the tree is computed.
 struct View<'w> {
     protocol: &'w Federation,
     world: &'w World<Federation>,
     now: LocalTime,
-    /// The query's number and when it was taken.
+    /// The query's number and the time at which a worker took it.
     question: Option<(u32, LocalTime)>,
     branches: &'w [Branch],
     answer: Option<&'w Answer>,
-    /// The rows of every operator of the engine.
+    /// The output of each of the engine's operators.
     engine: Operators,
 }
 
-/// An operator at its place.
+/// An operator with its position in the flattened tree.
 struct Place {
     depth: u16,
     node: Node,
-    /// The sub-queries below.
+    /// The sub-queries in its subtree.
     parts: Vec<u32>,
 }
 
 pub(super) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) -> Tree {
     let view = View::new(protocol, world, now);
-    let drawn = kept::drawn(protocol);
+    let drawn = memo::drawn(protocol);
     let number = view.question.map(|(number, _)| number);
     let result = |answer: &Answer| {
         let missing = answer.named(&answer.missing);
@@ -57,7 +56,8 @@ pub(super) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) 
     }
 }
 
-/// Why it is done so. Which replica is asked is not the planner's to say here.
+/// Returns the planner's explanations. Its replica choices are omitted, because the engine selects
+/// replicas itself.
 fn remarks(protocol: &Federation) -> Vec<String> {
     let decisions = protocol.split.plan.decisions.iter().filter(|it| it.rule != Rule::Replica);
     let turns = (protocol.replicas > 1).then(|| words::REPLICAS_TAKE_TURNS.to_string());
@@ -85,10 +85,10 @@ impl<'w> View<'w> {
             [] => Rc::new([]),
             branches => {
                 let rows = |it: &Branch| it.all().map(|got| got.rows.clone()).collect();
-                kept::handed_on(&protocol.split, branches.iter().map(rows).collect())
+                memo::handed_on(&protocol.split, branches.iter().map(rows).collect())
             }
         };
-        // The ages of a result are those that it has when it is made.
+        // For a finished query, freeze ages at the time of the result.
         let now = answer.map_or(now, |answer| answer.done);
         View { protocol, world, now, question, branches, answer, engine }
     }
@@ -113,7 +113,7 @@ impl<'w> View<'w> {
                 Operator {
                     label,
                     depth,
-                    // Where nothing else is said.
+                    // Only the root is labeled, because the engine is the default site.
                     place: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
                     node: Some(ENGINE),
                     progress: self.progress(place),
@@ -136,7 +136,7 @@ impl<'w> View<'w> {
                 Operator {
                     label,
                     depth,
-                    place: self.where_of(part, got),
+                    place: self.origin_label(part, got),
                     node: self.asked(part),
                     progress: self.progress(place),
                     tone: match branch.map(|branch| &branch.stage) {
@@ -151,14 +151,14 @@ impl<'w> View<'w> {
         }
     }
 
-    /// Who was asked, or is the source itself.
+    /// Returns the node that served a sub-query, or else the node that was tried last.
     fn asked(&self, part: u32) -> Option<NodeId> {
         let branch = self.branch(part)?;
         let got = branch.got().map(|got| got.from);
         got.or_else(|| branch.attempts.last().map(|attempt| attempt.to))
     }
 
-    fn where_of(&self, part: u32, got: Option<&Got>) -> String {
+    fn origin_label(&self, part: u32, got: Option<&Got>) -> String {
         let name = self.protocol.source_name(self.source(part));
         match (got.is_some_and(|got| got.remembered), self.asked(part)) {
             (true, _) => words::cached(&name),
@@ -188,25 +188,26 @@ impl<'w> View<'w> {
         }
     }
 
-    /// Whether everything below has come that will.
+    /// Returns whether all sub-queries in an operator's subtree are in a final state.
     fn closed(&self, place: &Place) -> bool {
         place.parts.iter().all(|part| self.branch(*part).is_some_and(Branch::is_closed))
     }
 
-    /// As of when the oldest rows below are.
+    /// Returns the timestamp of the oldest data in an operator's subtree.
     fn oldest(&self, place: &Place) -> Option<LocalTime> {
         let got = place.parts.iter().filter_map(|part| self.branch(*part)?.got());
         got.map(|got| got.as_of).min().filter(|_| self.closed(place))
     }
 
-    /// The rows that an operator has handed on; `None` when there are none yet.
+    /// Returns the output of all operators at this operator's site, or `None` if its own output is
+    /// not ready.
     fn rows(&self, place: &Place) -> Option<Operators> {
         match place.node.site {
             Site::Engine => self.closed(place).then(|| self.engine.clone()),
             Site::Part(part) => {
                 let branch = self.branch(part)?;
                 let got = branch.got()?;
-                Some(kept::inside(&got.rows, || {
+                Some(memo::source_outputs(&got.rows, || {
                     let (source, plan) = (branch.query.source, &branch.query.plan);
                     let ticks = self.world.history().version(source, got.version);
                     evaluation::handed_on(plan, &self.protocol.tables(source, &ticks, plan))
@@ -217,7 +218,7 @@ impl<'w> View<'w> {
 
     fn readings(
         &self,
-        rows: Option<&kept::Rows>,
+        rows: Option<&memo::Rows>,
         came: Option<LocalTime>,
         as_of: Option<LocalTime>,
     ) -> Vec<Reading> {
@@ -235,8 +236,8 @@ impl<'w> View<'w> {
     }
 }
 
-/// Puts an operator and those below into a list. What only hands on the rows of a sub-query is
-/// left out: that is what the edge stands for.
+/// Flattens a subtree into `all` and returns its sub-queries. Operators that only pass on a
+/// sub-query's rows are omitted, because the edge represents them.
 fn place(node: Node, depth: u16, all: &mut Vec<Place>) -> Vec<u32> {
     let hands_on = node.site == Site::Engine
         && node.inputs.len() == 1

@@ -1,5 +1,5 @@
-//! Building plans: a chain of steps, and one answer at the end whether they make sense. Which step
-//! is which word of SQL is told in [`plan`](super).
+//! A fluent builder for plans that defers errors until the end. [`plan`](super) maps SQL clauses to
+//! builder methods.
 
 use super::logical::{Join, JoinKind, Plan, Scan, SortKey, Window};
 use crate::patterns::federated_query::relation::{
@@ -7,18 +7,18 @@ use crate::patterns::federated_query::relation::{
 };
 use std::rc::Rc;
 
-/// A plan in the making: steps can be chained, and the first thing that is wrong with one of them
-/// comes out of [`build`](Query::build). The [module](super) has a table of the steps.
+/// A plan builder. Steps can be chained, and [`build`](Query::build) returns the first error in any
+/// of them. The [module](super) has a table of the steps.
 #[derive(Clone, Debug)]
 pub struct Query(Result<Plan, Error>);
 
 impl Query {
-    /// The rows of a table; its columns are called `table.column`.
+    /// Scans a table. Its columns are labeled `table.column`.
     pub fn scan(tables: &dyn Schemas, table: &str) -> Query {
         Query::scan_as(tables, table, table)
     }
 
-    /// The rows of a table; its columns are called `alias.column`.
+    /// Scans a table under an alias. Its columns are labeled `alias.column`.
     pub fn scan_as(tables: &dyn Schemas, table: &str, alias: &str) -> Query {
         let schema = tables.columns_of(table).ok_or_else(|| Error::NoTable(table.into()));
         Query(schema.map(|schema| {
@@ -27,22 +27,22 @@ impl Query {
         }))
     }
 
-    /// A plan to be continued.
+    /// Continues building from an existing plan.
     pub fn from(plan: Plan) -> Query {
         Query(Ok(plan))
     }
 
-    /// The plan, or the first thing that is wrong.
+    /// Returns the plan, or the first error.
     pub fn build(self) -> Result<Plan, Error> {
         self.0
     }
 
-    /// A plan that has been checked, or what is wrong with it.
+    /// Wraps an already validated plan or its error.
     pub(super) fn checked(plan: Result<Plan, Error>) -> Query {
         Query(plan)
     }
 
-    /// A further step, checked at once.
+    /// Appends a step and validates it immediately.
     fn step(self, next: impl FnOnce(Rc<Plan>, &Schema) -> Result<Plan, Error>) -> Query {
         let build = |plan: Plan| {
             let schema = plan.schema()?;
@@ -57,19 +57,19 @@ impl Query {
         self.step(|input, schema| Ok(Plan::Filter(input, predicate.resolved(schema)?)))
     }
 
-    /// `SELECT columns`: names, or expressions with names. A column keeps its label; another
-    /// expression without a name is `column_1` at the first place and so on.
+    /// `SELECT columns`, given as column names or named expressions. A column keeps its label. Any
+    /// other unnamed expression is named after its position: `column_1` and so on.
     pub fn select<T: Into<Named>>(self, columns: impl IntoIterator<Item = T>) -> Query {
         let columns: Vec<Named> = columns.into_iter().map(Into::into).collect();
         self.step(|input, schema| Ok(Plan::Project(input, keys(columns, schema)?)))
     }
 
-    /// `JOIN other ON on`: pairs of rows of which `on` is TRUE.
+    /// `JOIN other ON on`: the pairs of rows for which `on` is TRUE.
     pub fn join(self, other: Query, on: Expr) -> Query {
         self.joined(JoinKind::Inner, other, on)
     }
 
-    /// `LEFT JOIN other ON on`: a row without a partner is kept, with NULLs beside it.
+    /// `LEFT JOIN other ON on`: unmatched left rows are kept and padded with NULLs.
     pub fn left_join(self, other: Query, on: Expr) -> Query {
         self.joined(JoinKind::Left, other, on)
     }
@@ -87,8 +87,8 @@ impl Query {
         })
     }
 
-    /// `GROUP BY keys`, with these aggregates beside the keys. An aggregate without a name is
-    /// `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
+    /// `GROUP BY keys`, with these aggregates after the keys. An unnamed aggregate gets a default
+    /// name: `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
     pub fn group_by<K: Into<Named>>(
         self,
         by: impl IntoIterator<Item = K>,
@@ -97,7 +97,7 @@ impl Query {
         let by: Vec<Named> = by.into_iter().map(Into::into).collect();
         let made: Vec<Aggregate> = aggregates.into_iter().collect();
         self.step(|input, schema| {
-            let made = made.into_iter().map(|aggregate| called(aggregate, schema));
+            let made = made.into_iter().map(|aggregate| named_aggregate(aggregate, schema));
             let made = made.collect::<Result<_, Error>>()?;
             Ok(Plan::Aggregate(input, keys(by, schema)?, made))
         })
@@ -108,8 +108,8 @@ impl Query {
         self.group_by([] as [&str; 0], aggregates)
     }
 
-    /// `ORDER BY keys`: names, expressions, or `col("x").desc()`. Rows that are equal stay in their
-    /// order. NULL is smaller than every value, unless a key says otherwise.
+    /// `ORDER BY keys`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
+    /// is smaller than every value, unless a key specifies otherwise.
     pub fn order_by<T: Into<SortKey>>(self, by: impl IntoIterator<Item = T>) -> Query {
         let by: Vec<SortKey> = by.into_iter().map(Into::into).collect();
         self.step(|input, schema| {
@@ -129,7 +129,7 @@ impl Query {
         self.step(|input, _| Ok(Plan::Limit(input, Window { skip, take })))
     }
 
-    /// `UNION ALL`: all rows of this and then all of the other.
+    /// `UNION ALL`: all rows of `self`, followed by all rows of `other`.
     pub fn union_all(self, other: Query) -> Query {
         self.step(|input, _| {
             let mut branches = match &*input {
@@ -141,13 +141,13 @@ impl Query {
         })
     }
 
-    /// `DISTINCT`: every row once.
+    /// `DISTINCT`: removes duplicate rows.
     pub fn distinct(self) -> Query {
         self.step(|input, _| Ok(Plan::Distinct(input)))
     }
 }
 
-/// Columns with names, their references resolved.
+/// Resolves the column references in `columns` and assigns default names.
 fn keys(columns: Vec<Named>, schema: &Schema) -> Result<Rc<[Named]>, Error> {
     let column = |(at, named): (usize, Named)| {
         let expr = named.expr.resolved(schema)?;
@@ -161,8 +161,8 @@ fn keys(columns: Vec<Named>, schema: &Schema) -> Result<Rc<[Named]>, Error> {
     columns.into_iter().enumerate().map(column).collect()
 }
 
-/// An aggregate with a name, its references resolved.
-fn called(aggregate: Aggregate, schema: &Schema) -> Result<Aggregate, Error> {
+/// Resolves the column references in an aggregate and assigns a default name.
+fn named_aggregate(aggregate: Aggregate, schema: &Schema) -> Result<Aggregate, Error> {
     let argument = aggregate.argument.map(|argument| argument.resolved(schema)).transpose()?;
     let function = aggregate.function.to_string().to_ascii_lowercase();
     let name = match &argument {
@@ -173,9 +173,9 @@ fn called(aggregate: Aggregate, schema: &Schema) -> Result<Aggregate, Error> {
     Ok(Aggregate { name, function: aggregate.function, argument })
 }
 
-/// The column of an aggregate or a key, for building on.
+/// References to the output column of an aggregate or a key, for use in later steps.
 impl Named {
-    /// A reference to this column of a result.
+    /// Returns a reference to this output column.
     pub fn reference(&self) -> Expr {
         col(&self.name)
     }

@@ -1,113 +1,114 @@
-//! What the engine believes about the sources: who holds which rows, who can do what, how many
-//! rows there are.
+//! The engine's catalog: the location of each table's rows, the sources' capabilities, and
+//! statistics.
 //!
 //! ```text
 //! positions ┬ fragment 0  client_id 1–50     Portfolios 1   2 replicas
 //!           └ fragment 1  client_id 51–100   Portfolios 2   2 replicas
 //! ```
 //!
-//! *Ranges* are declared: a source enforces them, so what lies outside is not there. *Statistics*
-//! are counted now and then: they decide what is cheap, never what is left out. Of a catalog that
-//! is older than the newest layout the engine has heard of, ranges prove nothing either.
+//! *Ranges* are declared constraints: a source enforces them, so it has no rows outside its range.
+//! *Statistics* are collected occasionally and are used only to estimate costs, never to prune a
+//! source. If the catalog is older than the newest layout that the engine knows of, ranges cannot
+//! be used for pruning either.
 
 use crate::patterns::federated_query::relation::{
     Index, Name, Nullable, Relation, Schema, Schemas, Value,
 };
 use std::fmt;
 
-/// A source, by its place in [`Catalog::sources`].
+/// The index of a source in [`Catalog::sources`].
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SourceId(pub u32);
 
-/// What the engine believes.
+/// The engine's metadata about sources and tables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Catalog {
-    /// The layout that is described.
+    /// The version of the data layout that this catalog describes.
     pub version: u32,
-    /// The newest layout that the engine has heard of.
+    /// The newest layout version that the engine knows of.
     pub newest: u32,
-    /// Who can be asked.
+    /// The data sources.
     pub sources: Vec<Source>,
-    /// What can be asked for.
+    /// The tables of the federation.
     pub tables: Vec<Table>,
 }
 
-/// Somebody who keeps rows and answers sub-queries.
+/// A system that stores rows and answers sub-queries.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Source {
-    /// What it is called.
+    /// The source's name.
     pub name: Name,
-    /// Who holds its rows; at least one.
+    /// The nodes that hold its rows; at least one.
     pub replicas: Vec<Replica>,
-    /// Microseconds that it works on a row.
+    /// Processing time per row, in microseconds.
     pub row_us: u64,
-    /// Bytes that it sends in a millisecond.
+    /// Bandwidth, in bytes per millisecond.
     pub bytes_per_ms: u64,
 }
 
-/// One holder of a source's rows.
+/// A node that holds a source's rows.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Replica {
-    /// Microseconds from a request to its answer, without work and bytes.
+    /// Round-trip time in microseconds, excluding processing and transfer.
     pub latency_us: u64,
-    /// Microseconds by which its rows are behind those of the primary.
+    /// Replication lag behind the primary, in microseconds.
     pub lag_us: u64,
 }
 
-/// What a source can do besides handing over rows.
+/// A source's pushdown capabilities.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Abilities {
-    /// Which rows it can choose.
+    /// The predicates that the source can evaluate.
     pub filters: Filters,
-    /// Further operations.
+    /// The other operations that it supports.
     pub operations: Vec<Operation>,
 }
 
-/// Which rows a source can choose.
+/// The predicates that a source can evaluate.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Filters {
-    /// It hands over all of them.
+    /// No predicates: the source returns all rows.
     None,
-    /// Those with given values in this column: `column = value` or `column IN (…)`.
+    /// Key lookups on this column: `column = value` or `column IN (…)`.
     Key(Name),
-    /// The same, and it refuses to hand over all of them.
+    /// Like `Key`, but the source refuses full scans.
     KeyOnly(Name),
-    /// Those of which an expression is TRUE.
+    /// Arbitrary predicates.
     Any,
 }
 
-/// What a source may be able to do.
+/// An operation that a source may support.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Operation {
-    /// Leave columns out and compute others.
+    /// Drop columns and compute new ones.
     Project,
     /// Group and aggregate.
     Aggregate,
-    /// Order rows and stop after some.
+    /// Sort rows and apply a limit.
     Limit,
-    /// Join tables of its own.
+    /// Join its own tables.
     Join,
 }
 
 impl Abilities {
-    /// All of SQL.
+    /// Returns the capabilities of a full SQL database.
     pub fn all() -> Abilities {
         use Operation::{Aggregate, Join, Limit, Project};
         let operations = vec![Project, Aggregate, Limit, Join];
         Abilities { filters: Filters::Any, operations }
     }
 
-    /// Rows by the values of one column, as they are.
+    /// Returns the capabilities of a source that supports only key lookups on `column`.
     pub fn by_key(column: &str) -> Abilities {
         Abilities { filters: Filters::Key(column.into()), operations: Vec::new() }
     }
 
-    /// All rows, as they are.
+    /// Returns the capabilities of a source that supports only full scans.
     pub fn scan_only() -> Abilities {
         Abilities { filters: Filters::None, operations: Vec::new() }
     }
 
-    /// Whether it can do this.
+    /// Returns whether the source supports this operation.
     pub fn can(&self, operation: Operation) -> bool {
         self.operations.contains(&operation)
     }
@@ -116,55 +117,55 @@ impl Abilities {
 /// A table of the whole federation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Table {
-    /// What it is called, in the federation and at its sources.
+    /// The table's name, both in the federation and at its sources.
     pub name: Name,
-    /// Its columns, without the table's name.
+    /// Its columns, with unqualified names.
     pub schema: Schema,
-    /// Where its rows are: each row in exactly one fragment.
+    /// Its horizontal partitions. Each row is in exactly one fragment.
     pub fragments: Vec<Fragment>,
 }
 
 /// The rows of a table that one source holds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Fragment {
-    /// Who holds them.
+    /// The source that holds the rows.
     pub source: SourceId,
-    /// What the source can do with them besides handing them over.
+    /// The source's pushdown capabilities for this fragment.
     pub abilities: Abilities,
-    /// What the source promises of them.
+    /// The range constraint that the source enforces on the rows.
     pub range: Option<Range>,
-    /// What was counted of them.
+    /// Statistics about the rows.
     pub statistics: Statistics,
 }
 
-/// A promise: every row's value in the column lies between the bounds, which belong to it.
+/// A range constraint: every row's value in the column lies within the inclusive bounds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Range {
-    /// The column, without the table's name.
+    /// The unqualified column name.
     pub column: Name,
-    /// The smallest value there may be; NULL for no bound.
+    /// The lower bound; NULL if unbounded.
     pub least: Value,
-    /// The largest value there may be; NULL for no bound.
+    /// The upper bound; NULL if unbounded.
     pub greatest: Value,
-    /// Whether rows with NULL in the column may be here.
+    /// Whether the column may be NULL.
     pub nulls: Nullable,
 }
 
 impl Range {
-    /// From the smallest to the largest value, and no NULL.
+    /// Creates an inclusive range that excludes NULL.
     pub fn new(column: &str, least: impl Into<Value>, greatest: impl Into<Value>) -> Range {
         let (least, greatest) = (least.into(), greatest.into());
         Range { column: column.into(), least, greatest, nulls: Nullable::WithoutNull }
     }
 
-    /// Whether a row with this value, which is not NULL, may be here.
+    /// Returns whether a non-NULL value lies within the range.
     pub fn admits(&self, value: &Value) -> bool {
         (self.least.is_null() || self.least <= *value)
             && (self.greatest.is_null() || *value <= self.greatest)
     }
 }
 
-/// `client_id 1–50`
+/// Formats the range as `client_id 1–50`.
 impl fmt::Display for Range {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let bound = |value: &Value| match value {
@@ -175,21 +176,21 @@ impl fmt::Display for Range {
     }
 }
 
-/// What was counted of a fragment's rows.
+/// Statistics about a fragment's rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Statistics {
-    /// How many rows.
+    /// Number of rows.
     pub rows: u64,
-    /// For each column, in order.
+    /// Statistics for each column, in order.
     pub columns: Vec<ColumnStatistics>,
 }
 
-/// What was counted of a column.
+/// Statistics about a column.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ColumnStatistics {
-    /// How many different values, without NULL.
+    /// Number of distinct non-NULL values.
     pub distinct: u64,
-    /// How many rows have NULL.
+    /// Number of NULLs.
     pub nulls: u64,
     /// The smallest value; NULL when there is none.
     pub least: Value,
@@ -197,36 +198,36 @@ pub struct ColumnStatistics {
     pub greatest: Value,
     /// The mean size of a value in bytes, rounded up.
     pub bytes: u64,
-    /// How often each value is there, when there are only a few different ones.
+    /// The frequency of each value, if there are only a few distinct values.
     pub common: Vec<(Value, u64)>,
 }
 
-/// Columns with at most so many different values have each of them counted.
-const FEW: usize = 8;
+/// Maximum number of distinct values for which a column's frequencies are recorded.
+const MAX_FREQUENCIES: usize = 8;
 
 impl Statistics {
-    /// Counts these rows.
+    /// Computes the statistics of a table.
     pub fn of(table: &Relation) -> Statistics {
         let rows = table.rows().len() as u64;
         let column = |at: usize| {
             let values = || table.rows().iter().map(|row| &row[at]);
             let known = || values().filter(|value| !value.is_null());
-            let mut met = Index::default();
+            let mut seen = Index::default();
             let mut common: Vec<(Value, u64)> = Vec::new();
             for value in known() {
-                let number = met.number(std::slice::from_ref(value));
+                let number = seen.number(std::slice::from_ref(value));
                 match common.get_mut(number) {
                     Some((_, count)) => *count += 1,
-                    None if number <= FEW => common.push((value.clone(), 1)),
+                    None if number <= MAX_FREQUENCIES => common.push((value.clone(), 1)),
                     None => {}
                 }
             }
-            if common.len() > FEW {
+            if common.len() > MAX_FREQUENCIES {
                 common.clear();
             }
             let bytes: u64 = values().map(Value::bytes).sum();
             ColumnStatistics {
-                distinct: met.len() as u64,
+                distinct: seen.len() as u64,
                 nulls: rows - known().count() as u64,
                 least: known().min().cloned().unwrap_or(Value::Null),
                 greatest: known().max().cloned().unwrap_or(Value::Null),
@@ -239,17 +240,17 @@ impl Statistics {
 }
 
 impl Catalog {
-    /// The table of this name.
+    /// Returns the table with this name.
     pub fn table(&self, name: &str) -> Option<&Table> {
         self.tables.iter().find(|table| *table.name == *name)
     }
 
-    /// A source. `id` must be of this catalog.
+    /// Returns a source. `id` must belong to this catalog.
     pub fn source(&self, id: SourceId) -> &Source {
         &self.sources[id.0 as usize]
     }
 
-    /// Whether the engine has heard of a newer layout: then ranges prove nothing.
+    /// Returns whether the engine knows of a newer layout, in which case ranges cannot be trusted.
     pub fn is_stale(&self) -> bool {
         self.version < self.newest
     }

@@ -1,65 +1,65 @@
-//! How many rows a plan is expected to hand on, and how long they take.
+//! Cardinality and cost estimates for plans.
 //!
 //! ```text
-//! part       latency + rows it works on × time of a row + bytes / bandwidth
-//! parallel   the longest part; a bind join first waits for the side whose keys it ships
+//! part       latency + rows read × time per row + bytes / bandwidth
+//! parallel   the slowest part; a bind join first waits for the side whose keys it ships
 //! ```
 //!
-//! The shares of rows that filters keep are those of System R (Selinger and others 1979): one of
-//! the distinct values for `=`, the part of the range for `<`, a third when nothing is known.
-//! Estimates choose between plans of the same answer, so they can be wrong but not do harm.
+//! Selectivities follow System R (Selinger et al. 1979): 1 / distinct values for `=`, the covered
+//! fraction of the range for `<`, and 1/3 without statistics. Estimates only choose between
+//! equivalent plans, so a wrong estimate cannot change a result.
 
 use super::catalog::{ColumnStatistics, Fragment, Statistics};
-use super::joining::equal_sides;
+use super::hash_join::equal_sides;
 use super::logical::{Join, JoinKind, Plan, Scan};
 use crate::patterns::federated_query::relation::{
     Comparison, Error, Expr, Name, Named, ONE, Schema, Type, Value,
 };
 
-/// What something is expected to cost. Whole numbers all of them, so that two engines agree.
+/// An estimated cost. All fields are integers, so that every engine computes the same estimate.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Estimate {
-    /// Rows that are handed on.
+    /// Number of output rows.
     pub rows: u64,
-    /// Their bytes.
+    /// Size of the output, in bytes.
     pub bytes: u64,
-    /// Microseconds until they are there.
+    /// Time until the output is available, in microseconds.
     pub time_us: u64,
-    /// Messages sent for them.
+    /// Number of messages sent.
     pub messages: u64,
 }
 
-/// Estimates may differ by so many hundredths before one counts as more: sizes of values are means,
-/// rounded up.
-const CLOSE: u64 = 2;
+/// Tolerance for comparing estimates, in percent. It is needed because value sizes are means that
+/// are rounded up.
+const TOLERANCE_PERCENT: u64 = 2;
 
-/// Whether one estimate is more than another, and not just another guess.
-pub(super) fn more(one: u64, other: u64) -> bool {
-    one.saturating_mul(100) > other.saturating_mul(100 + CLOSE)
+/// Returns whether `one` exceeds `other` by more than the tolerance.
+pub(super) fn exceeds(one: u64, other: u64) -> bool {
+    one.saturating_mul(100) > other.saturating_mul(100 + TOLERANCE_PERCENT)
 }
 
-/// What is expected of a result: how many rows, and what stands in each column.
+/// The estimated cardinality and column statistics of a result.
 #[derive(Clone, Debug)]
-pub(super) struct Shape {
+pub(super) struct RelationStats {
     pub(super) rows: u64,
     pub(super) columns: Vec<(Name, ColumnStatistics)>,
 }
 
-/// A share of rows, in millionths.
-type Share = u64;
-const WHOLE: Share = 1_000_000;
+/// A fraction of rows, in millionths.
+type Selectivity = u64;
+const WHOLE: Selectivity = 1_000_000;
 
-/// What is known outside of a plan.
-pub(super) struct Known<'k> {
-    /// What a scan hands on.
-    pub(super) scan: &'k dyn Fn(&Scan) -> Shape,
-    /// How many keys a bind join ships.
+/// A cardinality estimator, with the inputs that the plan itself does not contain.
+pub(super) struct Estimator<'k> {
+    /// Returns the estimate for a scan.
+    pub(super) scan: &'k dyn Fn(&Scan) -> RelationStats,
+    /// Number of keys that a bind join ships.
     pub(super) keys: u64,
 }
 
-impl Shape {
-    /// The rows of fragments, under the labels of a scan.
-    pub(super) fn of(schema: &Schema, fragments: &[&Fragment]) -> Shape {
+impl RelationStats {
+    /// Merges the statistics of fragments, under the column labels of a scan.
+    pub(super) fn of(schema: &Schema, fragments: &[&Fragment]) -> RelationStats {
         let mut rows = 0;
         let mut columns: Vec<(Name, ColumnStatistics)> = Vec::new();
         for column in schema.columns() {
@@ -74,7 +74,7 @@ impl Shape {
                 widen(all, held);
             }
         }
-        // Fragments of other ranges have other values.
+        // Fragments with different ranges hold different values, so their distinct counts add up.
         for (at, (_, all)) in columns.iter_mut().enumerate() {
             let counts = fragments.iter().filter_map(|f| f.statistics.columns.get(at));
             let most: u64 = counts.map(|held| held.distinct).sum();
@@ -88,12 +88,12 @@ impl Shape {
             let held = fragments.iter().filter(|fragment| fragment.statistics.rows > 0);
             let held =
                 held.map(|it| it.statistics.columns.get(at).map_or(&[][..], |it| &it.common));
-            all.common = counted(held);
+            all.common = merge_frequencies(held);
         }
-        Shape { rows, columns }
+        RelationStats { rows, columns }
     }
 
-    /// The bytes of all rows.
+    /// Returns the total size of all rows, in bytes.
     pub(super) fn bytes(&self) -> u64 {
         let row: u64 = self.columns.iter().map(|(_, column)| column.bytes).sum();
         self.rows.saturating_mul(row)
@@ -103,8 +103,8 @@ impl Shape {
         self.columns.iter().find(|(other, _)| other == label).map(|(_, column)| column)
     }
 
-    /// With so many rows; no column has more values than that.
-    fn with_rows(mut self, rows: u64) -> Shape {
+    /// Scales the estimate to `rows`, which also caps each column's distinct count.
+    fn with_rows(mut self, rows: u64) -> RelationStats {
         for (_, column) in &mut self.columns {
             column.distinct = column.distinct.min(rows);
             column.nulls = part(column.nulls, rows, self.rows.max(1)).min(rows);
@@ -113,7 +113,7 @@ impl Shape {
         self
     }
 
-    /// How many different keys there are.
+    /// Estimates the number of distinct keys.
     fn groups(&self, keys: &[Named]) -> u64 {
         let values = |key: &Named| match &key.expr {
             Expr::Column(label) => self
@@ -126,15 +126,15 @@ impl Shape {
     }
 }
 
-/// A column of which nothing is known but its type.
+/// Returns default statistics for a column of which only the type is known.
 fn unknown(distinct: u64, kind: Type) -> ColumnStatistics {
     let bytes = kind.bytes();
     let (least, greatest, common) = (Value::Null, Value::Null, Vec::new());
     ColumnStatistics { distinct, nulls: 0, least, greatest, bytes, common }
 }
 
-/// How often each value is there in all of these; nothing, when one of them has not counted.
-fn counted<'s>(parts: impl Iterator<Item = &'s [(Value, u64)]>) -> Vec<(Value, u64)> {
+/// Merges value frequencies. Returns none if any input has no frequencies.
+fn merge_frequencies<'s>(parts: impl Iterator<Item = &'s [(Value, u64)]>) -> Vec<(Value, u64)> {
     let mut all: Vec<(Value, u64)> = Vec::new();
     for part in parts {
         if part.is_empty() {
@@ -159,24 +159,24 @@ fn widen(all: &mut ColumnStatistics, held: &ColumnStatistics) {
     }
 }
 
-/// `amount × numerator / denominator`
+/// Returns `amount × numerator / denominator`.
 fn part(amount: u64, numerator: u64, denominator: u64) -> u64 {
     amount.saturating_mul(numerator) / denominator.max(1)
 }
 
-impl Known<'_> {
-    /// What is expected of this plan's result.
-    pub(super) fn shape(&self, plan: &Plan) -> Result<Shape, Error> {
+impl Estimator<'_> {
+    /// Estimates the cardinality and column statistics of a plan's result.
+    pub(super) fn shape(&self, plan: &Plan) -> Result<RelationStats, Error> {
         Ok(match plan {
             Plan::Scan(scan) => (self.scan)(scan),
-            Plan::Nothing(schema) => Shape::of(schema, &[]),
+            Plan::Nothing(schema) => RelationStats::of(schema, &[]),
             Plan::Filter(input, predicate) => {
                 let shape = self.shape(input)?;
-                let kept = part(shape.rows, self.share(predicate, &shape), WHOLE);
+                let kept = part(shape.rows, self.selectivity(predicate, &shape), WHOLE);
                 let rows = kept.max(u64::from(shape.rows > 0));
                 let mut shape = shape.with_rows(rows);
                 for condition in predicate.conjuncts() {
-                    self.pin(&condition, &mut shape);
+                    self.narrow_statistics(&condition, &mut shape);
                 }
                 shape
             }
@@ -196,7 +196,7 @@ impl Known<'_> {
                     .iter()
                     .zip(schema.columns())
                     .map(|pair| (pair.0.name.clone(), column(pair)));
-                Shape { rows: shape.rows, columns: kept.collect() }
+                RelationStats { rows: shape.rows, columns: kept.collect() }
             }
             Plan::Join(join) => self.joined(join)?,
             Plan::Aggregate(input, keys, _) => {
@@ -211,7 +211,7 @@ impl Known<'_> {
                     let known = known.unwrap_or_else(|| unknown(rows, column.kind));
                     columns.push((column.label.clone(), known));
                 }
-                Shape { rows, columns }.with_rows(rows)
+                RelationStats { rows, columns }.with_rows(rows)
             }
             Plan::Sort(input, _) => self.shape(input)?,
             Plan::Limit(input, window) => {
@@ -228,23 +228,23 @@ impl Known<'_> {
                 shape.with_rows(rows)
             }
             Plan::Union(branches) => {
-                let mut all: Option<Shape> = None;
+                let mut all: Option<RelationStats> = None;
                 for branch in branches.iter() {
                     let next = self.shape(branch)?;
-                    all = Some(all.map_or(next.clone(), |all| together(all, &next)));
+                    all = Some(all.map_or(next.clone(), |all| union_statistics(all, &next)));
                 }
                 all.ok_or(Error::Empty)?
             }
         })
     }
 
-    fn joined(&self, join: &Join) -> Result<Shape, Error> {
+    fn joined(&self, join: &Join) -> Result<RelationStats, Error> {
         let (left, right) = (self.shape(&join.left)?, self.shape(&join.right)?);
         let (a, b) = (join.left.schema()?, join.right.schema()?);
         let mut rows = left.rows.saturating_mul(right.rows);
         for condition in join.on.conjuncts() {
             let sides = equal_sides(&condition, &a, &b);
-            let values = |expr: &Expr, shape: &Shape| match expr {
+            let values = |expr: &Expr, shape: &RelationStats| match expr {
                 Expr::Column(label) => shape.column(label).map_or(1, |column| column.distinct),
                 _ => shape.rows,
             };
@@ -257,11 +257,11 @@ impl Known<'_> {
             rows = rows.max(left.rows);
         }
         let columns = left.columns.into_iter().chain(right.columns).collect();
-        Ok(Shape { rows: left.rows.max(right.rows), columns }.with_rows(rows))
+        Ok(RelationStats { rows: left.rows.max(right.rows), columns }.with_rows(rows))
     }
 
-    /// The share of rows for which it is TRUE.
-    fn share(&self, predicate: &Expr, shape: &Shape) -> Share {
+    /// Estimates the selectivity of a predicate.
+    fn selectivity(&self, predicate: &Expr, shape: &RelationStats) -> Selectivity {
         let statistics = |expr: &Expr| match expr {
             Expr::Column(label) => shape.column(label),
             _ => None,
@@ -269,19 +269,21 @@ impl Known<'_> {
         let one =
             |expr: &Expr| WHOLE / statistics(expr).map_or(10, |column| column.distinct).max(1);
         match predicate {
-            Expr::And(parts) => {
-                parts.iter().fold(WHOLE, |all, next| part(all, self.share(next, shape), WHOLE))
-            }
+            Expr::And(parts) => parts
+                .iter()
+                .fold(WHOLE, |all, next| part(all, self.selectivity(next, shape), WHOLE)),
             Expr::Or(parts) => {
-                parts.iter().map(|next| self.share(next, shape)).sum::<u64>().min(WHOLE)
+                parts.iter().map(|next| self.selectivity(next, shape)).sum::<u64>().min(WHOLE)
             }
-            Expr::Not(inner) => WHOLE - self.share(inner, shape).min(WHOLE),
+            Expr::Not(inner) => WHOLE - self.selectivity(inner, shape).min(WHOLE),
             Expr::IsNull(inner) => statistics(inner)
                 .map_or(WHOLE / 10, |column| part(WHOLE, column.nulls, shape.rows.max(1))),
             Expr::Compare(comparison, a, b) => match (&**a, &**b) {
-                (column, Expr::Literal(value)) => compared(*comparison, statistics(column), value),
+                (column, Expr::Literal(value)) => {
+                    comparison_selectivity(*comparison, statistics(column), value)
+                }
                 (Expr::Literal(value), column) => {
-                    compared(comparison.turned(), statistics(column), value)
+                    comparison_selectivity(comparison.turned(), statistics(column), value)
                 }
                 _ if *comparison == Comparison::Equal => one(a).min(one(b)),
                 _ => WHOLE / 3,
@@ -299,8 +301,8 @@ impl Known<'_> {
         }
     }
 
-    /// What a condition that holds says of a column's values.
-    fn pin(&self, condition: &Expr, shape: &mut Shape) {
+    /// Narrows a column's statistics by an `=` or `IN` condition that is known to hold.
+    fn narrow_statistics(&self, condition: &Expr, shape: &mut RelationStats) {
         let (label, most) = match condition {
             Expr::Compare(Comparison::Equal, a, b) => match (&**a, &**b) {
                 (Expr::Column(label), Expr::Literal(_)) => (label, 1),
@@ -322,8 +324,12 @@ impl Known<'_> {
     }
 }
 
-/// The share of a column's values that compare so with this one.
-fn compared(c: Comparison, column: Option<&ColumnStatistics>, value: &Value) -> Share {
+/// Estimates the selectivity of comparing a column with a constant.
+fn comparison_selectivity(
+    c: Comparison,
+    column: Option<&ColumnStatistics>,
+    value: &Value,
+) -> Selectivity {
     if value.is_null() {
         return 0;
     }
@@ -349,15 +355,15 @@ fn compared(c: Comparison, column: Option<&ColumnStatistics>, value: &Value) -> 
     }
 }
 
-/// The share of this value, where values were counted.
-fn frequency(common: &[(Value, u64)], value: &Value) -> Option<Share> {
+/// Returns the relative frequency of a value, if frequencies were recorded.
+fn frequency(common: &[(Value, u64)], value: &Value) -> Option<Selectivity> {
     let all: u64 = common.iter().map(|(_, count)| count).sum();
     let of = common.iter().find(|(other, _)| other == value).map_or(0, |(_, count)| *count);
     (all > 0).then(|| ratio(of, all))
 }
 
-/// `some` of `all`, as a share.
-fn ratio(some: u64, all: u64) -> Share {
+/// Returns `some / all` in millionths.
+fn ratio(some: u64, all: u64) -> Selectivity {
     match all > u64::MAX / WHOLE {
         true => some / (all / WHOLE),
         false => some * WHOLE / all.max(1),
@@ -365,7 +371,7 @@ fn ratio(some: u64, all: u64) -> Share {
     .min(WHOLE)
 }
 
-/// Where a value is on a line, if it is a number.
+/// Returns a numeric value or a time as an integer for interpolation.
 fn position(value: &Value) -> Option<i64> {
     match value {
         Value::Integer(number) | Value::Time(number) => Some(*number),
@@ -374,14 +380,14 @@ fn position(value: &Value) -> Option<i64> {
     }
 }
 
-/// The rows of both.
-fn together(mut all: Shape, next: &Shape) -> Shape {
+/// Returns the estimate for the union of two results.
+fn union_statistics(mut all: RelationStats, next: &RelationStats) -> RelationStats {
     all.rows = all.rows.saturating_add(next.rows);
     for ((_, column), (_, other)) in all.columns.iter_mut().zip(&next.columns) {
         column.distinct = column.distinct.max(other.distinct);
         column.nulls = column.nulls.saturating_add(other.nulls);
         column.bytes = column.bytes.max(other.bytes);
-        column.common = counted([&*column.common, &*other.common].into_iter());
+        column.common = merge_frequencies([&*column.common, &*other.common].into_iter());
         widen(column, other);
     }
     all

@@ -1,13 +1,13 @@
-//! Further steps of SQL, each made of the others.
+//! SQL operations that are rewritten in terms of the basic operators.
 //!
 //! ```text
-//! a RIGHT JOIN b      b LEFT JOIN a, with the columns in order
-//! a FULL JOIN b       a LEFT JOIN b, and the rows of b that have no partner
-//! x IN (b)            a JOIN the different values of b
-//! x NOT IN (b)        a LEFT JOIN the different values of b, where there is none, and no NULL in b
-//! EXISTS (b)          a JOIN the different rows of a that have a partner
-//! a INTERSECT b       rows of both, grouped: those that come from both sides
-//! a EXCEPT b          rows of both, grouped: those that come from the left side alone
+//! a RIGHT JOIN b      b LEFT JOIN a, with the columns reordered
+//! a FULL JOIN b       a LEFT JOIN b, plus the unmatched rows of b
+//! x IN (b)            a JOIN the distinct values of b
+//! x NOT IN (b)        a LEFT JOIN the distinct values of b: unmatched rows, if b has no NULL
+//! EXISTS (b)          a JOIN the distinct rows of a that have a match
+//! a INTERSECT b       group the union, and keep the groups that occur on both sides
+//! a EXCEPT b          group the union, and keep the groups that occur only on the left
 //! ```
 
 use super::build::Query;
@@ -16,22 +16,22 @@ use crate::patterns::federated_query::relation::{
     Decimal, Error, Expr, Named, Schema, Type, Value, col, count, count_rows, lit, max, min, null,
 };
 
-/// Two queries, and names for columns that neither has.
-struct Two {
+/// The two operands of a binary operation, with their schemas.
+struct Operands {
     left: Plan,
     right: Plan,
     a: Schema,
     b: Schema,
 }
 
-impl Two {
-    fn of(left: Query, right: Query) -> Result<Two, Error> {
+impl Operands {
+    fn of(left: Query, right: Query) -> Result<Operands, Error> {
         let (left, right) = (left.build()?, right.build()?);
         let (a, b) = (left.schema()?, right.schema()?);
-        Ok(Two { left, right, a, b })
+        Ok(Operands { left, right, a, b })
     }
 
-    /// A label that neither side has.
+    /// Returns a fresh column label that neither side uses.
     fn fresh(&self, word: &str) -> String {
         let mut name = word.to_string();
         while self.a.has(&name) || self.b.has(&name) {
@@ -41,13 +41,13 @@ impl Two {
     }
 }
 
-/// All columns under their own labels.
+/// Returns the identity projection of a schema.
 fn all(schema: &Schema) -> Vec<Named> {
     schema.columns().iter().map(|column| Named::from(&*column.label)).collect()
 }
 
-/// Some value of a type, in place of NULL.
-fn blank(kind: Type) -> Value {
+/// Returns an arbitrary value of a type, as a stand-in for NULL.
+fn placeholder(kind: Type) -> Value {
     match kind {
         Type::Unknown => Value::Null,
         Type::Boolean => Value::Boolean(false),
@@ -58,7 +58,7 @@ fn blank(kind: Type) -> Value {
     }
 }
 
-/// The only column of a sub-query.
+/// Returns the only column of a subquery.
 fn only(schema: &Schema) -> Result<Expr, Error> {
     match schema.columns() {
         [column] => Ok(col(&column.label)),
@@ -67,11 +67,11 @@ fn only(schema: &Schema) -> Result<Expr, Error> {
 }
 
 impl Query {
-    fn with(self, other: Query, build: impl FnOnce(Two) -> Result<Query, Error>) -> Query {
-        Query::checked(Two::of(self, other).and_then(build).and_then(Query::build))
+    fn with(self, other: Query, build: impl FnOnce(Operands) -> Result<Query, Error>) -> Query {
+        Query::checked(Operands::of(self, other).and_then(build).and_then(Query::build))
     }
 
-    /// `RIGHT JOIN other ON on`: a row of the other without a partner is kept.
+    /// `RIGHT JOIN other ON on`: unmatched rows of `other` are kept.
     pub fn right_join(self, other: Query, on: Expr) -> Query {
         self.with(other, |two| {
             let columns = [all(&two.a), all(&two.b)].concat();
@@ -80,7 +80,7 @@ impl Query {
         })
     }
 
-    /// `FULL JOIN other ON on`: rows without a partner are kept on both sides.
+    /// `FULL JOIN other ON on`: unmatched rows of both sides are kept.
     pub fn full_join(self, other: Query, on: Expr) -> Query {
         self.with(other, |two| {
             let mark = two.fresh("matched");
@@ -88,15 +88,15 @@ impl Query {
             let nulls = two.a.columns().iter().map(|column| null().named(&column.label));
             let columns = nulls.chain(all(&two.b)).collect::<Vec<_>>();
             let left = Query::from(two.left.clone()).select(marked);
-            let alone = Query::from(two.right.clone())
+            let unmatched = Query::from(two.right.clone())
                 .left_join(left, on.clone())
                 .filter(col(&mark).is_null())
                 .select(columns);
-            Ok(Query::from(two.left).left_join(Query::from(two.right), on).union_all(alone))
+            Ok(Query::from(two.left).left_join(Query::from(two.right), on).union_all(unmatched))
         })
     }
 
-    /// `WHERE operand IN (SELECT …)`; the sub-query has one column.
+    /// `WHERE operand IN (SELECT …)`, a semi-join. The subquery must have one column.
     pub fn where_in(self, operand: Expr, members: Query) -> Query {
         self.with(members, |two| {
             let key = two.fresh("member");
@@ -107,8 +107,8 @@ impl Query {
         })
     }
 
-    /// `WHERE operand NOT IN (SELECT …)`; the sub-query has one column. A NULL in it leaves no row;
-    /// an empty one leaves all.
+    /// `WHERE operand NOT IN (SELECT …)`. The subquery must have one column. If it contains a NULL,
+    /// no row is kept. If it is empty, all rows are kept.
     pub fn where_not_in(self, operand: Expr, members: Query) -> Query {
         self.with(members, |two| {
             let (key, rows) = (two.fresh("member"), two.fresh("members"));
@@ -127,7 +127,7 @@ impl Query {
         })
     }
 
-    /// `WHERE NOT EXISTS (SELECT … WHERE on)`: rows that have no partner.
+    /// `WHERE NOT EXISTS (SELECT … WHERE on)`, an anti-join: keeps the rows that have no match.
     pub fn where_not_exists(self, other: Query, on: Expr) -> Query {
         self.with(other, |two| {
             let mark = two.fresh("matched");
@@ -138,15 +138,16 @@ impl Query {
         })
     }
 
-    /// `WHERE EXISTS (SELECT … WHERE on)`: rows that have a partner, each as often as before.
+    /// `WHERE EXISTS (SELECT … WHERE on)`, a semi-join: keeps the rows that have a match, with
+    /// their original multiplicity.
     pub fn where_exists(self, other: Query, on: Expr) -> Query {
         self.with(other, |two| {
             let (columns, mut same, mut kept) = (all(&two.a), Vec::new(), Vec::new());
             for (at, column) in (1..).zip(two.a.columns()) {
                 let (mine, name) = (col(&column.label), two.fresh(&format!("found_{at}")));
                 kept.push(mine.clone().named(&name));
-                // Equal, NULL included, in two parts that rows can be looked up by.
-                let known = |it: Expr| it.or_else(blank(column.kind));
+                // NULL-safe equality, split into two equalities that a hash join can use as keys.
+                let known = |it: Expr| it.or_else(placeholder(column.kind));
                 same.push(mine.clone().is_null().eq(col(&name).is_null()));
                 same.push(known(mine).eq(known(col(&name))));
             }
@@ -156,22 +157,23 @@ impl Query {
         })
     }
 
-    /// `UNION`: the rows of both, each once.
+    /// `UNION`: the distinct rows of both sides.
     pub fn union(self, other: Query) -> Query {
         self.union_all(other).distinct()
     }
 
-    /// `INTERSECT`: the rows that both have, each once.
+    /// `INTERSECT`: the distinct rows that occur on both sides.
     pub fn intersect(self, other: Query) -> Query {
         self.sides(other, |first, last| first.eq(1).and(last.eq(2)))
     }
 
-    /// `EXCEPT`: the rows that the other has not, each once.
+    /// `EXCEPT`: the distinct rows that do not occur in `other`.
     pub fn except(self, other: Query) -> Query {
         self.sides(other, |_, last| last.eq(1))
     }
 
-    /// The different rows of both, by the first and the last side that they come from.
+    /// Returns the distinct rows of both sides, filtered by the first and the last side (1 or 2) on
+    /// which each occurs.
     fn sides(self, other: Query, wanted: impl FnOnce(Expr, Expr) -> Expr) -> Query {
         self.with(other, |two| {
             let side = two.fresh("side");

@@ -1,47 +1,47 @@
-//! Carrying a plan out over tables, all at once or in slices.
+//! Evaluates a plan over local tables, either at once or incrementally.
 //!
 //! ```text
-//! steps, from the leaves up:   scan   scan   join   filter   sort
+//! steps, in post-order:        scan   scan   join   filter   sort
 //!                              done   done   ◀ here, 4,200 of 10,000 rows
 //! ```
 //!
-//! A [`Cursor`] finishes one operator after the other and keeps the rows of each, which are what a
-//! page shows when an operator is clicked. [`Cursor::advance`] stops when it has handled as many
-//! rows as it was allowed, so that a long query does not hold up a frame.
+//! A [`Cursor`] runs one operator at a time and materializes its output, which the page shows when
+//! the user clicks that operator. [`Cursor::advance`] returns when its row budget is used up, so
+//! that a long query does not block a frame.
 
 use super::logical::Plan;
 use super::work::{Rows, Work};
 use crate::patterns::federated_query::relation::{Error, Relation, Row, Schema, Tables};
 
-/// The result of a plan over these tables. An order is kept below ORDER BY; without one, rows come
-/// as the operators meet them: the left side of a join in its order, groups as they first appear.
+/// Evaluates a plan over these tables. Without ORDER BY, rows come in processing order: a join
+/// preserves the order of its left side, and groups are in order of first appearance.
 pub fn evaluate(plan: &Plan, tables: &dyn Tables) -> Result<Relation, Error> {
     let mut cursor = Cursor::new(plan, tables)?;
     while cursor.advance(u64::MAX)? == Progress::Working {}
     Ok(cursor.result().unwrap_or_else(|| Relation::empty(cursor.schema.clone())))
 }
 
-/// How far a cursor is.
+/// The state of a cursor.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// There is more to do.
     Working,
-    /// The result is there.
+    /// The result is ready.
     Done,
 }
 
-/// A plan that is being carried out.
+/// A resumable evaluation of a plan.
 pub struct Cursor {
     schema: Schema,
-    /// From the leaves up; the last one is the root.
+    /// The steps in post-order, so the last one is the root.
     steps: Vec<Step>,
-    /// The step that is being done.
+    /// Index of the current step.
     at: usize,
-    /// The step of every operator, by the operator's number.
+    /// The step index of each operator, by operator number.
     places: Vec<usize>,
 }
 
-/// An operator, and how far it is.
+/// An operator with its inputs and its output so far.
 struct Step {
     work: Work,
     inputs: Vec<usize>,
@@ -49,7 +49,7 @@ struct Step {
 }
 
 impl Cursor {
-    /// Before the first row. The tables are kept as they are now.
+    /// Creates a cursor that has not processed any row. It takes a snapshot of the tables.
     pub fn new(plan: &Plan, tables: &dyn Tables) -> Result<Cursor, Error> {
         let schema = plan.schema()?;
         let mut cursor = Cursor { schema, steps: Vec::new(), at: 0, places: Vec::new() };
@@ -57,7 +57,7 @@ impl Cursor {
         Ok(cursor)
     }
 
-    /// Appends the steps of a plan; the place of its root.
+    /// Appends the steps of a plan and returns the index of its root.
     fn compile(&mut self, plan: &Plan, tables: &dyn Tables) -> Result<usize, Error> {
         let number = self.places.len();
         self.places.push(0);
@@ -71,8 +71,8 @@ impl Cursor {
         Ok(self.places[number])
     }
 
-    /// Goes on until the result is there or about `budget` rows have been handled, each once for
-    /// every operator it passes.
+    /// Runs until the result is ready or about `budget` rows have been processed. A row counts once
+    /// for every operator that it passes through.
     pub fn advance(&mut self, budget: u64) -> Result<Progress, Error> {
         let mut left = budget;
         while self.at < self.steps.len() {
@@ -88,19 +88,19 @@ impl Cursor {
         Ok(Progress::Done)
     }
 
-    /// The result, once it is there.
+    /// Returns the result, once it is ready.
     pub fn result(&self) -> Option<Relation> {
         let root = self.steps.last().filter(|_| self.at == self.steps.len())?;
         Some(Relation::trusted(self.schema.clone(), root.rows.all().to_vec()))
     }
 
-    /// The rows that an operator has handed on so far; `number` as in [`Plan::operators`].
+    /// Returns an operator's output so far. Operators are numbered as in [`Plan::operators`].
     pub fn rows(&self, number: u32) -> &[Row] {
         let place = self.places.get(number as usize);
         place.map_or(&[], |at| self.steps[*at].rows.all())
     }
 
-    /// How many operators are finished, and how many there are.
+    /// Returns the number of finished operators and the total number.
     pub fn finished(&self) -> (u32, u32) {
         (self.at as u32, self.steps.len() as u32)
     }

@@ -1,23 +1,23 @@
-//! From what is asked to how it is carried out.
+//! The planner's entry point, which turns a logical plan into a federated physical plan.
 
 use super::catalog::Catalog;
-use super::cost::more;
-use super::expect::Expect;
+use super::cost::exceeds;
+use super::cost_model::CostModel;
 use super::logical::Plan;
 use super::physical::{Decision, Federated, JoinChoice, Options, Rule};
 use super::place::{Placer, Sources};
 use super::rules::columns::{labels, narrow};
-use super::rules::filters::Sinking;
+use super::rules::filters::PredicatePushdown;
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::Error;
 use crate::patterns::federated_query::text::plan as words;
 
-/// How this query is carried out over the sources of the catalog. Without a mistake the rows are
-/// those of [`evaluate`](super::evaluate) over all rows in one place.
+/// Plans a query over the sources in the catalog. Unless a mistake is enabled, the plan returns the
+/// same rows as [`evaluate`](super::evaluate) on a single database.
 ///
-/// Sources do all that they can, unless that is dearer than fetching whole tables: a join at a
-/// source repeats a row for each of its partners, and shipping keys costs a round trip. Then they
-/// do only what makes an answer smaller.
+/// As much work as possible is pushed down, unless that costs more than fetching whole tables: a
+/// join at a source repeats a row for each match, and shipping keys costs a round trip. In that
+/// case, only operations that shrink a reply are pushed down.
 pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Federated, Error> {
     let all = planned(query, catalog, options, Sources::DoAll)?;
     if options.pushdown == Switch::Off {
@@ -25,11 +25,11 @@ pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Fe
     }
     let whole = Options { pushdown: Switch::Off, ..*options };
     let Ok(whole) = planned(query, catalog, &whole, Sources::DoAll) else { return Ok(all) };
-    if !dearer(&all, &whole) {
+    if !costs_more(&all, &whole) {
         return Ok(all);
     }
     let mut some = planned(query, catalog, options, Sources::Save)?;
-    if dearer(&some, &whole) {
+    if costs_more(&some, &whole) {
         some = whole.clone();
     }
     let text = words::compared(&all.estimate, &whole.estimate, &some.estimate);
@@ -37,10 +37,10 @@ pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Fe
     Ok(some)
 }
 
-/// Whether a plan is expected to take longer or to move more than another one.
-fn dearer(plan: &Federated, than: &Federated) -> bool {
+/// Returns whether `plan` is estimated to take longer or to transfer more bytes than `than`.
+fn costs_more(plan: &Federated, than: &Federated) -> bool {
     let (a, b) = (&plan.estimate, &than.estimate);
-    more(a.time_us, b.time_us) || more(a.bytes, b.bytes)
+    exceeds(a.time_us, b.time_us) || exceeds(a.bytes, b.bytes)
 }
 
 fn planned(
@@ -51,8 +51,8 @@ fn planned(
 ) -> Result<Federated, Error> {
     let schema = query.schema()?;
     let mut decisions = Vec::new();
-    let mut sinking = Sinking { mistake: options.mistake, decisions: &mut decisions };
-    let mut plan = sinking.sink(query, Vec::new())?;
+    let mut pass = PredicatePushdown { mistake: options.mistake, decisions: &mut decisions };
+    let mut plan = pass.push_down(query, Vec::new())?;
     if options.pushdown == Switch::On {
         plan = narrow(&plan, &labels(&schema))?;
     }
@@ -60,12 +60,12 @@ fn planned(
     let placed = placer.place(&plan)?;
     let finish = placer.local(placed)?;
     let Placer { parts, decisions, .. } = placer;
-    let estimate = Expect { catalog, parts: &parts }.total(&finish, options.execution)?;
+    let estimate = CostModel { catalog, parts: &parts }.total(&finish, options.execution)?;
     Ok(Federated { query: query.clone(), parts, finish, decisions, estimate })
 }
 
-/// The plan that [`federate`] chooses, and others that give the same answer, each with a name.
-/// None is there twice, and none that is refused.
+/// Returns the plan that [`federate`] chooses and equivalent alternatives, each with a name.
+/// Duplicates and plans that a source would refuse are omitted.
 pub fn alternatives(
     query: &Plan,
     catalog: &Catalog,

@@ -1,15 +1,15 @@
-//! Groups, distinct rows and limits at the sources.
+//! Pushdown of aggregates, DISTINCT and limits to the sources.
 //!
 //! ```text
-//! groups apart         a key lies in another range at every source: each makes its groups whole
-//! groups over sources  COUNT  = SUM of COUNTs       MIN = MIN of MINs
+//! disjoint groups      sources are partitioned by a grouping key: each computes whole groups
+//! overlapping groups   COUNT  = SUM of COUNTs       MIN = MIN of MINs
 //!                      SUM    = SUM of SUMs         MAX = MAX of MAXs
 //!                      AVG    = SUM of SUMs / SUM of COUNTs, never AVG of AVGs
 //! LIMIT n              LIMIT n at every source, and again above the union
 //! ```
 
 use super::catalog::Operation;
-use super::expect::Expect;
+use super::cost_model::CostModel;
 use super::logical::{Plan, SortKey, Window};
 use super::physical::{Mistake, Rule};
 use super::place::{Branch, Placed, Placer, disjoint};
@@ -55,8 +55,8 @@ impl Placer<'_> {
         self.partial(plan, (branches, schema), keys, made)
     }
 
-    /// Groups in two steps: each source makes its share of every group, the engine puts the
-    /// shares together.
+    /// Plans a two-phase aggregation: each source computes partial aggregates, and the engine
+    /// merges them.
     fn partial(
         &mut self,
         plan: &Plan,
@@ -64,8 +64,8 @@ impl Placer<'_> {
         keys: &[Named],
         made: &[Aggregate],
     ) -> Result<Placed, Error> {
-        let careless = self.options.mistake.has(Mistake::AverageOfAverages);
-        let Shares { shares, finals, columns } = Shares::of(keys, made, careless);
+        let is_rule_off = self.options.mistake.has(Mistake::AverageOfAverages);
+        let TwoPhase { shares, finals, columns } = TwoPhase::of(keys, made, is_rule_off);
         let partial = |branch: Branch| {
             let below = Rc::new(branch.plan.clone());
             let plan = Plan::Aggregate(below, keys.into(), shares.clone().into());
@@ -78,31 +78,32 @@ impl Placer<'_> {
             return self.above(plan, vec![Placed::Remote(branches, schema)]);
         }
         let averages = made.iter().any(|made| made.function == Function::Average);
-        self.told_groups(&branches, if averages { Some(careless) } else { None });
+        self.explain_aggregation(&branches, if averages { Some(is_rule_off) } else { None });
         let branches = shared;
         let schema = branches.first().ok_or(Error::Empty)?.plan.schema()?;
         let union = self.local(Placed::Remote(branches, schema))?;
         let keys = keys.iter().map(|key| key.reference().named(&key.name)).collect();
         let whole = Plan::Aggregate(Rc::new(union), keys, finals.into());
-        Ok(Placed::Local(match averages && !careless {
+        Ok(Placed::Local(match averages && !is_rule_off {
             true => Plan::Project(Rc::new(whole), columns.into()),
             false => whole,
         }))
     }
 
-    /// The bytes that these branches are expected to send.
+    /// Estimates the number of bytes that these branches send.
     fn bytes(&self, branches: &[Branch]) -> Result<u64, Error> {
-        let expect = Expect { catalog: self.catalog, parts: &self.parts };
+        let model = CostModel { catalog: self.catalog, parts: &self.parts };
         let mut all = 0;
         for branch in branches {
-            let one = expect.known(&branch.plan, &branch.fragments, 0)?.bytes();
+            let one = model.known(&branch.plan, &branch.fragments, 0)?.bytes();
             all = u64::saturating_add(all, one);
         }
         Ok(all)
     }
 
-    /// `averages`: whether there are any, and whether they are averaged.
-    fn told_groups(&mut self, branches: &[Branch], averages: Option<bool>) {
+    /// Records the decisions for a two-phase aggregation. `averages` is `None` if there is no AVG,
+    /// and `Some(true)` if the sources' averages are wrongly averaged.
+    fn explain_aggregation(&mut self, branches: &[Branch], averages: Option<bool>) {
         self.decide(Rule::Aggregate, words::shares(&self.names(branches)));
         match averages {
             None => {}
@@ -133,7 +134,7 @@ impl Placer<'_> {
     ) -> Result<Placed, Error> {
         let (below, keys) = match input {
             Plan::Sort(below, keys) => (&**below, Some(keys.clone())),
-            // A projection changes no row's place.
+            // A projection preserves row order, so the limit can move below it.
             Plan::Project(below, columns) => {
                 let limited = Plan::Limit(below.clone(), window);
                 return self.place(&Plan::Project(Rc::new(limited), columns.clone()));
@@ -159,7 +160,7 @@ impl Placer<'_> {
             return Ok(Placed::Remote(branches, schema));
         }
         let take = window.take.saturating_add(window.skip);
-        self.told_limit(&branches, take, keys.as_deref());
+        self.explain_limit(&branches, take, keys.as_deref());
         for branch in &mut branches {
             let limit = Window { skip: 0, take };
             branch.plan = Plan::Limit(Rc::new(ordered(branch.plan.clone())), limit);
@@ -171,12 +172,12 @@ impl Placer<'_> {
         }))
     }
 
-    /// Whether the engine applies a limit that sources have applied, too.
+    /// Returns whether the engine reapplies a limit that was pushed down.
     fn limits_again(&self) -> bool {
         !self.options.mistake.has(Mistake::LimitOnce)
     }
 
-    fn told_limit(&mut self, branches: &[Branch], take: u64, keys: Option<&[SortKey]>) {
+    fn explain_limit(&mut self, branches: &[Branch], take: u64, keys: Option<&[SortKey]>) {
         let names = self.names(branches);
         let text = match self.limits_again() {
             true => words::limits_again(&names, take, keys.is_some()),
@@ -186,25 +187,25 @@ impl Placer<'_> {
     }
 }
 
-/// Aggregates in two steps.
-struct Shares {
-    /// What every source makes.
+/// The two phases of an aggregation.
+struct TwoPhase {
+    /// The partial aggregates that each source computes.
     shares: Vec<Aggregate>,
-    /// What the engine makes of the shares.
+    /// The aggregates with which the engine merges the partial ones.
     finals: Vec<Aggregate>,
-    /// The columns of the whole, where a sum and a count make an average.
+    /// The output columns, in which each average is computed from a sum and a count.
     columns: Vec<Named>,
 }
 
-impl Shares {
-    fn of(keys: &[Named], made: &[Aggregate], averages_averaged: bool) -> Shares {
+impl TwoPhase {
+    fn of(keys: &[Named], made: &[Aggregate], averages_averaged: bool) -> TwoPhase {
         let names = keys.iter().map(|key| &key.name).chain(made.iter().map(|made| &made.name));
         let taken: Vec<&Name> = names.collect();
         let columns = keys.iter().map(|key| key.reference().named(&key.name)).collect();
-        let mut all = Shares { shares: Vec::new(), finals: Vec::new(), columns };
+        let mut all = TwoPhase { shares: Vec::new(), finals: Vec::new(), columns };
         for aggregate in made {
             let name = &aggregate.name;
-            let mut share = |function, word: &str, put_together| {
+            let mut share = |function, word: &str, merge| {
                 let mut share = format!("{name}{word}");
                 while !word.is_empty() && taken.iter().any(|other| ***other == *share) {
                     share.push('_');
@@ -214,7 +215,7 @@ impl Shares {
                 let argument = aggregate.argument.clone();
                 all.shares.push(Aggregate { name: share.clone(), function, argument });
                 let argument = Some(column.clone());
-                all.finals.push(Aggregate { name: share, function: put_together, argument });
+                all.finals.push(Aggregate { name: share, function: merge, argument });
                 column
             };
             let whole = match aggregate.function {
@@ -231,7 +232,7 @@ impl Shares {
     }
 }
 
-/// The operator on top of every branch.
+/// Puts the root operator of `plan` on top of every branch.
 fn on_top(branches: Vec<Branch>, plan: &Plan) -> Vec<Branch> {
     let put = |branch: Branch| Branch { plan: plan.above(vec![branch.plan.clone()]), ..branch };
     branches.into_iter().map(put).collect()

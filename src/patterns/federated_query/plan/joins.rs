@@ -1,29 +1,31 @@
-//! How two tables meet: at their source, by shipped keys, or in the engine.
+//! Chooses a join strategy: a co-located join at the source, a bind join, or a hash join in the
+//! engine.
 //!
 //! ```text
-//! together   both sides are at one source, range by range      it joins them itself
-//! bind       the left side's keys travel to the right side     two round trips, few rows
-//! hash       both sides are fetched at once                    one round trip, all rows
+//! co-located matching rows are at the same source              the source joins them
+//! bind       one side's keys are shipped to the other          two round trips, few rows
+//! hash       both sides are fetched in parallel                one round trip, all rows
 //! ```
 //!
-//! The bind join is that of R* (Mackert and Lohman 1986) and of later federations.
+//! The bind join, a form of semi-join reduction, follows R* (Mackert and Lohman 1986) and later
+//! federated systems.
 
 use super::catalog::{Abilities, Filters, Operation};
-use super::cost::{Estimate, more};
-use super::expect::{Expect, part_numbers};
-use super::joining::equal_sides;
+use super::cost::{Estimate, exceeds};
+use super::cost_model::{CostModel, part_numbers};
+use super::hash_join::equal_sides;
 use super::logical::{Join, JoinKind, Plan};
 use super::parts::Trial;
 use super::physical::{Bind, Execution, JoinChoice, Mistake, Rule, SubQuery};
 use super::place::{Branch, Placed, Placer, Sources, disjoint};
-use super::rules::filters::Sinking;
+use super::rules::filters::PredicatePushdown;
 use super::rules::ranges::condition;
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::{Error, Expr, Name, Schema};
 use crate::patterns::federated_query::text::plan as words;
 use std::rc::Rc;
 
-/// A side that ships keys, and one that they are shipped to.
+/// A candidate bind join: the keys to ship, and the column and side that they probe.
 struct Binding {
     keys: Expr,
     probed: Name,
@@ -42,8 +44,8 @@ impl Placer<'_> {
         let (left, right) = (self.place(&join.left)?, self.place(&join.right)?);
         let (left, right) = match (left, right) {
             (Placed::Remote(a, left), Placed::Remote(b, right)) => {
-                if self.meet(&a, &b, join, (&left, &right)) {
-                    return self.together(plan, a, b);
+                if self.is_colocated(&a, &b, join, (&left, &right)) {
+                    return self.colocated_join(plan, a, b);
                 }
                 (Placed::Remote(a, left), Placed::Remote(b, right))
             }
@@ -55,7 +57,7 @@ impl Placer<'_> {
                 Side::Right => (&left, &right),
                 Side::Left => (&right, &left),
             };
-            // Who refuses to hand over all rows cannot be the side whose keys are shipped.
+            // A side that refuses full scans cannot supply the keys.
             if needs_keys(keys) {
                 continue;
             }
@@ -70,7 +72,7 @@ impl Placer<'_> {
         let needed = needs_keys(&left) || needs_keys(&right);
         let chosen = best.filter(|(_, bind)| match self.options.join {
             JoinChoice::Bind => {
-                let saves = bind.bytes < hash.bytes || !more(bind.time_us, hash.time_us);
+                let saves = bind.bytes < hash.bytes || !exceeds(bind.time_us, hash.time_us);
                 needed || self.sources == Sources::DoAll || saves
             }
             JoinChoice::Hash => needed,
@@ -89,8 +91,14 @@ impl Placer<'_> {
         }
     }
 
-    /// Whether partners are always at the same source, which can join.
-    fn meet(&self, a: &[Branch], b: &[Branch], join: &Join, sides: (&Schema, &Schema)) -> bool {
+    /// Returns whether matching rows are always at the same source, and that source can join them.
+    fn is_colocated(
+        &self,
+        a: &[Branch],
+        b: &[Branch],
+        join: &Join,
+        sides: (&Schema, &Schema),
+    ) -> bool {
         let joins = self.can(a, Operation::Join) && self.can(b, Operation::Join);
         let same = a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.source == b.source);
         if !joins || !same || a.is_empty() || self.sources == Sources::Save {
@@ -99,7 +107,8 @@ impl Placer<'_> {
         if a.len() == 1 {
             return true;
         }
-        // In pairs: equal values of the ranges' columns are in ranges of the same place.
+        // The sides are co-partitioned if paired branches have identical ranges on the join
+        // columns.
         let equal = |a: &Name, b: &Name| {
             let pair = (Expr::Column(a.clone()), Expr::Column(b.clone()));
             let mut parts = join.on.conjuncts().into_iter();
@@ -114,7 +123,12 @@ impl Placer<'_> {
         paired && self.trusts_ranges() && disjoint(a, |_| true)
     }
 
-    fn together(&mut self, plan: &Plan, a: Vec<Branch>, b: Vec<Branch>) -> Result<Placed, Error> {
+    fn colocated_join(
+        &mut self,
+        plan: &Plan,
+        a: Vec<Branch>,
+        b: Vec<Branch>,
+    ) -> Result<Placed, Error> {
         let tables = [&a, &b].map(|side| &side[0].fragments[0].0);
         self.decide(Rule::Join, words::joined_there(&self.names(&a), tables));
         let pair = |(a, b): (Branch, Branch)| {
@@ -134,7 +148,7 @@ impl Placer<'_> {
         Ok(Placed::Remote(branches, plan.schema()?))
     }
 
-    /// The ways in which keys could be shipped.
+    /// Returns the possible bind joins.
     fn bindings(&self, join: &Join, left: &Placed, right: &Placed) -> Result<Vec<Binding>, Error> {
         let (a, b) = (join.left.schema()?, join.right.schema()?);
         let mut all = Vec::new();
@@ -187,7 +201,7 @@ impl Placer<'_> {
         Ok(Placed::Local(Plan::Join(Join { kind: join.kind, left, right, on: join.on.clone() })))
     }
 
-    /// A branch that is asked for the partners of keys.
+    /// Returns `branch` restricted to the rows that match the shipped keys.
     fn bound(&self, branch: Branch, binding: &Binding, keys: &Plan) -> Result<Branch, Error> {
         let column: Name = "key".into();
         let shipped = binding.keys.clone().named(&column);
@@ -199,16 +213,16 @@ impl Placer<'_> {
             wanted = Plan::Filter(Rc::new(wanted), condition(&column, range));
         }
         let wanted = Plan::Distinct(Rc::new(wanted));
-        let asked = asked(&binding.probed);
+        let key_predicate = key_predicate(&binding.probed);
         let mut none = Vec::new();
-        let mut sinking = Sinking { mistake: Mistake::None, decisions: &mut none };
-        let plan = sinking.sink(&branch.plan, vec![asked])?;
+        let mut pass = PredicatePushdown { mistake: Mistake::None, decisions: &mut none };
+        let plan = pass.push_down(&branch.plan, vec![key_predicate])?;
         let after = part_numbers(keys, &self.parts);
         Ok(Branch { plan, bind: Some(Bind { after, keys: wanted, parameter: 0 }), ..branch })
     }
 
-    /// The parts of these branches, had they been made.
-    fn tried(&mut self, placed: &Placed) -> Result<Plan, Error> {
+    /// Turns branches into tentative sub-queries, for cost estimation.
+    fn trial_plan(&mut self, placed: &Placed) -> Result<Plan, Error> {
         match placed {
             Placed::Local(plan) => Ok(plan.clone()),
             Placed::Remote(branches, schema) => {
@@ -217,7 +231,7 @@ impl Placer<'_> {
         }
     }
 
-    /// What it costs to ship keys.
+    /// Estimates the cost of a bind join.
     fn bind_cost(
         &mut self,
         binding: &Binding,
@@ -225,7 +239,7 @@ impl Placer<'_> {
         probed: &Placed,
     ) -> Result<Estimate, Error> {
         let before = self.parts.len();
-        let keys = self.tried(keys)?;
+        let keys = self.trial_plan(keys)?;
         let Placed::Remote(branches, schema) = probed else { return Err(Error::Empty) };
         let mut bound = Vec::new();
         for branch in branches {
@@ -237,20 +251,20 @@ impl Placer<'_> {
         cost
     }
 
-    /// What it costs to fetch both sides.
+    /// Estimates the cost of fetching both sides for a hash join.
     fn hash_cost(&mut self, left: &Placed, right: &Placed) -> Result<Estimate, Error> {
         let before = self.parts.len();
-        let sides = [self.tried(left)?, self.tried(right)?];
+        let sides = [self.trial_plan(left)?, self.trial_plan(right)?];
         let cost = self.cost_of(&sides);
         self.parts.truncate(before);
         cost
     }
 
     fn cost_of(&self, plans: &[Plan]) -> Result<Estimate, Error> {
-        let expect = Expect { catalog: self.catalog, parts: &self.parts };
+        let model = CostModel { catalog: self.catalog, parts: &self.parts };
         let mut all = Estimate::default();
         for plan in plans {
-            let one = expect.total(plan, self.options.execution)?;
+            let one = model.total(plan, self.options.execution)?;
             all.bytes = all.bytes.saturating_add(one.bytes);
             all.messages += one.messages;
             all.time_us = match self.options.execution {
@@ -262,23 +276,24 @@ impl Placer<'_> {
     }
 
     pub(super) fn part_estimate(&self, part: &SubQuery) -> Result<Estimate, Error> {
-        Expect { catalog: self.catalog, parts: &self.parts }.cost(part)
+        CostModel { catalog: self.catalog, parts: &self.parts }.cost(part)
     }
 }
 
-/// `column IN (:keys)`
-fn asked(column: &Name) -> Expr {
+/// Returns the predicate `column IN (:keys)`.
+fn key_predicate(column: &Name) -> Expr {
     Expr::In(Rc::new(Expr::Column(column.clone())), [Expr::Parameter(0)].into())
 }
 
-/// Whether all sources of this side can choose rows by keys of this column.
+/// Returns whether all sources of this side support key lookups on this column.
 fn takes_keys(side: &Placed, column: &Name) -> bool {
     let Placed::Remote(branches, _) = side else { return false };
-    let takes = |branch: &Branch| branch.bind.is_none() && branch.chooses(&asked(column));
+    let takes =
+        |branch: &Branch| branch.bind.is_none() && branch.can_filter(&key_predicate(column));
     !branches.is_empty() && branches.iter().all(takes)
 }
 
-/// Whether a source of this side refuses to hand over all rows.
+/// Returns whether a source of this side refuses a full scan.
 fn needs_keys(side: &Placed) -> bool {
     match side {
         Placed::Local(_) => false,

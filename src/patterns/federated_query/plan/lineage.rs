@@ -1,13 +1,14 @@
-//! Which tables every row of a result is made from.
+//! Data lineage: the tables that contributed to each row of a result.
 //!
 //! ```text
-//! Scan        TRUE AS from_1              Join        the marks of both sides
-//! Aggregate   MAX of its rows' marks      Left join   NULL where there is no partner
-//! Union       NULL for the marks of the other branches
+//! Scan        TRUE AS from_1              Join        the markers of both sides
+//! Aggregate   MAX of its rows' markers    Left join   NULL for unmatched rows
+//! Union       NULL for the markers of the other branches
 //! ```
 //!
-//! The plan is carried out with a column more for every table that it reads. A mark says that a row
-//! of the table took part (the "why" of Buneman, Khanna and Tan 2001), not which one.
+//! The plan is evaluated with one extra marker column for each table that it scans. A marker
+//! records that some row of the table contributed (the why-provenance of Buneman, Khanna and Tan
+//! 2001), but not which row.
 
 use super::evaluate;
 use super::logical::{Join, Plan};
@@ -16,7 +17,7 @@ use crate::patterns::federated_query::relation::{
 };
 use std::rc::Rc;
 
-/// A plan whose rows say what they are made from.
+/// A plan that is instrumented to track the lineage of its rows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lineage {
     plan: Plan,
@@ -25,35 +26,36 @@ pub struct Lineage {
 }
 
 impl Lineage {
-    /// The same plan, with a mark for every table that it scans.
+    /// Instruments a plan with a marker for every table that it scans.
     pub fn of(plan: &Plan) -> Result<Lineage, Error> {
         let mut tables = Vec::new();
         let (marked, marks) = marked(plan, &mut tables)?;
         let schema = plan.schema()?;
         let columns = columns(&schema).into_iter().chain(marks.iter().map(own)).collect();
         let plan = Plan::Project(Rc::new(marked), columns);
-        // Tables of which nothing is left have no mark.
+        // Tables that were pruned entirely have no marker.
         let tables = marks.iter().map(|mark| tables[number(mark)].clone()).collect();
         Ok(Lineage { plan, schema, tables })
     }
 
-    /// The tables, in the order of the marks: one that is scanned twice is there twice.
+    /// Returns the tables in marker order. A table that is scanned twice appears twice.
     pub fn tables(&self) -> &[Name] {
         &self.tables
     }
 
-    /// The rows of the plan in their order, and for each row and each of [`Lineage::tables`]
-    /// whether rows of that table took part in it.
+    /// Evaluates the plan. Returns its rows in order and, for each row, whether each of
+    /// [`Lineage::tables`] contributed to it.
     pub fn evaluate(&self, tables: &dyn Tables) -> Result<(Relation, Vec<Vec<bool>>), Error> {
         Ok(self.read(&evaluate(&self.plan, tables)?))
     }
 
-    /// The plan that gives rows with their marks, for whoever carries it out himself.
+    /// Returns the instrumented plan, for callers that evaluate it themselves.
     pub fn plan(&self) -> &Plan {
         &self.plan
     }
 
-    /// The same as [`Lineage::evaluate`] from the result of [`Lineage::plan`].
+    /// Splits the result of [`Lineage::plan`] into rows and markers, as [`Lineage::evaluate`]
+    /// returns them.
     pub fn read(&self, all: &Relation) -> (Relation, Vec<Vec<bool>>) {
         let width = self.schema.len();
         let rows = all.rows().iter().map(|row| row[..width].into()).collect();
@@ -62,7 +64,8 @@ impl Lineage {
     }
 }
 
-/// The label of the mark of a table, by its place among those scanned. No name has a blank.
+/// Returns the label of the marker for the scan at this index. It cannot collide, because no column
+/// name contains a space.
 fn mark(at: usize) -> Name {
     format!("from {at}").into()
 }
@@ -71,7 +74,7 @@ fn number(mark: &Name) -> usize {
     mark.trim_start_matches("from ").parse().unwrap_or_default()
 }
 
-/// A column under its own label.
+/// Returns the identity projection of a column.
 fn own(label: &Name) -> Named {
     Named { name: label.clone(), expr: Expr::Column(label.clone()) }
 }
@@ -80,7 +83,7 @@ fn columns(schema: &Schema) -> Vec<Named> {
     schema.columns().iter().map(|column| own(&column.label)).collect()
 }
 
-/// The plan with marks, and their labels.
+/// Returns the plan with marker columns, and their labels.
 fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Error> {
     Ok(match plan {
         Plan::Scan(scan) => {

@@ -1,4 +1,4 @@
-//! What a query asks, without saying where or how: a tree of operators.
+//! Logical plans: operator trees that describe a query independently of where and how it runs.
 //!
 //! ```text
 //! Limit 3
@@ -18,69 +18,69 @@ use std::rc::Rc;
 /// A query, or a part of one. Cheap to clone. [`Query`](super::Query) builds valid ones.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Plan {
-    /// The rows of a table.
+    /// A table scan.
     Scan(Scan),
-    /// No rows: what is left of a table when no source can contribute.
+    /// An empty relation, which replaces a table when no source can contribute to it.
     Nothing(Schema),
-    /// The rows of which the expression is TRUE.
+    /// Keeps the rows for which the predicate is TRUE.
     Filter(Rc<Plan>, Expr),
-    /// These columns of every row.
+    /// Computes these columns for every row.
     Project(Rc<Plan>, Rc<[Named]>),
-    /// Pairs of rows of which the expression is TRUE.
+    /// A join of two plans.
     Join(Join),
-    /// One row for each group of rows with the same keys (NULL is a key like others); without
-    /// keys, exactly one row.
+    /// One row for each group of rows with equal keys, where NULL equals NULL. Without keys,
+    /// exactly one row.
     Aggregate(Rc<Plan>, Rc<[Named]>, Rc<[Aggregate]>),
-    /// The rows in order; equals stay as they come.
+    /// A stable sort.
     Sort(Rc<Plan>, Rc<[SortKey]>),
-    /// Without the first `skip` rows, at most `take`.
+    /// Skips the first `skip` rows and keeps at most `take`.
     Limit(Rc<Plan>, Window),
-    /// The rows of all branches, one branch after the other: UNION ALL. The columns are called as
-    /// in the first branch.
+    /// UNION ALL: the rows of all branches, in branch order. Column names come from the first
+    /// branch.
     Union(Rc<[Plan]>),
-    /// Every row once; NULLs count as equal.
+    /// Removes duplicate rows. NULLs count as equal.
     Distinct(Rc<Plan>),
 }
 
-/// The rows of a table.
+/// A table scan.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Scan {
     /// The table.
     pub table: Name,
-    /// What it is called in this query.
+    /// The table's alias in this query.
     pub alias: Name,
-    /// The columns of the result: as many as the table's, of the same types, in the same order.
+    /// The output columns, which match the table's in number, types and order.
     pub schema: Schema,
 }
 
-/// Pairs of rows.
+/// A join of two plans.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Join {
-    /// What becomes of a row without a partner.
+    /// Inner or left outer join.
     pub kind: JoinKind,
-    /// One side.
+    /// The left input.
     pub left: Rc<Plan>,
-    /// The other side.
+    /// The right input.
     pub right: Rc<Plan>,
-    /// Which rows belong together.
+    /// The join condition.
     pub on: Expr,
 }
 
-/// What becomes of a row without a partner.
+/// The treatment of unmatched rows in a join.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JoinKind {
-    /// It is left out.
+    /// Unmatched rows are dropped.
     Inner,
-    /// A row of the left side is kept, with NULL in the columns of the right side.
+    /// Unmatched left rows are kept, with NULL in the columns of the right side.
     Left,
 }
 
-/// A part of the rows, by their places.
+/// The OFFSET and LIMIT of a query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Window {
-    /// How many rows are passed over first.
+    /// Number of rows to skip.
     pub skip: u64,
-    /// How many are kept at most; [`Window::ALL`] for all.
+    /// Maximum number of rows to keep; [`Window::ALL`] for no limit.
     pub take: u64,
 }
 
@@ -89,27 +89,27 @@ impl Window {
     pub const ALL: u64 = u64::MAX;
 }
 
-/// A key of an order.
+/// A key of an ORDER BY.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SortKey {
-    /// What rows are ordered by.
+    /// The expression to sort by.
     pub expr: Expr,
-    /// Which comes first.
+    /// The sort direction.
     pub direction: Direction,
-    /// Where NULL comes.
+    /// The position of NULLs.
     pub nulls: Nulls,
 }
 
-/// Which values come first.
+/// A sort direction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Direction {
-    /// The smallest.
+    /// Smallest value first.
     Ascending,
-    /// The largest.
+    /// Largest value first.
     Descending,
 }
 
-/// Where NULL comes in an order.
+/// The position of NULLs in a sort order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Nulls {
     /// Before all values.
@@ -119,39 +119,39 @@ pub enum Nulls {
 }
 
 impl Expr {
-    /// Ordered from the smallest; NULL first, as in SQLite.
+    /// Sorts in ascending order with NULLs first, as in SQLite.
     pub fn asc(self) -> SortKey {
         SortKey { expr: self, direction: Direction::Ascending, nulls: Nulls::First }
     }
 
-    /// Ordered from the largest; NULL last, as in SQLite.
+    /// Sorts in descending order with NULLs last, as in SQLite.
     pub fn desc(self) -> SortKey {
         SortKey { expr: self, direction: Direction::Descending, nulls: Nulls::Last }
     }
 }
 
 impl SortKey {
-    /// With NULL before all values.
+    /// Puts NULLs before all values.
     pub fn nulls_first(mut self) -> SortKey {
         self.nulls = Nulls::First;
         self
     }
 
-    /// With NULL after all values.
+    /// Puts NULLs after all values.
     pub fn nulls_last(mut self) -> SortKey {
         self.nulls = Nulls::Last;
         self
     }
 }
 
-/// Ordered from the smallest.
+/// Sorts in ascending order.
 impl From<Expr> for SortKey {
     fn from(expr: Expr) -> SortKey {
         expr.asc()
     }
 }
 
-/// Ordered by the column of this name, from the smallest.
+/// Sorts by the column with this name, in ascending order.
 impl From<&str> for SortKey {
     fn from(name: &str) -> SortKey {
         crate::patterns::federated_query::relation::col(name).asc()
@@ -159,7 +159,7 @@ impl From<&str> for SortKey {
 }
 
 impl Plan {
-    /// The columns of the result; an error when the plan makes no sense.
+    /// Returns the output schema, or an error if the plan is invalid.
     pub fn schema(&self) -> Result<Schema, Error> {
         match self {
             Plan::Scan(scan) => Ok(scan.schema.clone()),
@@ -196,7 +196,7 @@ impl Plan {
         }
     }
 
-    /// The plans directly below.
+    /// Returns the operator's direct inputs.
     pub fn inputs(&self) -> Vec<&Plan> {
         match self {
             Plan::Scan(_) | Plan::Nothing(_) => Vec::new(),
@@ -211,7 +211,7 @@ impl Plan {
         }
     }
 
-    /// The same operator above other inputs, of which there must be as many.
+    /// Returns this operator with new inputs. Their number must stay the same.
     pub(crate) fn above(&self, inputs: Vec<Plan>) -> Plan {
         let mut next = inputs.clone().into_iter().map(Rc::new);
         let mut input = || next.next().unwrap_or_else(|| Rc::new(self.clone()));
@@ -231,13 +231,13 @@ impl Plan {
         }
     }
 
-    /// How many operators it has.
+    /// Returns the number of operators in the plan.
     pub fn size(&self) -> u32 {
         1 + self.inputs().iter().map(|input| input.size()).sum::<u32>()
     }
 
-    /// The operators, each before those below it, the left before the right. Their places in this
-    /// list are their numbers wherever rows of an operator are told.
+    /// Returns the operators in pre-order, left before right. An operator's index in this list is
+    /// its operator number.
     pub fn operators(&self) -> Vec<&Plan> {
         let mut all = vec![self];
         for input in self.inputs() {
@@ -246,7 +246,7 @@ impl Plan {
         all
     }
 
-    /// The tables that it scans, in the order of its operators.
+    /// Returns the tables that the plan scans, in operator order.
     pub fn tables(&self) -> Vec<Name> {
         let table = |plan: &&Plan| match plan {
             Plan::Scan(scan) => Some(scan.table.clone()),
@@ -294,7 +294,7 @@ fn union(branches: &[Plan]) -> Result<Schema, Error> {
     Schema::of(columns)
 }
 
-/// The operator in a line: `Filter sal > 2000`.
+/// Formats the root operator on one line: `Filter sal > 2000`.
 impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -328,7 +328,7 @@ fn list(columns: &[Named]) -> String {
     columns.iter().map(Named::to_string).collect::<Vec<_>>().join(", ")
 }
 
-/// `sal * 12 AS pay`, or `e.sal` for a column under its own label.
+/// Formats the column as `sal * 12 AS pay`, or as `e.sal` if it keeps its own label.
 impl fmt::Display for Named {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.expr {
@@ -354,7 +354,7 @@ impl fmt::Display for Window {
     }
 }
 
-/// `value DESC`
+/// Formats the key as `value DESC`.
 impl fmt::Display for SortKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.expr.to_string())?;
@@ -363,7 +363,7 @@ impl fmt::Display for SortKey {
 }
 
 impl SortKey {
-    /// What follows the expression in SQL; nothing where SQLite does so by itself.
+    /// Returns the SQL that follows the expression, without modifiers that are SQLite's default.
     pub(crate) fn words(&self) -> &'static str {
         match (self.direction, self.nulls) {
             (Direction::Ascending, Nulls::First) => "",

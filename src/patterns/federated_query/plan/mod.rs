@@ -1,7 +1,7 @@
-//! Plans: what is asked ([`Plan`], built by [`Query`]), what the engine believes ([`Catalog`]), and
-//! how it is carried out ([`Federated`]).
+//! Query planning and evaluation: logical plans ([`Plan`], built by [`Query`]), the engine's
+//! metadata ([`Catalog`]), and physical plans ([`Federated`]).
 //!
-//! A query over tables of your own:
+//! A query over your own tables:
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::{Query, evaluate};
@@ -18,10 +18,9 @@
 //! # Ok::<(), Error>(())
 //! ```
 //!
-//! [`evaluate`] works a plan out in one place, a [`Cursor`] does so in slices, [`federate`] spreads
-//! it over sources, [`Lineage`] tells what every row is made from, and [`sql`](super::sql::sql)
-//! writes it down. What values there are and how NULL
-//! behaves is told in [`relation`](super::relation).
+//! [`evaluate`] runs a plan locally, a [`Cursor`] runs it incrementally, [`federate`] distributes
+//! it over sources, [`Lineage`] tracks the origin of each row, and [`sql`](super::sql::sql) renders
+//! it as SQL. [`relation`](super::relation) documents the value types and NULL semantics.
 //!
 //! | SQL | step |
 //! |---|---|
@@ -40,11 +39,11 @@
 //! | `EXISTS (SELECT …)`, `NOT EXISTS` | `where_exists`, `where_not_exists` |
 //! | `(SELECT AVG(sal) FROM emp)` as a value | `cross_join(emp.aggregate([avg(col("sal"))]))` |
 //!
-//! A text alone is a column in `select`, `group_by` and `order_by`, and a value everywhere else. In
-//! one `select` expressions with and without names go together as
-//! `select([col("ename").into(), (col("sal") * 12).named("pay")])`. A column of a scan is called
-//! `e.sal`; `sal` will do where only one can be meant. Whatever makes no sense comes out of
-//! [`build`](Query::build) as an [`Error`](super::relation::Error) with a sentence:
+//! A plain string is a column name in `select`, `group_by` and `order_by`, and a literal everywhere
+//! else. To mix named and unnamed expressions in one `select`, write `select([col("ename").into(),
+//! (col("sal") * 12).named("pay")])`. A scanned column is labeled `e.sal`, and `sal` is enough if
+//! it is unambiguous. For an invalid query, [`build`](Query::build) returns an
+//! [`Error`](super::relation::Error) with a readable message:
 //!
 //! ```
 //! # use patternscope::patterns::federated_query::plan::{Query, evaluate};
@@ -67,13 +66,13 @@
 mod build;
 mod catalog;
 mod cost;
+mod cost_model;
 mod derived;
 mod evaluate;
-mod expect;
 mod federate;
-mod grouping;
 mod groups;
-mod joining;
+mod hash_aggregate;
+mod hash_join;
 mod joins;
 mod lineage;
 mod logical;

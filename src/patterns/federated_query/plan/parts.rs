@@ -1,5 +1,5 @@
-//! Branches become parts: sub-queries with a number, the replicas that may answer, and a table for
-//! the engine to read.
+//! Turns branches into parts: numbered sub-queries, each with its eligible replicas and a result
+//! table that the engine reads.
 
 use super::catalog::{Replica, SourceId};
 use super::cost::Estimate;
@@ -11,7 +11,7 @@ use crate::patterns::federated_query::text::plan as words;
 use crate::sim::sorted::sort_by_key;
 use std::rc::Rc;
 
-/// Whether parts are made to be carried out, or to see what they would cost.
+/// Whether parts are created only to estimate their cost.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Trial {
     Yes,
@@ -19,7 +19,7 @@ pub(super) enum Trial {
 }
 
 impl Placer<'_> {
-    /// The rows in the engine: branches become parts.
+    /// Returns a plan that yields the rows in the engine, turning remote branches into parts.
     pub(super) fn local(&mut self, placed: Placed) -> Result<Plan, Error> {
         match placed {
             Placed::Local(plan) => Ok(plan),
@@ -72,7 +72,7 @@ impl Placer<'_> {
         })
     }
 
-    /// The replicas that may be asked, the one that answers soonest first.
+    /// Returns the eligible replicas, lowest latency first.
     fn replicas(&mut self, id: SourceId, trial: Trial) -> Vec<u32> {
         let source = self.catalog.source(id);
         let bound = self.options.lag_us;

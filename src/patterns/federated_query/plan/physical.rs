@@ -1,21 +1,21 @@
-//! A query as it is carried out: sub-queries for sources, and what the engine does with their
-//! answers.
+//! Physical plans: the sub-queries for the sources, and the engine's plan over their results.
 //!
 //! ```text
 //! finish    Aggregate                          the engine
 //!           └ Join
-//!             ├ Union ─ part_0, part_1 ······· sub-queries 0 and 1, asked at once
-//!             └ part_2 ······················· asked when 0 and 1 have answered, with their keys
+//!             ├ Union ─ part_0, part_1 ······· sub-queries 0 and 1, sent in parallel
+//!             └ part_2 ······················· sent once 0 and 1 have replied, with their keys
 //! ```
 //!
-//! A carrier asks every part without [`Bind`] at once. When all parts in a bind's `after` have
-//! answered, it evaluates [`Bind::keys`] over their answers and asks [`SubQuery::bound`]. The
-//! answer of part 3 is the table `part_3` of [`Federated::finish`], whose result is the answer.
+//! An executor immediately sends every part that has no [`Bind`]. Once all parts in a bind's
+//! `after` have replied, it evaluates [`Bind::keys`] over their results and sends
+//! [`SubQuery::bound`]. The result of part 3 is the table `part_3` in [`Federated::finish`], which
+//! computes the final result.
 
 use super::catalog::{Catalog, SourceId};
 use super::cost::Estimate;
+use super::cost_model::CostModel;
 use super::evaluate;
-use super::expect::Expect;
 use super::logical::Plan;
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::{
@@ -24,125 +24,124 @@ use crate::patterns::federated_query::relation::{
 use crate::sim::sorted::sort_by_key;
 use std::fmt;
 
-/// A query as it is carried out.
+/// The physical plan of a federated query.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Federated {
-    /// What was asked.
+    /// The original logical plan.
     pub query: Plan,
-    /// What the sources are asked; a part comes after those it waits for.
+    /// The sub-queries, each after those that it depends on.
     pub parts: Vec<SubQuery>,
-    /// What the engine does with the answers: a plan over the tables `part_0`, `part_1` …
+    /// The engine's plan over the sub-query results, which are the tables `part_0`, `part_1`, …
     pub finish: Plan,
-    /// Why it is done so.
+    /// The planner's explanations.
     pub decisions: Vec<Decision>,
-    /// What it is expected to cost.
+    /// The estimated cost.
     pub estimate: Estimate,
 }
 
-/// What one source is asked.
+/// A sub-query for one source.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubQuery {
-    /// Its place among the parts.
+    /// Its index among the parts.
     pub number: u32,
-    /// Who is asked.
+    /// The source to query.
     pub source: SourceId,
-    /// The fragments that are read: a table and the number of its fragment.
+    /// The fragments that it reads, each as a table name and a fragment number.
     pub fragments: Vec<(Name, u32)>,
-    /// What is asked: a plan over the source's own tables. With a bind, its parameter is not
-    /// filled in yet.
+    /// A plan over the source's own tables. In a bind join, its parameter is still unbound.
     pub plan: Plan,
-    /// The keys to be shipped.
+    /// The keys to ship, for a bind join.
     pub bind: Option<Bind>,
-    /// The source's replicas, the preferred one first. Those that may not answer are left out.
+    /// The source's eligible replicas, in order of preference.
     pub replicas: Vec<u32>,
-    /// The version of the catalog by which this was planned.
+    /// The catalog version that was used for planning.
     pub catalog: u32,
-    /// What it is expected to cost; `rows` and `bytes` are those of the answer.
+    /// The estimated cost. `rows` and `bytes` refer to the reply.
     pub estimate: Estimate,
 }
 
-/// Keys that are shipped to a source, so that it sends only what will find a partner.
+/// The keys that a bind join ships to a source, so that it returns only matching rows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bind {
-    /// The parts that must have answered.
+    /// The parts that must reply first.
     pub after: Vec<u32>,
-    /// A plan over their tables with one column: the keys.
+    /// A single-column plan that computes the keys from the results of those parts.
     pub keys: Plan,
-    /// The parameter that the keys are put in for.
+    /// The parameter that the keys replace.
     pub parameter: u32,
 }
 
-/// Where an operator runs.
+/// The site at which an operator runs.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Site {
     /// In the engine.
     Engine,
-    /// At the source that is asked this part.
+    /// At the source of the part with this number.
     Part(u32),
 }
 
-/// An operator of the whole tree, for looking at.
+/// An operator in the combined tree of all sites, for display.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Node {
-    /// Where it runs.
+    /// The site at which the operator runs.
     pub site: Site,
     /// Its number in the plan of its site, as in [`Plan::operators`].
     pub operator: u32,
-    /// The operator with what is below it at its site.
+    /// The operator's subtree at its site.
     pub plan: Plan,
-    /// The rows and bytes that it is expected to hand on; of an answer also the time and messages.
+    /// Its estimated output rows and bytes. For a sub-query's reply, also the time and messages.
     pub estimate: Estimate,
-    /// The operators whose rows it takes. Between two sites rows are messages.
+    /// The input operators. Rows that cross sites travel as messages.
     pub inputs: Vec<Node>,
 }
 
-/// What a decision is about.
+/// The subject of a planner decision.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Rule {
-    /// Which sources are asked.
+    /// Source pruning.
     Sources,
-    /// Where rows are chosen.
+    /// Predicate pushdown.
     Filter,
-    /// Which columns are sent.
+    /// Projection pushdown.
     Projection,
-    /// Where groups are made.
+    /// Aggregate pushdown.
     Aggregate,
-    /// Where rows are cut off.
+    /// Limit pushdown.
     Limit,
-    /// How tables are joined.
+    /// Join strategy.
     Join,
-    /// Which replica is asked.
+    /// Replica selection.
     Replica,
 }
 
-/// Why something is done so, in a sentence.
+/// A one-sentence explanation of a planner decision.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Decision {
-    /// What it is about.
+    /// The subject of the decision.
     pub rule: Rule,
-    /// The sentence.
+    /// The explanation.
     pub text: Name,
 }
 
 impl Decision {
-    /// This sentence.
+    /// Creates a decision.
     pub(crate) fn new(rule: Rule, text: String) -> Decision {
         Decision { rule, text: text.into() }
     }
 }
 
-/// What the planner may do.
+/// Planner options.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Options {
-    /// Whether sources do more than hand over their tables.
+    /// Whether operators are pushed down to the sources.
     pub pushdown: Switch,
-    /// How tables are joined.
+    /// The join strategy.
     pub join: JoinChoice,
-    /// Whether parts are asked at once; for the estimate.
+    /// Whether parts run in parallel. Used for cost estimates.
     pub execution: Execution,
-    /// The largest lag of a replica that may answer, in microseconds; `None` for any.
+    /// Maximum lag of an eligible replica, in microseconds; `None` for no limit.
     pub lag_us: Option<u64>,
-    /// The rules that are left out.
+    /// The rules to omit.
     pub mistake: Mistake,
 }
 
@@ -158,68 +157,68 @@ impl Default for Options {
     }
 }
 
-/// How tables are joined.
+/// The strategy for joins across sources.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JoinChoice {
-    /// As is estimated to take less time.
+    /// The strategy with the lower estimated time.
     Cheapest,
-    /// The keys of one side are shipped to the other, where that is possible.
+    /// Bind join: ship the keys of one side to the other, where possible.
     Bind,
-    /// Both sides are fetched whole.
+    /// Hash join: fetch both sides in full.
     Hash,
 }
 
-/// When parts are asked.
+/// The scheduling of parts.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Execution {
-    /// All that wait for nothing at once.
+    /// Each part is sent as soon as its dependencies have replied.
     Parallel,
-    /// One after the other.
+    /// One part at a time.
     Sequential,
 }
 
-/// Rules of the planner that are left out, to see what they are there for: one by its name, or
+/// A set of planner rules that are omitted to demonstrate why they exist: a single constant, or
 /// [several](Mistake::and).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mistake(u8);
 
 #[expect(non_upper_case_globals, reason = "they are said like the variants of an enum")]
 impl Mistake {
-    /// No rule is.
+    /// No rule is omitted.
     pub const None: Mistake = Mistake(0);
     /// A limit that was pushed below a union is not applied again above it.
     pub const LimitOnce: Mistake = Mistake(1);
-    /// The average of the fragments' averages is taken for the average of all rows.
+    /// The average of the fragments' averages is used as the average of all rows.
     pub const AverageOfAverages: Mistake = Mistake(2);
-    /// Sources are left out by the ranges of a catalog that is known to be stale.
+    /// Sources are pruned by the ranges of a catalog that is known to be stale.
     pub const StaleCatalog: Mistake = Mistake(4);
-    /// A filter above a left join is pushed to the side that the join fills with NULLs.
+    /// A filter above a left join is pushed down to the side that the join pads with NULLs.
     pub const OuterFilter: Mistake = Mistake(8);
 
-    /// These and another one.
+    /// Returns the union of both sets.
     #[must_use]
     pub const fn and(self, other: Mistake) -> Mistake {
         Mistake(self.0 | other.0)
     }
 
-    /// Whether this one is among them.
+    /// Returns whether the set contains `one`.
     pub const fn has(self, one: Mistake) -> bool {
         self.0 & one.0 != 0
     }
 }
 
 impl SubQuery {
-    /// The table of [`Federated::finish`] that its answer is.
+    /// Returns the name under which [`Federated::finish`] reads this part's result.
     pub fn table(&self) -> String {
         part_table(self.number)
     }
 
-    /// The columns of its answer.
+    /// Returns the schema of this part's result.
     pub fn schema(&self) -> Result<Schema, Error> {
         self.plan.schema()
     }
 
-    /// What is asked once the keys are known: the only column of `keys`.
+    /// Returns the plan with its parameter bound to the only column of `keys`.
     pub fn bound(&self, keys: &Relation) -> Plan {
         let mut keys: Vec<Value> =
             keys.rows().iter().filter_map(|row| row.first().cloned()).collect();
@@ -237,12 +236,12 @@ impl SubQuery {
     }
 }
 
-/// The name of the table that is the answer of a part.
+/// Returns the name of the table that holds a part's result.
 pub(crate) fn part_table(number: u32) -> String {
     format!("part_{number}")
 }
 
-/// The plan with keys instead of a parameter.
+/// Returns the plan with a parameter replaced by `keys`.
 fn fill(plan: &Plan, parameter: u32, keys: &[Value]) -> Plan {
     let inputs = plan.inputs().iter().map(|input| fill(input, parameter, keys)).collect();
     match plan.above(inputs) {
@@ -253,7 +252,7 @@ fn fill(plan: &Plan, parameter: u32, keys: &[Value]) -> Plan {
     }
 }
 
-/// The plan with this number for its parameter.
+/// Returns the plan with its parameter renumbered to `number`.
 pub(crate) fn renumbered(plan: &Plan, number: u32) -> Plan {
     let inputs = plan.inputs().iter().map(|input| renumbered(input, number)).collect();
     match plan.above(inputs) {
@@ -285,14 +284,15 @@ fn fill_expr(expr: &Expr, parameter: u32, keys: &[Value]) -> Expr {
     }
 }
 
-/// Who holds the tables of the sources, for carrying a plan out at once.
+/// Access to the sources' tables, for executing a plan synchronously.
 pub trait Sources {
-    /// The tables of a source.
+    /// Returns the tables of a source.
     fn tables(&self, source: SourceId) -> &dyn Tables;
 }
 
 impl Federated {
-    /// The answer, with every source asked in turn: what a protocol does over time.
+    /// Executes the plan synchronously, querying each source in turn. The protocol does the same
+    /// with messages.
     pub fn execute(&self, sources: &dyn Sources) -> Result<Relation, Error> {
         let mut answers = Snapshot::new();
         for part in &self.parts {
@@ -306,7 +306,7 @@ impl Federated {
         evaluate(&self.finish, &answers)
     }
 
-    /// The sources that are asked, each once, in order.
+    /// Returns the distinct sources that are queried, sorted by id.
     pub fn sources(&self) -> Vec<SourceId> {
         let mut all: Vec<SourceId> = self.parts.iter().map(|part| part.source).collect();
         sort_by_key(&mut all, |id| *id);
@@ -314,10 +314,10 @@ impl Federated {
         all
     }
 
-    /// The operators of the engine above those of the sources.
+    /// Returns the combined operator tree, with the engine's operators above those of the sources.
     pub fn tree(&self, catalog: &Catalog) -> Result<Node, Error> {
-        let expect = Expect { catalog, parts: &self.parts };
-        self.node(Site::Engine, &self.finish, &mut 0, &expect)
+        let model = CostModel { catalog, parts: &self.parts };
+        self.node(Site::Engine, &self.finish, &mut 0, &model)
     }
 
     fn node(
@@ -325,17 +325,17 @@ impl Federated {
         site: Site,
         plan: &Plan,
         next: &mut u32,
-        expect: &Expect<'_>,
+        model: &CostModel<'_>,
     ) -> Result<Node, Error> {
         let operator = *next;
         *next += 1;
         let mut inputs = Vec::new();
         for input in plan.inputs() {
-            inputs.push(self.node(site, input, next, expect)?);
+            inputs.push(self.node(site, input, next, model)?);
         }
         let shape = match site {
-            Site::Engine => expect.shape(plan)?,
-            Site::Part(number) => expect.within(plan, &self.parts[number as usize])?,
+            Site::Engine => model.shape(plan)?,
+            Site::Part(number) => model.within(plan, &self.parts[number as usize])?,
         };
         let mut estimate =
             Estimate { rows: shape.rows, bytes: shape.bytes(), ..Estimate::default() };
@@ -343,7 +343,7 @@ impl Federated {
             && let Some(part) = self.parts.iter().find(|part| part.table() == *scan.table)
         {
             estimate = part.estimate;
-            inputs.push(self.node(Site::Part(part.number), &part.plan, &mut 0, expect)?);
+            inputs.push(self.node(Site::Part(part.number), &part.plan, &mut 0, model)?);
         }
         Ok(Node { site, operator, plan: plan.clone(), estimate, inputs })
     }

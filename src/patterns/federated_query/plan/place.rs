@@ -1,19 +1,19 @@
-//! Where every operator runs: at the sources as far as they can and the rows stay the same, and in
-//! the engine from there on.
+//! Operator placement: operators are pushed down to the sources as far as capabilities and
+//! correctness allow, and the rest run in the engine.
 //!
 //! ```text
 //! Remote    a union of branches, each a plan for one source     Scan, Filter, Project …
-//! Local     a plan of the engine over the answers of parts      part_0, part_1 …
+//! Local     the engine's plan over the results of parts         part_0, part_1 …
 //! ```
 //!
-//! From the leaves up, an operator is put on top of every branch of what is below it, or what is
-//! below becomes parts and the operator runs in the engine.
+//! Placement is bottom-up. Either an operator is added to every branch of its input, or those
+//! branches become parts and the operator runs in the engine.
 
 use super::catalog::{Abilities, Catalog, Filters, Fragment, Operation, Range, SourceId};
 use super::logical::{Plan, Scan};
 use super::physical::{Bind, Decision, Mistake, Options, Rule, SubQuery};
 use super::rules::filters::split;
-use super::rules::ranges::{apart, excludes};
+use super::rules::ranges::{are_disjoint, excludes};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::{
     Comparison, Error, Expr, Name, Named, Schema, bare,
@@ -21,7 +21,7 @@ use crate::patterns::federated_query::relation::{
 use crate::patterns::federated_query::text::plan as words;
 use std::rc::Rc;
 
-/// A plan under way: what has been decided, and the parts so far.
+/// The state of operator placement: the decisions and parts so far.
 pub(super) struct Placer<'c> {
     pub(super) catalog: &'c Catalog,
     pub(super) options: Options,
@@ -30,35 +30,35 @@ pub(super) struct Placer<'c> {
     pub(super) decisions: Vec<Decision>,
 }
 
-/// How much is left to sources, as far as the options let them.
+/// The extent of pushdown, within what the options allow.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Sources {
-    /// All that they can do.
+    /// Push down everything that the sources support.
     DoAll,
-    /// What makes an answer smaller: they join no tables, and keys are shipped only where that
-    /// saves more than it takes.
+    /// Push down only operations that shrink a reply. Sources do not join, and keys are shipped
+    /// only if that saves more than it costs.
     Save,
 }
 
-/// Where a plan's rows are made.
+/// A plan together with the site that produces its rows.
 pub(super) enum Placed {
-    /// At sources: one branch for each; all of the same columns.
+    /// At the sources, with one branch per source. All branches have the same schema.
     Remote(Vec<Branch>, Schema),
     /// In the engine.
     Local(Plan),
 }
 
-/// What one source contributes to a union.
+/// One source's contribution to a union.
 #[derive(Clone)]
 pub(super) struct Branch {
     pub(super) source: SourceId,
     pub(super) fragments: Vec<(Name, u32)>,
     pub(super) abilities: Abilities,
-    /// What is promised of a column, and what that is called now.
+    /// The current label of the partitioning column, and its range constraint.
     pub(super) range: Option<(Name, Range)>,
     pub(super) plan: Plan,
     pub(super) bind: Option<Bind>,
-    /// The columns that the engine keeps, when the source cannot leave columns out.
+    /// The projection that the engine applies if the source cannot drop columns.
     pub(super) kept: Option<Rc<[Named]>>,
 }
 
@@ -70,12 +70,12 @@ impl Placer<'_> {
         }
     }
 
-    /// Whether sources may do more than hand over their tables.
+    /// Returns whether pushdown is on.
     fn pushes(&self) -> bool {
         self.options.pushdown == Switch::On
     }
 
-    /// Whether the catalog's ranges prove anything.
+    /// Returns whether the planner relies on the catalog's ranges.
     pub(super) fn trusts_ranges(&self) -> bool {
         !self.catalog.is_stale() || self.options.mistake.has(Mistake::StaleCatalog)
     }
@@ -85,7 +85,7 @@ impl Placer<'_> {
         self.pushes() && branches.iter().all(able)
     }
 
-    /// Decides where this plan runs.
+    /// Decides where each operator of this plan runs.
     pub(super) fn place(&mut self, plan: &Plan) -> Result<Placed, Error> {
         match plan {
             Plan::Scan(scan) => self.place_scan(scan),
@@ -103,12 +103,13 @@ impl Placer<'_> {
                     }
                     let schema = plan.schema()?;
                     if matches!(&**input, Plan::Scan(_) | Plan::Filter(..)) {
-                        self.told_columns(&branches, &schema);
+                        self.explain_projection(&branches, &schema);
                     }
                     Ok(Placed::Remote(branches, schema))
                 }
-                // Its keys can still be asked for, and further rows left out.
-                Placed::Remote(mut branches, _) if self.pushes() && only_names(columns) => {
+                // Stay remote and defer the projection, so that key lookups and filters can still
+                // be pushed down.
+                Placed::Remote(mut branches, _) if self.pushes() && is_column_subset(columns) => {
                     branches.iter_mut().for_each(|branch| branch.kept = Some(columns.clone()));
                     Ok(Placed::Remote(branches, plan.schema()?))
                 }
@@ -138,7 +139,7 @@ impl Placer<'_> {
         }
     }
 
-    /// The operator in the engine, above the answers of what is below it.
+    /// Places the root operator of `plan` in the engine, above the results of its inputs.
     pub(super) fn above(&mut self, plan: &Plan, inputs: Vec<Placed>) -> Result<Placed, Error> {
         let mut locals = Vec::new();
         for input in inputs {
@@ -185,7 +186,7 @@ impl Placer<'_> {
         };
         let conditions = predicate.conjuncts();
         let mut asked = self.pruned(branches, &conditions);
-        let able = |part: &Expr| asked.iter().all(|branch| branch.chooses(part));
+        let able = |part: &Expr| asked.iter().all(|branch| branch.can_filter(part));
         let (below, stay) = match self.pushes() {
             true => split(conditions, able),
             false => (Vec::new(), conditions),
@@ -215,7 +216,7 @@ impl Placer<'_> {
         Ok(Placed::Local(Plan::Filter(Rc::new(plan), all)))
     }
 
-    /// The branches that may contribute rows of which these conditions are TRUE.
+    /// Prunes the branches whose ranges exclude every row that satisfies these conditions.
     fn pruned(&mut self, branches: Vec<Branch>, conditions: &[Expr]) -> Vec<Branch> {
         if !self.trusts_ranges() {
             return branches;
@@ -238,12 +239,12 @@ impl Placer<'_> {
         kept
     }
 
-    /// The names of the branches' sources.
+    /// Returns the names of the branches' sources.
     pub(super) fn names(&self, branches: &[Branch]) -> Vec<Name> {
         branches.iter().map(|branch| self.catalog.source(branch.source).name.clone()).collect()
     }
 
-    fn told_columns(&mut self, branches: &[Branch], schema: &Schema) {
+    fn explain_projection(&mut self, branches: &[Branch], schema: &Schema) {
         if let Some(branch) = branches.first() {
             let text = words::columns(&branch.fragments[0].0, &schema.labels());
             self.decide(Rule::Projection, text);
@@ -251,37 +252,39 @@ impl Placer<'_> {
     }
 }
 
-/// Whether these are columns under their own labels.
-fn only_names(columns: &[Named]) -> bool {
+/// Returns whether a projection only selects columns, without renaming or computing any.
+fn is_column_subset(columns: &[Named]) -> bool {
     let own = |named: &Named| matches!(&named.expr, Expr::Column(label) if *label == named.name);
     columns.iter().all(own)
 }
 
-/// Whether no key of this column can be in two branches.
+/// Returns whether the branches have pairwise disjoint ranges on a column for which `holds` is
+/// true.
 pub(super) fn disjoint(branches: &[Branch], holds: impl Fn(&Name) -> bool) -> bool {
     let range = |branch: &Branch| branch.range.clone().filter(|(label, _)| holds(label));
     let Some(ranges) = branches.iter().map(range).collect::<Option<Vec<_>>>() else { return false };
-    (0..ranges.len()).all(|at| ranges[..at].iter().all(|other| apart(&ranges[at].1, &other.1)))
+    (0..ranges.len())
+        .all(|at| ranges[..at].iter().all(|other| are_disjoint(&ranges[at].1, &other.1)))
 }
 
 impl Branch {
-    /// Gives the column of the promise its new name; without one the promise is gone.
+    /// Renames the column of the range constraint. Drops the constraint if `name` returns `None`.
     pub(super) fn rename(&mut self, name: impl Fn(&Name) -> Option<Name>) {
         self.range = self.range.take().and_then(|(label, range)| Some((name(&label)?, range)));
     }
 
-    /// Whether the source will not answer this, because no keys are given.
+    /// Returns whether the source would refuse this plan because it has no key predicate.
     pub(super) fn refuses(&self) -> bool {
         let keyed = |plan: &&Plan| {
             matches!(plan, Plan::Filter(_, predicate)
-            if predicate.conjuncts().iter().any(|part| self.chooses(part)))
+            if predicate.conjuncts().iter().any(|part| self.can_filter(part)))
         };
         let only = matches!(self.abilities.filters, Filters::KeyOnly(_));
         only && !self.plan.operators().iter().any(keyed)
     }
 
-    /// Whether the source can choose rows by this condition.
-    pub(super) fn chooses(&self, condition: &Expr) -> bool {
+    /// Returns whether the source can evaluate this condition.
+    pub(super) fn can_filter(&self, condition: &Expr) -> bool {
         let key = |name: &Name, expr: &Expr| match expr {
             Expr::Column(label) => bare(label) == &**name,
             _ => false,

@@ -1,19 +1,20 @@
-//! A stable merge sort that can stop between two merges.
+//! A stable merge sort that can be suspended between two merges.
 
 use super::logical::{Direction, Nulls};
 use super::work::slice;
 use crate::patterns::federated_query::relation::{Error, Expr, Row, Value};
 use std::cmp::Ordering;
 
-/// A sort, and how far it is: keys first, then runs of 1, 2, 4 … rows are merged in pairs.
+/// The state of a bottom-up merge sort. It computes the keys and then merges pairs of runs of 1, 2,
+/// 4, … rows.
 pub(super) struct Sorting {
     by: Vec<(Expr, Direction, Nulls)>,
-    /// The keys of all rows so far, one row after the other.
+    /// The keys computed so far, in row-major order.
     keys: Vec<Value>,
     keyed: usize,
-    /// Rows by their places, in runs that are in order.
+    /// Row indices, in sorted runs.
     order: Vec<u32>,
-    /// What the runs that have been merged became.
+    /// The output of the current merge pass.
     merged: Vec<u32>,
     width: usize,
 }
@@ -24,13 +25,13 @@ impl Sorting {
         Sorting { by, keys: Vec::new(), keyed: 0, order, merged, width: 1 }
     }
 
-    /// The places of the rows in their order, once it is known.
+    /// Continues sorting. Returns the row indices in sorted order once the sort is done.
     pub(super) fn advance(
         &mut self,
         rows: &[Row],
-        left: &mut u64,
+        budget: &mut u64,
     ) -> Result<Option<&[u32]>, Error> {
-        for row in slice(rows, &mut self.keyed, left) {
+        for row in slice(rows, &mut self.keyed, budget) {
             for (expr, ..) in &self.by {
                 self.keys.push(expr.value(row)?);
             }
@@ -41,12 +42,12 @@ impl Sorting {
         }
         while self.width < rows.len() {
             while self.merged.len() < rows.len() {
-                if *left == 0 {
+                if *budget == 0 {
                     return Ok(None);
                 }
                 let before = self.merged.len();
                 self.merge();
-                *left = left.saturating_sub((self.merged.len() - before) as u64);
+                *budget = budget.saturating_sub((self.merged.len() - before) as u64);
             }
             std::mem::swap(&mut self.order, &mut self.merged);
             self.merged.clear();

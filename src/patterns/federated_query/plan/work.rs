@@ -1,7 +1,8 @@
-//! The operators at work: each takes the finished rows of its inputs and is done in slices.
+//! Resumable physical operators. Each consumes the materialized output of its inputs, within a row
+//! budget.
 
-use super::grouping::Grouping;
-use super::joining::Joining;
+use super::hash_aggregate::HashAggregate;
+use super::hash_join::HashJoin;
 use super::logical::{Plan, Window};
 use super::sorting::Sorting;
 use crate::patterns::federated_query::relation::{
@@ -9,11 +10,11 @@ use crate::patterns::federated_query::relation::{
 };
 use std::rc::Rc;
 
-/// Rows that an operator hands on.
+/// The output of an operator.
 pub(super) enum Rows {
-    /// Those of a table.
+    /// Rows shared with a table.
     Shared(Rc<[Row]>),
-    /// Its own.
+    /// Rows that the operator has produced.
     Own(Vec<Row>),
 }
 
@@ -32,21 +33,21 @@ impl Rows {
     }
 }
 
-/// An operator, ready to work, and how far it is.
+/// A compiled operator and its progress.
 pub(super) enum Work {
     Scan,
     Filter { predicate: Expr, at: usize },
     Project { columns: Vec<Expr>, at: usize },
-    Join(Box<Joining>),
-    Aggregate(Box<Grouping>),
+    Join(Box<HashJoin>),
+    Aggregate(Box<HashAggregate>),
     Sort(Sorting),
     Limit(Window),
     Union { wider: Vec<Option<Vec<Expr>>>, branch: usize, at: usize },
-    Distinct { met: Index, at: usize },
+    Distinct { seen: Index, at: usize },
 }
 
 impl Work {
-    /// The operator of this plan, and the rows it begins with.
+    /// Compiles the root operator of a plan, and returns it with its initial output.
     pub(super) fn new(plan: &Plan, tables: &dyn Tables) -> Result<(Work, Rows), Error> {
         let own = Rows::Own(Vec::new());
         let over = |input: &Plan, expr: &Expr| Ok(expr.bound(&input.schema()?)?.0);
@@ -65,20 +66,20 @@ impl Work {
                 let columns = columns.iter().map(|named| over(input, &named.expr));
                 Work::Project { columns: columns.collect::<Result<_, Error>>()?, at: 0 }
             }
-            Plan::Join(join) => Work::Join(Box::new(Joining::new(join)?)),
+            Plan::Join(join) => Work::Join(Box::new(HashJoin::new(join)?)),
             Plan::Aggregate(input, keys, made) => {
                 let keys = keys.iter().map(|named| over(input, &named.expr));
                 let keys = keys.collect::<Result<_, Error>>()?;
                 let mut functions = Vec::new();
                 for aggregate in made.iter() {
-                    // A row that is counted is counted by a value that is not NULL.
+                    // `COUNT(*)` is evaluated as the count of a non-NULL constant.
                     let argument = match &aggregate.argument {
                         Some(argument) => over(input, argument)?,
                         None => Expr::Literal(Value::Boolean(true)),
                     };
                     functions.push((aggregate.function, argument));
                 }
-                Work::Aggregate(Box::new(Grouping::new(keys, functions)))
+                Work::Aggregate(Box::new(HashAggregate::new(keys, functions)))
             }
             Plan::Sort(input, keys) => {
                 let keys =
@@ -91,23 +92,24 @@ impl Work {
                 let wider = branches.iter().map(|branch| Ok(wider(&branch.schema()?, &schema)));
                 Work::Union { wider: wider.collect::<Result<_, Error>>()?, branch: 0, at: 0 }
             }
-            Plan::Distinct(_) => Work::Distinct { met: Index::default(), at: 0 },
+            Plan::Distinct(_) => Work::Distinct { seen: Index::default(), at: 0 },
         };
         Ok((work, own))
     }
 
-    /// Handles at most `left` rows, and takes them off it; whether that was the last one.
+    /// Processes at most `budget` rows and subtracts them from `budget`. Returns whether the
+    /// operator is done.
     pub(super) fn advance(
         &mut self,
         inputs: &[&[Row]],
         out: &mut Rows,
-        left: &mut u64,
+        budget: &mut u64,
     ) -> Result<bool, Error> {
         let input = inputs.first().copied().unwrap_or_default();
         match self {
             Work::Scan => {}
             Work::Filter { predicate, at } => {
-                for row in slice(input, at, left) {
+                for row in slice(input, at, budget) {
                     if predicate.holds(row)? {
                         out.push(row.clone());
                     }
@@ -115,15 +117,15 @@ impl Work {
                 return Ok(*at == input.len());
             }
             Work::Project { columns, at } => {
-                for row in slice(input, at, left) {
+                for row in slice(input, at, budget) {
                     out.push(project(columns, row)?);
                 }
                 return Ok(*at == input.len());
             }
-            Work::Join(joining) => return joining.advance(inputs, out, left),
-            Work::Aggregate(grouping) => return grouping.advance(input, out, left),
+            Work::Join(joining) => return joining.advance(inputs, out, budget),
+            Work::Aggregate(grouping) => return grouping.advance(input, out, budget),
             Work::Sort(sorting) => {
-                let Some(order) = sorting.advance(input, left)? else { return Ok(false) };
+                let Some(order) = sorting.advance(input, budget)? else { return Ok(false) };
                 order.iter().for_each(|at| out.push(input[*at as usize].clone()));
             }
             Work::Limit(window) => {
@@ -133,7 +135,7 @@ impl Work {
             }
             Work::Union { wider, branch, at } => {
                 while let Some(input) = inputs.get(*branch) {
-                    for row in slice(input, at, left) {
+                    for row in slice(input, at, budget) {
                         out.push(match &wider[*branch] {
                             Some(columns) => project(columns, row)?,
                             None => row.clone(),
@@ -145,10 +147,10 @@ impl Work {
                     (*branch, *at) = (*branch + 1, 0);
                 }
             }
-            Work::Distinct { met, at } => {
-                for row in slice(input, at, left) {
-                    let before = met.len();
-                    if met.number(row) == before {
+            Work::Distinct { seen, at } => {
+                for row in slice(input, at, budget) {
+                    let before = seen.len();
+                    if seen.number(row) == before {
                         out.push(row.clone());
                     }
                 }
@@ -159,35 +161,36 @@ impl Work {
     }
 }
 
-/// The rows from `at` on, as many as are left to be handled; `at` moves on.
-pub(super) fn slice<'r>(rows: &'r [Row], at: &mut usize, left: &mut u64) -> &'r [Row] {
-    let most = usize::try_from(*left).unwrap_or(usize::MAX);
+/// Returns the rows from `at` on that fit in the budget. Advances `at` and reduces the budget.
+pub(super) fn slice<'r>(rows: &'r [Row], at: &mut usize, budget: &mut u64) -> &'r [Row] {
+    let most = usize::try_from(*budget).unwrap_or(usize::MAX);
     let from = *at;
     *at += most.min(rows.len() - from);
-    *left -= (*at - from) as u64;
+    *budget -= (*at - from) as u64;
     &rows[from..*at]
 }
 
 fn project(columns: &[Expr], row: &Row) -> Result<Row, Error> {
-    // An iterator that knows its length fills the row in place; one of results does not.
-    let mut wrong = None;
+    // Collecting an iterator of known length fills the row in place, but collecting into a `Result`
+    // does not.
+    let mut first_error = None;
     let value = |column: &Expr| {
         column.value(row).unwrap_or_else(|error| {
-            wrong.get_or_insert(error);
+            first_error.get_or_insert(error);
             Value::Null
         })
     };
     let row = columns.iter().map(value).collect();
-    wrong.map_or(Ok(row), Err)
+    first_error.map_or(Ok(row), Err)
 }
 
-/// Whether a table has the columns that a plan takes it to have.
+/// Checks that a table has the columns that the plan expects.
 fn fits(planned: &Schema, table: &Schema) -> Result<(), Error> {
     if planned.len() != table.len() {
         return Err(Error::Branches(planned.len() as u32, table.len() as u32));
     }
     for (column, other) in planned.columns().iter().zip(table.columns()) {
-        // A part that found only NULLs does not know its type.
+        // A part that returned only NULLs in a column has an unknown type there.
         if column.kind.common(other.kind) != Some(column.kind) {
             return Err(Error::Expected(column.kind, other.kind, column.label.clone()));
         }
@@ -195,7 +198,7 @@ fn fits(planned: &Schema, table: &Schema) -> Result<(), Error> {
     Ok(())
 }
 
-/// The columns of a branch as those of the union; `None` when they are so already.
+/// Returns the casts from a branch's column types to the union's, or `None` if none is needed.
 fn wider(branch: &Schema, union: &Schema) -> Option<Vec<Expr>> {
     let pairs = branch.columns().iter().zip(union.columns());
     if pairs.clone().all(|(from, to)| from.kind == to.kind || from.kind == Type::Unknown) {

@@ -1,6 +1,7 @@
 //! COUNT, SUM, AVG, MIN and MAX over the rows of a group.
 //!
-//! NULL is left out of all but `COUNT(*)`. Over no values a count is 0, and everything else NULL.
+//! All aggregates except `COUNT(*)` ignore NULL. Over no values, a count is 0 and every other
+//! aggregate is NULL.
 
 use super::error::Error;
 use super::eval::add;
@@ -10,21 +11,20 @@ use super::schema::Schema;
 use super::value::{Name, Type, Value};
 use std::fmt;
 
-/// What is made of a group's values.
+/// An aggregate function.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Function {
-    /// How many there are.
+    /// `COUNT`: the number of values.
     Count,
-    /// How many different ones there are.
+    /// `COUNT(DISTINCT …)`: the number of distinct values.
     Different,
-    /// Their sum, of the type of the values.
+    /// `SUM`, which has the type of its argument.
     Sum,
-    /// Their sum divided by their number: a decimal, to the nearest millionth, a half away from
-    /// zero.
+    /// `AVG`, as a decimal rounded to six places, half away from zero.
     Average,
-    /// The smallest.
+    /// `MIN`.
     Least,
-    /// The largest.
+    /// `MAX`.
     Greatest,
 }
 
@@ -40,14 +40,14 @@ impl fmt::Display for Function {
     }
 }
 
-/// A column of an aggregation.
+/// An output column of an aggregation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Aggregate {
-    /// What the column is called; empty for the name it has by itself.
+    /// The column's name; empty for the default name.
     pub name: Name,
-    /// What is made of the values.
+    /// The aggregate function.
     pub function: Function,
-    /// The values; `None` counts rows.
+    /// The argument; `None` for `COUNT(*)`.
     pub argument: Option<Expr>,
 }
 
@@ -91,19 +91,19 @@ fn over(function: Function, argument: Expr) -> Aggregate {
 }
 
 impl Aggregate {
-    /// The same under this name.
+    /// Names the output column.
     pub fn named(mut self, name: &str) -> Aggregate {
         self.name = name.into();
         self
     }
 
-    /// With its argument written so.
+    /// Formats the aggregate as SQL, with this text as its argument.
     pub(crate) fn written(&self, argument: &str) -> String {
         let distinct = if self.function == Function::Different { "DISTINCT " } else { "" };
         format!("{}({distinct}{argument})", self.function)
     }
 
-    /// The type of the result.
+    /// Returns the type of the result.
     pub fn kind(&self, input: &Schema) -> Result<Type, Error> {
         let Some(argument) = &self.argument else { return Ok(Type::Integer) };
         let kind = argument.kind(input)?;
@@ -119,7 +119,7 @@ impl Aggregate {
     }
 }
 
-/// `SUM(sal)`
+/// Formats the aggregate as `SUM(sal)`.
 impl fmt::Display for Aggregate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.argument {
@@ -129,22 +129,22 @@ impl fmt::Display for Aggregate {
     }
 }
 
-/// What is known of a group after some of its rows.
+/// The running state of one aggregate for one group.
 #[derive(Clone, Debug)]
-pub(crate) struct Running {
+pub(crate) struct Accumulator {
     value: Value,
     count: i64,
-    /// The different values so far, where those are counted.
-    met: Index,
+    /// The distinct values seen so far, for `COUNT(DISTINCT …)`.
+    seen: Index,
 }
 
-impl Running {
-    /// Before the first row.
-    pub(crate) fn new() -> Running {
-        Running { value: Value::Null, count: 0, met: Index::default() }
+impl Accumulator {
+    /// Creates an empty accumulator.
+    pub(crate) fn new() -> Accumulator {
+        Accumulator { value: Value::Null, count: 0, seen: Index::default() }
     }
 
-    /// One more value; a row that is counted comes as any value that is not NULL.
+    /// Adds a value. For `COUNT(*)`, the caller passes any non-NULL value.
     pub(crate) fn take(&mut self, function: Function, value: Value) -> Result<(), Error> {
         if value.is_null() {
             return Ok(());
@@ -153,7 +153,7 @@ impl Running {
         let better = match function {
             Function::Count => return Ok(()),
             Function::Different => {
-                self.met.number(&[value]);
+                self.seen.number(&[value]);
                 return Ok(());
             }
             Function::Sum | Function::Average => {
@@ -170,11 +170,11 @@ impl Running {
         Ok(())
     }
 
-    /// After the last row.
+    /// Returns the final value of the aggregate.
     pub(crate) fn result(&self, function: Function) -> Result<Value, Error> {
         match function {
             Function::Count => Ok(Value::Integer(self.count)),
-            Function::Different => Ok(Value::Integer(self.met.len() as i64)),
+            Function::Different => Ok(Value::Integer(self.seen.len() as i64)),
             Function::Average => super::eval::average(&self.value, self.count),
             _ => Ok(self.value.clone()),
         }

@@ -1,41 +1,40 @@
-//! Exact decimals: a whole number of millionths.
+//! Fixed-point decimals, stored as an integer number of millionths.
 //!
 //! ```text
 //! 2073.214286  =  2 073 214 286 millionths
 //! ```
 //!
-//! One scale for all of them: additions and comparisons are those of whole numbers. What does not
-//! come out even (a product, a quotient, an average) is rounded to the nearest millionth, and a
-//! half away from zero.
+//! All decimals have the same scale, so addition and comparison are integer operations. Inexact
+//! products, quotients and averages are rounded to the nearest millionth, half away from zero.
 
 use std::fmt;
 
-/// Millionths in one.
+/// The scale factor: the number of millionths in 1.
 pub const ONE: i64 = 1_000_000;
 
-/// An exact decimal number with six places, between about −9.2 and 9.2 million millions.
+/// An exact decimal number with six places, between about −9.2 and 9.2 trillion.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Decimal(
-    /// Millionths.
+    /// The value in millionths.
     pub i64,
 );
 
 impl Decimal {
-    /// This many hundredths: money from cents.
+    /// Creates a decimal from a number of cents.
     ///
     /// # Panics
-    /// Beyond 922 million millions of cents.
+    /// Panics if the amount exceeds 922 trillion cents.
     pub const fn cents(cents: i64) -> Decimal {
         Decimal(cents * (ONE / 100))
     }
 
-    /// The whole number; `None` when it is too large.
+    /// Converts an integer. Returns `None` on overflow.
     pub fn whole(number: i64) -> Option<Decimal> {
         number.checked_mul(ONE).map(Decimal)
     }
 
-    /// What is written: `1250`, `-3.5`, `0.000001`; `None` for anything else, and for more than
-    /// six places.
+    /// Parses a number such as `1250`, `-3.5` or `0.000001`. Returns `None` for any other format,
+    /// and for more than six places.
     pub fn parse(text: &str) -> Option<Decimal> {
         let (negative, digits) = match text.strip_prefix('-') {
             Some(rest) => (true, rest),
@@ -54,7 +53,7 @@ impl Decimal {
         Some(Decimal(if negative { -size } else { size }))
     }
 
-    /// The product, rounded; `None` when it is too large.
+    /// Returns the rounded product, or `None` on overflow.
     pub fn times(self, other: Decimal) -> Option<Decimal> {
         // (a + f)(b + g) = ab + ag + fb + fg, where only fg has more than six places. All four
         // have the same sign, so rounding the last one rounds the sum.
@@ -65,21 +64,21 @@ impl Decimal {
         exact.checked_add(crossed)?.checked_add(rounded(f * g, ONE)).map(Decimal)
     }
 
-    /// The quotient, rounded; `None` when it is too large, or the divisor is zero, or the divisor
-    /// is beyond 922 thousand millions and does not divide evenly.
+    /// Returns the rounded quotient. Returns `None` on overflow, if the divisor is zero, or if the
+    /// divisor exceeds 922 billion and does not divide evenly.
     pub fn over(self, divisor: Decimal) -> Option<Decimal> {
         let whole = self.0.checked_div(divisor.0)?;
         let rest = self.0.checked_rem(divisor.0)?;
         places(whole, rest, divisor.0)
     }
 
-    /// The number of whole units, without the rest: −3.7 has −3.
+    /// Returns the integer part, truncated toward zero: −3.7 becomes −3.
     pub fn truncated(self) -> i64 {
         self.0 / ONE
     }
 }
 
-/// `whole + rest / divisor` as a decimal, found digit by digit.
+/// Computes `whole + rest / divisor` as a decimal by long division.
 fn places(whole: i64, mut rest: i64, divisor: i64) -> Option<Decimal> {
     let mut found = whole;
     for _ in 0..6 {
@@ -92,12 +91,12 @@ fn places(whole: i64, mut rest: i64, divisor: i64) -> Option<Decimal> {
     found.checked_add(if up { away } else { 0 }).map(Decimal)
 }
 
-/// `number / divisor` for a positive divisor, to the nearest, a half away from zero.
+/// Returns `number / divisor` for a positive divisor, rounded half away from zero.
 fn rounded(number: i64, divisor: i64) -> i64 {
     (number + number.signum() * (divisor / 2)) / divisor
 }
 
-/// At least two places, and no zero after those: `800.00`, `2073.214286`.
+/// Formats with at least two places and no further trailing zeros: `800.00`, `2073.214286`.
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sign = if self.0 < 0 { "-" } else { "" };
@@ -122,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn text_and_back() {
+    fn parsing_and_formatting_round_trip() {
         for (text, shown) in [
             ("0", "0.00"),
             ("800", "800.00"),
@@ -160,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_large_is_nothing() {
+    fn overflow_and_division_by_zero_return_none() {
         let large = decimal("9000000000000");
         assert_eq!(large.times(large), None);
         assert_eq!(large.over(decimal("0.1")), None);

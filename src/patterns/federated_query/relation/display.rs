@@ -1,12 +1,12 @@
-//! Expressions as SQL, with the labels of their columns.
+//! Formats expressions as SQL.
 
 use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::Value;
 use std::fmt;
 
-/// How tightly an expression binds: parts that bind less tightly stand in parentheses.
+/// Operator precedence. A subexpression with lower precedence is parenthesized.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Tightness {
+enum Precedence {
     Or,
     And,
     Not,
@@ -17,24 +17,24 @@ enum Tightness {
 }
 
 impl Expr {
-    fn tightness(&self) -> Tightness {
+    fn precedence(&self) -> Precedence {
         match self {
-            Expr::Or(_) => Tightness::Or,
-            Expr::And(_) => Tightness::And,
+            Expr::Or(_) => Precedence::Or,
+            Expr::And(_) => Precedence::And,
             Expr::Not(part) => match **part {
-                Expr::IsNull(_) | Expr::In(..) | Expr::Among(..) => Tightness::Compare,
-                _ => Tightness::Not,
+                Expr::IsNull(_) | Expr::In(..) | Expr::Among(..) => Precedence::Compare,
+                _ => Precedence::Not,
             },
             Expr::Compare(..) | Expr::IsNull(_) | Expr::In(..) | Expr::Among(..) => {
-                Tightness::Compare
+                Precedence::Compare
             }
-            Expr::Arithmetic(Arithmetic::Add | Arithmetic::Subtract, ..) => Tightness::Sum,
-            Expr::Arithmetic(..) => Tightness::Product,
-            _ => Tightness::Atom,
+            Expr::Arithmetic(Arithmetic::Add | Arithmetic::Subtract, ..) => Precedence::Sum,
+            Expr::Arithmetic(..) => Precedence::Product,
+            _ => Precedence::Atom,
         }
     }
 
-    /// Writes it as SQL; `column` writes a column of a label.
+    /// Appends the expression to `text` as SQL. `column` formats a column label.
     pub(crate) fn write(&self, text: &mut String, column: &dyn Fn(&str) -> String) {
         let comma = |text: &mut String, parts: &[Expr]| {
             for (at, part) in parts.iter().enumerate() {
@@ -48,23 +48,23 @@ impl Expr {
             Expr::Literal(value) => write_value(text, value),
             Expr::Parameter(number) => text.push_str(&format!(":keys_{number}")),
             Expr::Compare(comparison, a, b) => {
-                a.inside(Tightness::Sum, text, column);
+                a.inside(Precedence::Sum, text, column);
                 text.push_str(comparison.sign());
-                b.inside(Tightness::Sum, text, column);
+                b.inside(Precedence::Sum, text, column);
             }
             Expr::Arithmetic(operation, a, b) => {
-                let mine = self.tightness();
+                let mine = self.precedence();
                 a.inside(mine, text, column);
                 text.push_str(operation.sign());
                 let after =
-                    if mine == Tightness::Sum { Tightness::Product } else { Tightness::Atom };
+                    if mine == Precedence::Sum { Precedence::Product } else { Precedence::Atom };
                 b.inside(after, text, column);
             }
-            Expr::And(parts) => connect(parts, " AND ", Tightness::Not, text, column),
-            Expr::Or(parts) => connect(parts, " OR ", Tightness::And, text, column),
+            Expr::And(parts) => connect(parts, " AND ", Precedence::Not, text, column),
+            Expr::Or(parts) => connect(parts, " OR ", Precedence::And, text, column),
             Expr::Not(part) => write_not(part, text, column),
             Expr::IsNull(part) => {
-                part.inside(Tightness::Sum, text, column);
+                part.inside(Precedence::Sum, text, column);
                 text.push_str(" IS NULL");
             }
             Expr::In(..) | Expr::Among(..) => self.write_in(" IN (", text, column),
@@ -94,8 +94,8 @@ impl Expr {
         }
     }
 
-    fn inside(&self, least: Tightness, text: &mut String, column: &dyn Fn(&str) -> String) {
-        let open = self.tightness() < least;
+    fn inside(&self, least: Precedence, text: &mut String, column: &dyn Fn(&str) -> String) {
+        let open = self.precedence() < least;
         text.push_str(if open { "(" } else { "" });
         self.write(text, column);
         text.push_str(if open { ")" } else { "" });
@@ -112,7 +112,7 @@ impl Expr {
             }
             other => return other.write(text, column),
         };
-        operand.inside(Tightness::Sum, text, column);
+        operand.inside(Precedence::Sum, text, column);
         text.push_str(word);
         for (at, member) in members.iter().enumerate() {
             text.push_str(if at == 0 { "" } else { ", " });
@@ -125,13 +125,13 @@ impl Expr {
 fn write_not(part: &Expr, text: &mut String, column: &dyn Fn(&str) -> String) {
     match part {
         Expr::IsNull(inner) => {
-            inner.inside(Tightness::Sum, text, column);
+            inner.inside(Precedence::Sum, text, column);
             text.push_str(" IS NOT NULL");
         }
         Expr::In(..) | Expr::Among(..) => part.write_in(" NOT IN (", text, column),
         other => {
             text.push_str("NOT ");
-            other.inside(Tightness::Atom, text, column);
+            other.inside(Precedence::Atom, text, column);
         }
     }
 }
@@ -139,7 +139,7 @@ fn write_not(part: &Expr, text: &mut String, column: &dyn Fn(&str) -> String) {
 fn connect(
     parts: &[Expr],
     word: &str,
-    least: Tightness,
+    least: Precedence,
     text: &mut String,
     column: &dyn Fn(&str) -> String,
 ) {
@@ -149,7 +149,7 @@ fn connect(
     }
 }
 
-/// A value as SQL: a text in quotes, a time as its microseconds.
+/// Appends a value as an SQL literal. Text is quoted, and a time is written in microseconds.
 fn write_value(text: &mut String, value: &Value) {
     match value {
         Value::Text(characters) => {
@@ -187,7 +187,7 @@ impl Arithmetic {
     }
 }
 
-/// As SQL, with the labels of the columns.
+/// Formats the expression as SQL, with columns under their labels.
 impl fmt::Display for Expr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = String::new();

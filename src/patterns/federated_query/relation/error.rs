@@ -1,36 +1,36 @@
-//! What can be wrong with a plan, and the few things that only its rows can show.
+//! Errors in building a plan, and the few that can occur only during evaluation.
 
 use super::value::{Name, Type};
 use std::fmt;
 
-/// Why a plan could not be built or evaluated.
+/// An error in building or evaluating a plan.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Error {
-    /// Nobody has a table of this name.
+    /// No table has this name.
     NoTable(Name),
-    /// There is no column of this name; the columns that are there.
+    /// No column has this name. The second field lists the available columns.
     NoColumn(Name, Name),
-    /// More than one column may be meant; the first two.
+    /// A column reference is ambiguous. Holds the first two candidates.
     Ambiguous(Name, Name),
     /// Two columns of one result have the same name.
     Twice(Name),
-    /// Values of these types are neither comparable nor computable together; where.
+    /// These two types are incompatible. The third field is the offending expression or column.
     Types(Type, Type, Name),
-    /// Something else than this type stands where it is asked for; where.
+    /// A type mismatch: the expected type, the actual type, and the offending expression or column.
     Expected(Type, Type, Name),
-    /// This text is no value of the type.
+    /// This text cannot be parsed as a value of this type.
     Unread(Name, Type),
-    /// A row has this many values, and not one for each of so many columns.
+    /// A row has the wrong length: its number of values, and the number of columns.
     Width(u32, u32),
     /// Branches of a union have different numbers of columns.
     Branches(u32, u32),
-    /// A union of nothing, or a projection onto nothing.
+    /// A union has no branches, or a projection has no columns.
     Empty,
-    /// A number became too large: an integer of 64 bits, or a decimal of 9.2 million millions.
+    /// A number exceeded the range of a 64-bit integer or of a decimal (about 9.2 trillion).
     Overflow,
-    /// This source hands rows of this table over only by their keys, and none are known.
+    /// This source serves this table only by key, and the query supplies no keys.
     Refused(Name, Name),
-    /// A parameter has no values yet.
+    /// A parameter has not been bound.
     Unbound(u32),
 }
 

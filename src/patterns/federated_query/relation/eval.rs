@@ -1,5 +1,5 @@
-//! The value of an expression for one row, in three-valued logic.
-//! The truth tables are in [`relation`](super).
+//! Evaluates an expression for one row, in three-valued logic. The truth tables are in
+//! [`relation`](super).
 
 use super::decimal::Decimal;
 use super::error::Error;
@@ -7,7 +7,7 @@ use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::{Type, Value};
 
 impl Expr {
-    /// The value for this row. The expression must have been bound to the row's columns.
+    /// Evaluates the expression for this row. It must have been bound to the row's schema.
     pub(crate) fn value(&self, row: &[Value]) -> Result<Value, Error> {
         match self {
             Expr::Place(at) => Ok(row[*at as usize].clone()),
@@ -18,8 +18,8 @@ impl Expr {
             Expr::Arithmetic(operation, a, b) => {
                 arithmetic(*operation, &a.value(row)?, &b.value(row)?)
             }
-            Expr::And(parts) => connected(parts, false, row),
-            Expr::Or(parts) => connected(parts, true, row),
+            Expr::And(parts) => and_or(parts, false, row),
+            Expr::Or(parts) => and_or(parts, true, row),
             Expr::Not(part) => Ok(match part.value(row)? {
                 Value::Boolean(truth) => Value::Boolean(!truth),
                 other => other,
@@ -48,14 +48,15 @@ impl Expr {
         }
     }
 
-    /// Whether it is TRUE for this row.
+    /// Returns whether the expression is TRUE for this row.
     pub(crate) fn holds(&self, row: &[Value]) -> Result<bool, Error> {
         Ok(self.value(row)?.is_true())
     }
 }
 
-/// AND (`decisive` is false) or OR (`decisive` is true): one decisive part decides.
-fn connected(parts: &[Expr], decisive: bool, row: &[Value]) -> Result<Value, Error> {
+/// Evaluates AND (`decisive` is false) or OR (`decisive` is true), short-circuiting on the first
+/// operand that equals `decisive`.
+fn and_or(parts: &[Expr], decisive: bool, row: &[Value]) -> Result<Value, Error> {
     let mut result = Value::Boolean(!decisive);
     for part in parts {
         match part.value(row)? {
@@ -68,7 +69,7 @@ fn connected(parts: &[Expr], decisive: bool, row: &[Value]) -> Result<Value, Err
 }
 
 fn compare(c: Comparison, a: &Expr, b: &Expr, row: &[Value]) -> Result<Value, Error> {
-    // A column is compared where it stands, without a copy.
+    // Borrow columns and literals to avoid cloning them.
     let (left, right);
     let a = match a {
         Expr::Place(at) => &row[*at as usize],
@@ -126,7 +127,7 @@ fn among(operand: &Value, set: &[Value], null: Nullable) -> Value {
     }
 }
 
-/// A number as a number of another type.
+/// Casts a number to another numeric type.
 pub(crate) fn cast(value: &Value, kind: Type) -> Result<Value, Error> {
     match (value, kind) {
         (Value::Integer(number), Type::Decimal) => {
@@ -137,12 +138,12 @@ pub(crate) fn cast(value: &Value, kind: Type) -> Result<Value, Error> {
     }
 }
 
-/// A sum of two values that are not NULL.
+/// Adds two non-NULL values.
 pub(crate) fn add(a: &Value, b: &Value) -> Result<Value, Error> {
     arithmetic(Arithmetic::Add, a, b)
 }
 
-/// A sum divided by the number of its terms.
+/// Returns `sum / count` as a decimal.
 pub(crate) fn average(sum: &Value, count: i64) -> Result<Value, Error> {
     let sum = cast(sum, Type::Decimal)?;
     arithmetic(Arithmetic::Divide, &sum, &Value::Integer(count))
@@ -157,7 +158,7 @@ fn arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Erro
             a.checked_add(*b).map(Value::Time)
         }
         (Value::Time(a), Value::Integer(b)) => a.checked_sub(*b).map(Value::Time),
-        // A whole number of decimals needs no rounding, and no decimal of the whole number.
+        // A decimal times an integer is exact, so the integer needs no conversion.
         (Value::Decimal(a), Value::Integer(b)) | (Value::Integer(b), Value::Decimal(a))
             if operation == Arithmetic::Multiply =>
         {

@@ -1,4 +1,4 @@
-//! Expressions over a row, and how they are written in Rust.
+//! Scalar expressions over a row, and the Rust API for building them.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::relation::{col, lit};
@@ -13,53 +13,54 @@ use super::decimal::Decimal;
 use super::value::{Name, Type, Value};
 use std::rc::Rc;
 
-/// What is computed from a row. Cheap to clone.
+/// A scalar expression over a row. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Expr {
-    /// The column of this label, or the only one of this name.
+    /// A column, referenced by its full label or by an unambiguous name.
     Column(Name),
-    /// The column at this place: what a column becomes when the expression is bound to a schema.
+    /// A column, referenced by index. Binding an expression to a schema turns `Column` into this
+    /// variant.
     Place(u32),
-    /// A value.
+    /// A constant.
     Literal(Value),
-    /// What is asked for with values still to come: keys that a bind join will ship. Only in a
-    /// list of IN.
+    /// A placeholder for the keys that a bind join will ship. Valid only in an IN list.
     Parameter(u32),
-    /// A comparison; NULL when a side is.
+    /// A comparison; NULL if either operand is NULL.
     Compare(Comparison, Rc<Expr>, Rc<Expr>),
-    /// An arithmetic operation; NULL when a side is.
+    /// An arithmetic operation; NULL if either operand is NULL.
     Arithmetic(Arithmetic, Rc<Expr>, Rc<Expr>),
-    /// FALSE when a part is; else NULL when a part is; else TRUE.
+    /// `AND`: FALSE if any operand is FALSE, else NULL if any is NULL, else TRUE.
     And(Rc<[Expr]>),
-    /// TRUE when a part is; else NULL when a part is; else FALSE.
+    /// `OR`: TRUE if any operand is TRUE, else NULL if any is NULL, else FALSE.
     Or(Rc<[Expr]>),
-    /// NULL stays NULL.
+    /// `NOT`; NULL if the operand is NULL.
     Not(Rc<Expr>),
-    /// TRUE or FALSE, never NULL.
+    /// `IS NULL`: TRUE or FALSE, never NULL.
     IsNull(Rc<Expr>),
-    /// TRUE when a member is equal; else NULL when the operand or a member is NULL; else FALSE.
+    /// `IN`: TRUE if a member equals the operand, else NULL if the operand or a member is NULL,
+    /// else FALSE.
     In(Rc<Expr>, Rc<[Expr]>),
-    /// The same, with the members other than NULL in their order, and whether NULL is one of them:
-    /// what an IN becomes when the expression is bound.
+    /// The bound form of an `IN` over constants: the sorted non-NULL members, and whether NULL is a
+    /// member.
     Among(Rc<Expr>, Rc<[Value]>, Nullable),
-    /// The first that is not NULL.
+    /// `COALESCE`: the first operand that is not NULL.
     Coalesce(Rc<[Expr]>),
-    /// The second of the first pair whose first is TRUE; else the last.
+    /// `CASE`: the result of the first pair whose condition is TRUE, or else the final expression.
     Case(Rc<[(Expr, Expr)]>, Rc<Expr>),
-    /// An integer as a decimal, or a decimal without its places as an integer.
+    /// `CAST` from integer to decimal, or from decimal to integer by truncation.
     Cast(Rc<Expr>, Type),
 }
 
-/// Whether NULL is among some values.
+/// Whether a set of values may contain NULL.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Nullable {
-    /// It may be.
+    /// The set may contain NULL.
     WithNull,
-    /// It is not.
+    /// The set does not contain NULL.
     WithoutNull,
 }
 
-/// A comparison of SQL.
+/// An SQL comparison operator.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Comparison {
     /// `=`
@@ -77,7 +78,7 @@ pub enum Comparison {
 }
 
 impl Comparison {
-    /// The same with its sides exchanged: `a < b` is `b > a`.
+    /// Returns the operator for swapped operands: `a < b` is `b > a`.
     pub fn turned(self) -> Comparison {
         match self {
             Comparison::Less => Comparison::Greater,
@@ -89,67 +90,67 @@ impl Comparison {
     }
 }
 
-/// An operation on numbers.
+/// An arithmetic operator.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Arithmetic {
     /// `+`
     Add,
-    /// `-`; of two times it is the microseconds between them.
+    /// `-`. The difference of two times is in microseconds.
     Subtract,
     /// `*`
     Multiply,
-    /// `/`; of two integers it leaves the rest out. NULL when the divisor is 0, as in SQLite.
+    /// `/`. Integer division truncates. NULL if the divisor is 0, as in SQLite.
     Divide,
-    /// `%` of two integers; it has the sign of the dividend. NULL when the divisor is 0.
+    /// `%` of two integers, with the sign of the dividend. NULL if the divisor is 0.
     Remainder,
 }
 
-/// The column of this label or name.
+/// Returns a reference to the column with this label or name.
 pub fn col(name: &str) -> Expr {
     Expr::Column(name.into())
 }
 
-/// A value. `lit(None::<i64>)` or [`null()`] is NULL.
+/// Returns a literal. `lit(None::<i64>)` or [`null()`] is NULL.
 pub fn lit(value: impl Into<Value>) -> Expr {
     Expr::Literal(value.into())
 }
 
-/// NULL.
+/// Returns the literal NULL.
 pub fn null() -> Expr {
     Expr::Literal(Value::Null)
 }
 
-/// A decimal, as it is written: `dec("2.50")`.
+/// Parses a decimal literal: `dec("2.50")`.
 ///
 /// # Panics
-/// When it is no decimal of at most six places.
+/// Panics if `text` is not a decimal with at most six places.
 pub fn dec(text: &str) -> Expr {
     lit(Decimal::parse(text).expect("a decimal of at most six places"))
 }
 
-/// A first case of CASE; [`otherwise`](Cases::otherwise) completes it.
+/// Starts a CASE with its first branch. [`otherwise`](Cases::otherwise) completes it.
 pub fn when(condition: Expr, then: impl Into<Expr>) -> Cases {
     Cases(vec![(condition, then.into())])
 }
 
-/// The cases of a CASE that is not complete yet.
+/// A builder for a CASE expression.
 pub struct Cases(Vec<(Expr, Expr)>);
 
 impl Cases {
-    /// A further case, tried when those before do not apply.
+    /// Adds a branch, which is tried if no earlier branch applies.
     pub fn when(mut self, condition: Expr, then: impl Into<Expr>) -> Cases {
         self.0.push((condition, then.into()));
         self
     }
 
-    /// What it is when no case applies.
+    /// Completes the CASE with its ELSE value.
     pub fn otherwise(self, value: impl Into<Expr>) -> Expr {
         Expr::Case(self.0.into(), Rc::new(value.into()))
     }
 }
 
-/// The names are those of SQL libraries: `a.eq(b)` is the expression `a = b`. (Rust's own
-/// comparison of two expressions is `==`.)
+/// The method names follow SQL builder libraries: `a.eq(b)` is the expression `a = b`. To compare
+/// two expressions in Rust, use `==`.
 #[allow(clippy::should_implement_trait)]
 impl Expr {
     fn compare(self, comparison: Comparison, other: Expr) -> Expr {
@@ -240,12 +241,12 @@ impl Expr {
         Expr::Cast(Rc::new(self), kind)
     }
 
-    /// The same under this name, as a column of a result.
+    /// `self AS name`, an output column.
     pub fn named(self, name: &str) -> Named {
         Named { name: name.into(), expr: self }
     }
 
-    /// All of them; TRUE when there are none. ANDs among them are taken apart.
+    /// Returns the conjunction of `parts`, or TRUE if there are none. Nested ANDs are flattened.
     pub fn all(parts: Vec<Expr>) -> Expr {
         let mut flat = Vec::new();
         for part in parts {
@@ -262,7 +263,7 @@ impl Expr {
         }
     }
 
-    /// The parts that must all be TRUE for this to be TRUE.
+    /// Splits the expression into its conjuncts.
     pub fn conjuncts(&self) -> Vec<Expr> {
         match self {
             Expr::And(parts) => parts.iter().flat_map(Expr::conjuncts).collect(),
@@ -271,7 +272,7 @@ impl Expr {
         }
     }
 
-    /// The parts directly below.
+    /// Returns the direct subexpressions.
     pub fn parts(&self) -> Vec<&Expr> {
         match self {
             Expr::Column(_) | Expr::Place(_) | Expr::Literal(_) | Expr::Parameter(_) => Vec::new(),
@@ -287,7 +288,7 @@ impl Expr {
         }
     }
 
-    /// The same with every part directly below replaced.
+    /// Returns the expression with `change` applied to each direct subexpression.
     pub fn map<E>(&self, change: &mut dyn FnMut(&Expr) -> Result<Expr, E>) -> Result<Expr, E> {
         let all = |parts: &Rc<[Expr]>, change: &mut dyn FnMut(&Expr) -> Result<Expr, E>| {
             parts.iter().map(change).collect::<Result<Rc<[Expr]>, E>>()
@@ -316,7 +317,7 @@ impl Expr {
         })
     }
 
-    /// The labels of the columns it looks at, each once, in the order of their first mention.
+    /// Returns the distinct labels of the referenced columns, in order of first appearance.
     pub fn columns(&self) -> Vec<Name> {
         let mut found = Vec::new();
         self.collect(&mut found);
@@ -335,12 +336,12 @@ impl Expr {
     }
 }
 
-/// A column of a result: an expression and the column's name.
+/// An output column: an expression and its name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Named {
-    /// What the column is called; empty for the name that the expression has by itself.
+    /// The column's name; empty for the expression's default name.
     pub name: Name,
-    /// What stands in it.
+    /// The expression that computes the column.
     pub expr: Expr,
 }
 
@@ -350,7 +351,7 @@ impl From<Expr> for Named {
     }
 }
 
-/// The column of this name.
+/// Selects the column with this name.
 impl From<&str> for Named {
     fn from(name: &str) -> Named {
         col(name).named("")

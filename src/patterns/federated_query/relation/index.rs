@@ -1,34 +1,34 @@
-//! Keys and the numbers they got: what joins, groups and DISTINCT look rows up in.
+//! A hash table that maps keys to dense numbers, for joins, grouping and DISTINCT.
 //!
-//! A key is one or more values; the first one met is number 0. Equal keys have one number, and NULL
-//! equals NULL (a join leaves keys with NULL out before it asks). Open addressing in a table at
-//! most half full; the hash is the same everywhere.
+//! A key is a tuple of values, and keys are numbered from 0 in order of insertion. NULL equals
+//! NULL, so a join must filter out keys with NULL first. The table uses open addressing with a load
+//! factor of at most 1/2, and the hash is the same on every platform.
 
 use super::value::Value;
 
-/// Keys by number.
+/// A set of keys, numbered in order of insertion.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Index {
-    /// The number of a key and one, or 0; a power of two of them.
+    /// Each slot holds a key's number plus one, or 0 if it is empty. The length is a power of two.
     slots: Vec<u32>,
     hashes: Vec<u32>,
-    /// The values of all keys, one key after the other.
+    /// The values of all keys, concatenated.
     values: Vec<Value>,
 }
 
 impl Index {
-    /// How many keys there are.
+    /// Returns the number of keys.
     pub(crate) fn len(&self) -> usize {
         self.hashes.len()
     }
 
-    /// The values of a key.
+    /// Returns the values of the key with this number.
     pub(crate) fn key(&self, number: usize) -> &[Value] {
         let width = self.values.len().checked_div(self.len()).unwrap_or(0);
         &self.values[number * width..(number + 1) * width]
     }
 
-    /// The number of this key, if it has been met.
+    /// Returns the number of this key, if it is present.
     pub(crate) fn find(&self, key: &[Value]) -> Option<usize> {
         if self.slots.is_empty() {
             return None;
@@ -36,7 +36,7 @@ impl Index {
         self.slots[self.slot(hash(key), key)].checked_sub(1).map(|number| number as usize)
     }
 
-    /// The number of this key, which is the next one if it is new.
+    /// Returns the number of this key, inserting the key if it is new.
     pub(crate) fn number(&mut self, key: &[Value]) -> usize {
         if self.slots.len() < 2 * (self.len() + 1) {
             self.grow();
@@ -51,7 +51,7 @@ impl Index {
         self.slots[slot] as usize - 1
     }
 
-    /// Where this key is, or the free place where it belongs.
+    /// Returns the slot that holds this key, or the empty slot where it belongs.
     fn slot(&self, hash: u32, key: &[Value]) -> usize {
         let mask = self.slots.len() - 1;
         let mut at = hash as usize & mask;
@@ -77,7 +77,7 @@ impl Index {
     }
 }
 
-/// A hash of some values: each 64 bits are mixed in by a multiplication.
+/// Hashes a key by mixing in each 64-bit word with a multiplication.
 fn hash(key: &[Value]) -> u32 {
     let mut state: u64 = 0x9e37_79b9_7f4a_7c15;
     let mut mix = |word: u64| {
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_of_no_values_are_one_key() {
+    fn empty_keys_are_equal() {
         let mut index = Index::default();
         assert_eq!(index.find(&[]), None);
         assert_eq!((index.number(&[]), index.number(&[]), index.find(&[])), (0, 0, Some(0)));

@@ -1,4 +1,4 @@
-//! Rows as text: a row a line, with `|` between its values.
+//! A text format for rows: one row per line, with `|` between values.
 //!
 //! ```text
 //! ALLEN|1600|300|30
@@ -13,9 +13,10 @@ use super::value::{Type, Value};
 use std::fmt;
 
 impl Relation {
-    /// Rows that are written down, for tests and trials. `NULL` is NULL in a column of any type,
-    /// TRUE and FALSE are booleans, a time is whole microseconds; blanks around a value and empty
-    /// lines are left out. [`Error::Unread`] tells of a value that its column cannot hold.
+    /// Parses rows from text, for tests and experiments. `NULL` is NULL in a column of any type,
+    /// TRUE and FALSE are booleans, and a time is an integer number of microseconds. Whitespace
+    /// around a value and empty lines are ignored. Returns [`Error::Unread`] if a value does not
+    /// fit its column's type.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Relation, Schema, Type};
@@ -54,7 +55,7 @@ fn read(text: &str, kind: Type) -> Result<Value, Error> {
     value.ok_or_else(|| Error::Unread(text.into(), kind))
 }
 
-/// A row a line, as SQLite's shell writes them: `20|10875|2175.00`.
+/// Formats one row per line, like the SQLite shell: `20|10875|2175.00`.
 impl fmt::Display for Relation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for row in self.rows() {

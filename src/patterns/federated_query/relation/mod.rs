@@ -1,4 +1,4 @@
-//! Values with NULL, rows, expressions and aggregates: what queries are about.
+//! The relational data model: nullable values, rows, expressions and aggregates.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::relation::{Relation, Schema, Type, Value};
@@ -9,8 +9,8 @@
 //! assert_eq!(emp.rows()[1][1], Value::Null);
 //! ```
 //!
-//! An expression has a value over a row ([`Expr::over`]) or by itself ([`Expr::constant`]), in
-//! three-valued logic. A filter keeps the rows of which it is TRUE:
+//! An expression is evaluated over a row ([`Expr::over`]) or without one ([`Expr::constant`]), in
+//! three-valued logic. A filter keeps the rows for which its predicate is TRUE:
 //!
 //! ```text
 //! AND    T F ?      OR    T F ?      NOT        a = b is ? when a or b is NULL
@@ -19,11 +19,11 @@
 //!  ?     ? F ?       ?    T ? ?       ?  ?      x IS NULL is T or F
 //! ```
 //!
-//! What SQL leaves open is decided as in SQLite: NULL is smaller than every value in an ORDER BY,
-//! `/` of integers leaves the rest out, a division by zero is NULL. An integer of more than 64 bits
-//! and a decimal of more than 9.2 million millions is [`Error::Overflow`]; SQLite would go on with
-//! a float. AVG is a decimal, of integers too; it, `*` and `/` of decimals are exact to the
-//! millionth, a half rounded away from zero. An integer is taken where a decimal is asked for.
+//! Behavior that SQL leaves unspecified follows SQLite: NULL sorts before every value, integer
+//! division truncates, and division by zero is NULL. An integer beyond 64 bits or a decimal beyond
+//! 9.2 trillion is an [`Error::Overflow`], whereas SQLite would switch to a float. AVG returns a
+//! decimal, even for integers. AVG and decimal `*` and `/` are rounded to six places, half away
+//! from zero. An integer is implicitly converted where a decimal is expected.
 
 mod aggregate;
 mod decimal;
@@ -40,7 +40,7 @@ mod shorthand;
 mod typing;
 mod value;
 
-pub(crate) use aggregate::Running;
+pub(crate) use aggregate::Accumulator;
 pub use aggregate::{Aggregate, Function, avg, count, count_distinct, count_rows, max, min, sum};
 pub use decimal::{Decimal, ONE};
 pub use error::Error;

@@ -1,4 +1,4 @@
-//! `+ - * / %` between expressions, as operators of Rust.
+//! Overloads Rust's `+ - * / %` operators for expressions.
 
 use super::expr::{Arithmetic, Expr};
 use std::ops;

@@ -1,4 +1,4 @@
-//! Rows, results, and the tables that somebody holds.
+//! Rows, relations, and collections of named tables.
 
 use super::error::Error;
 use super::eval::cast;
@@ -11,8 +11,8 @@ use std::rc::Rc;
 /// One row: a value for each column. Cheap to clone.
 pub type Row = Rc<[Value]>;
 
-/// Columns and rows: a table, or the result of a plan. Cheap to clone. The order of the rows says
-/// something only below an ORDER BY.
+/// A schema and its rows: a table or the result of a plan. Cheap to clone. Row order is significant
+/// only after an ORDER BY.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Relation {
     schema: Schema,
@@ -20,8 +20,8 @@ pub struct Relation {
 }
 
 impl Relation {
-    /// These rows; an error when one has not a value of the right type for each column. An integer
-    /// in a column of decimals becomes one.
+    /// Creates a relation. Returns an error unless every row has one value of the right type per
+    /// column. An integer in a decimal column is converted.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Relation, Schema, Type, Value};
@@ -34,58 +34,59 @@ impl Relation {
         rows: impl IntoIterator<Item = Vec<Value>>,
     ) -> Result<Relation, Error> {
         let rows: Result<Vec<Row>, Error> =
-            rows.into_iter().map(|row| fitting(&schema, row)).collect();
+            rows.into_iter().map(|row| checked_row(&schema, row)).collect();
         Ok(Relation::trusted(schema, rows?))
     }
 
-    /// These rows, of which it is known that they fit.
+    /// Creates a relation without checking the rows against the schema.
     pub(crate) fn trusted(schema: Schema, rows: Vec<Row>) -> Relation {
         Relation { schema, rows: rows.into() }
     }
 
-    /// No rows.
+    /// Creates a relation without rows.
     pub fn empty(schema: Schema) -> Relation {
         Relation::trusted(schema, Vec::new())
     }
 
-    /// The columns.
+    /// Returns the schema.
     pub fn schema(&self) -> &Schema {
         &self.schema
     }
 
-    /// The rows.
+    /// Returns the rows.
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }
 
-    /// The rows, to be kept.
+    /// Returns a shared handle to the rows.
     pub(crate) fn shared(&self) -> Rc<[Row]> {
         self.rows.clone()
     }
 
-    /// Whether the other one is a copy of this very one, or neither has rows.
+    /// Returns whether both relations share the same rows by pointer, or both are empty.
     pub(crate) fn is(&self, other: &Relation) -> bool {
         Rc::ptr_eq(&self.rows, &other.rows) || (self.rows.is_empty() && other.rows.is_empty())
     }
 
-    /// The same rows in the order of their values, for comparing results as bags.
+    /// Returns the rows sorted by value, for comparing results as multisets.
     pub fn sorted(&self) -> Relation {
         let mut rows = self.rows.to_vec();
         sort_by_key(&mut rows, Row::clone);
         Relation::trusted(self.schema.clone(), rows)
     }
 
-    /// The same rows under other columns of the same types, such as another alias.
+    /// Returns the same rows under another schema with the same types, such as one with another
+    /// alias.
     pub fn renamed(&self, schema: Schema) -> Relation {
         Relation { schema, rows: self.rows.clone() }
     }
 
-    /// The bytes of all values in a message.
+    /// Returns the encoded size of all values, in bytes.
     pub fn bytes(&self) -> u64 {
         self.rows.iter().flat_map(|row| row.iter()).map(Value::bytes).sum()
     }
 
-    /// The value in a column of the only row; `None` when there is not exactly one row.
+    /// Returns the value in a column of the only row, or `None` unless there is exactly one row.
     pub fn single(&self, column: &str) -> Option<&Value> {
         let at = self.schema.find(column).ok()?;
         let [row] = &*self.rows else { return None };
@@ -93,8 +94,8 @@ impl Relation {
     }
 }
 
-/// The row as one of these columns.
-fn fitting(schema: &Schema, mut row: Vec<Value>) -> Result<Row, Error> {
+/// Validates a row against a schema, converting integers to decimals where needed.
+fn checked_row(schema: &Schema, mut row: Vec<Value>) -> Result<Row, Error> {
     if row.len() != schema.len() {
         return Err(Error::Width(row.len() as u32, schema.len() as u32));
     }
@@ -109,15 +110,15 @@ fn fitting(schema: &Schema, mut row: Vec<Value>) -> Result<Row, Error> {
     Ok(row.into())
 }
 
-/// Who holds tables.
+/// A collection of named tables.
 pub trait Tables {
-    /// The table of this name.
+    /// Returns the table with this name.
     fn table(&self, name: &str) -> Option<&Relation>;
 }
 
-/// Who knows the columns of tables: holders of tables, and the catalog.
+/// A provider of table schemas, such as a collection of tables or the catalog.
 pub trait Schemas {
-    /// The columns of this table.
+    /// Returns the schema of this table.
     fn columns_of(&self, table: &str) -> Option<Schema>;
 }
 
@@ -134,23 +135,23 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// No tables.
+    /// Creates an empty snapshot.
     pub const fn new() -> Snapshot {
         Snapshot { tables: SortedMap::new() }
     }
 
-    /// With this table, instead of one of the same name.
+    /// Returns the snapshot with this table added, replacing any table of the same name.
     pub fn with(mut self, name: &str, table: Relation) -> Snapshot {
         self.set(name, table);
         self
     }
 
-    /// Puts a table in, instead of one of the same name.
+    /// Adds a table, replacing any table of the same name.
     pub fn set(&mut self, name: &str, table: Relation) {
         self.tables.insert(name.into(), table);
     }
 
-    /// The tables in the order of their names.
+    /// Iterates over the tables, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&Name, &Relation)> {
         self.tables.iter()
     }

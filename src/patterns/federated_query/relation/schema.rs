@@ -1,7 +1,7 @@
 //! The names and types of a result's columns.
 //!
-//! A column's label is `ename` or, with the table it comes from, `e.ename`. A reference `ename`
-//! finds either, as long as only one column can be meant.
+//! A column's label is either a plain name (`ename`) or qualified by its table (`e.ename`). The
+//! reference `ename` matches both forms, as long as it is unambiguous.
 
 use super::error::Error;
 use super::value::{Name, Type};
@@ -12,33 +12,33 @@ use std::rc::Rc;
 pub struct Column {
     /// `name`, or `table.name`.
     pub label: Name,
-    /// What it holds besides NULL.
+    /// The type of its non-NULL values.
     pub kind: Type,
 }
 
 impl Column {
-    /// A column.
+    /// Creates a column.
     pub fn new(label: &str, kind: Type) -> Column {
         Column { label: label.into(), kind }
     }
 
-    /// The label without its table.
+    /// Returns the label without its table qualifier.
     pub fn bare(&self) -> &str {
         bare(&self.label)
     }
 }
 
-/// A label without its table.
+/// Returns a label without its table qualifier.
 pub(crate) fn bare(label: &str) -> &str {
     label.rsplit_once('.').map_or(label, |(_, name)| name)
 }
 
-/// Columns in order. Cheap to clone.
+/// An ordered list of columns. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Schema(Rc<[Column]>);
 
 impl Schema {
-    /// These columns.
+    /// Creates a schema from labels and types.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Schema, Type};
@@ -49,7 +49,7 @@ impl Schema {
         Schema(columns.iter().map(|(label, kind)| Column::new(label, *kind)).collect())
     }
 
-    /// These columns; an error when two have the same label.
+    /// Creates a schema. Returns an error if two columns have the same label.
     pub fn of(columns: Vec<Column>) -> Result<Schema, Error> {
         for (at, column) in columns.iter().enumerate() {
             if columns[..at].iter().any(|other| other.label == column.label) {
@@ -59,27 +59,27 @@ impl Schema {
         Ok(Schema(columns.into()))
     }
 
-    /// The columns in order.
+    /// Returns the columns in order.
     pub fn columns(&self) -> &[Column] {
         &self.0
     }
 
-    /// How many there are.
+    /// Returns the number of columns.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether there are no columns.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether a column has exactly this label.
+    /// Returns whether a column has exactly this label.
     pub fn has(&self, label: &str) -> bool {
         self.0.iter().any(|column| *column.label == *label)
     }
 
-    /// Where the column is that `reference` means.
+    /// Resolves a column reference to its index.
     pub fn find(&self, reference: &str) -> Result<usize, Error> {
         let label = |at: usize| self.0[at].label.clone();
         if let Some(at) = self.0.iter().position(|column| *column.label == *reference) {
@@ -95,7 +95,7 @@ impl Schema {
         }
     }
 
-    /// The labels, with commas.
+    /// Returns the labels, separated by commas.
     pub fn labels(&self) -> String {
         let mut text = String::new();
         for column in self.columns() {
@@ -105,13 +105,13 @@ impl Schema {
         text
     }
 
-    /// The same columns as those of `table`: `ename` becomes `e.ename`.
+    /// Returns the columns qualified by `table`: `ename` becomes `e.ename`.
     pub fn of_table(&self, table: &str) -> Schema {
         let label = |column: &Column| format!("{table}.{}", column.bare());
         Schema(self.0.iter().map(|c| Column::new(&label(c), c.kind)).collect())
     }
 
-    /// These columns and then the others.
+    /// Returns these columns followed by those of `other`.
     pub fn beside(&self, other: &Schema) -> Result<Schema, Error> {
         Schema::of(self.columns().iter().chain(other.columns()).cloned().collect())
     }

@@ -1,4 +1,5 @@
-//! Further words of SQL, each written with the others; and an expression by itself.
+//! SQL functions that are defined in terms of the basic expressions, and standalone evaluation of
+//! an expression.
 
 use super::error::Error;
 use super::expr::{Expr, lit, null, when};
@@ -17,7 +18,8 @@ impl Expr {
         self.not().is_true()
     }
 
-    /// `self IS NOT DISTINCT FROM other`: equality that is never NULL, and NULL is equal to NULL.
+    /// `self IS NOT DISTINCT FROM other`: NULL-safe equality, which is never NULL and treats two
+    /// NULLs as equal.
     pub fn is_same(self, other: impl Into<Expr>) -> Expr {
         let other = other.into();
         let neither = self.clone().is_null().and(other.clone().is_null());
@@ -29,12 +31,12 @@ impl Expr {
         when(self.clone().lt(0), -self.clone()).otherwise(self)
     }
 
-    /// `NULLIF(self, other)`: NULL where they are equal.
+    /// `NULLIF(self, other)`: NULL if both are equal, and `self` otherwise.
     pub fn null_if(self, other: impl Into<Expr>) -> Expr {
         when(self.clone().eq(other), null()).otherwise(self)
     }
 
-    /// The value for one row of these columns.
+    /// Evaluates the expression for one row with these columns.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Schema, Type, Value, col};
@@ -50,7 +52,7 @@ impl Expr {
         self.bound(columns)?.0.value(row)
     }
 
-    /// The value of an expression without columns: `SELECT self`.
+    /// Evaluates an expression that references no columns: `SELECT self`.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Value, lit, null};

@@ -1,6 +1,6 @@
-//! What type an expression has over given columns, and the form in which it is evaluated.
+//! Type checking of expressions, and binding them to a schema for evaluation.
 //!
-//! Everything that can be wrong with an expression is found here, before the first row.
+//! All static errors in an expression are detected here, before any row is processed.
 
 use super::error::Error;
 use super::expr::{Arithmetic, Expr, Nullable};
@@ -10,12 +10,12 @@ use crate::sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 impl Expr {
-    /// The type over these columns.
+    /// Returns the expression's type under this schema.
     pub fn kind(&self, schema: &Schema) -> Result<Type, Error> {
         self.bound(schema).map(|(_, kind)| kind)
     }
 
-    /// The same with every column written by its full label.
+    /// Returns the expression with every column reference expanded to its full label.
     pub fn resolved(&self, schema: &Schema) -> Result<Expr, Error> {
         match self {
             Expr::Column(name) => {
@@ -25,8 +25,8 @@ impl Expr {
         }
     }
 
-    /// The same with the place of every column instead of its name, numbers of one type wherever
-    /// two meet, and lists of values in order; and its type.
+    /// Binds the expression to a schema, and returns it with its type. Binding replaces column
+    /// names by indices, coerces numeric operands to a common type, and sorts constant IN lists.
     pub(crate) fn bound(&self, schema: &Schema) -> Result<(Expr, Type), Error> {
         match self {
             Expr::Column(name) => {
@@ -37,7 +37,7 @@ impl Expr {
             Expr::Literal(value) => Ok((self.clone(), value.kind())),
             Expr::Parameter(_) => Ok((self.clone(), Type::Unknown)),
             Expr::Compare(comparison, a, b) => {
-                let (mut sides, _) = self.alike(&[&**a, &**b], schema)?;
+                let (mut sides, _) = self.bind_common(&[&**a, &**b], schema)?;
                 let (b, a) = (sides.pop().map(Rc::new), sides.pop().map(Rc::new));
                 let (Some(a), Some(b)) = (a, b) else { return Err(Error::Empty) };
                 Ok((Expr::Compare(*comparison, a, b), Type::Boolean))
@@ -55,7 +55,7 @@ impl Expr {
                 Ok((Expr::Among(operand, set.clone(), *null), Type::Boolean))
             }
             Expr::Coalesce(parts) => {
-                let (parts, kind) = self.alike(&parts.iter().collect::<Vec<_>>(), schema)?;
+                let (parts, kind) = self.bind_common(&parts.iter().collect::<Vec<_>>(), schema)?;
                 Ok((Expr::Coalesce(parts.into()), kind))
             }
             Expr::Case(cases, last) => self.bound_case(cases, last, schema),
@@ -69,8 +69,8 @@ impl Expr {
         }
     }
 
-    /// These parts of it, all of the type that holds them all.
-    fn alike(&self, parts: &[&Expr], schema: &Schema) -> Result<(Vec<Expr>, Type), Error> {
+    /// Binds these subexpressions and coerces them to their common type.
+    fn bind_common(&self, parts: &[&Expr], schema: &Schema) -> Result<(Vec<Expr>, Type), Error> {
         let mut kind = Type::Unknown;
         let mut bound = Vec::new();
         for part in parts {
@@ -79,11 +79,11 @@ impl Expr {
             kind = common.ok_or_else(|| Error::Types(kind, found, self.to_string().into()))?;
             bound.push((part, found));
         }
-        let alike = |(part, found): (Expr, Type)| part.widened(found, kind);
-        Ok((bound.into_iter().map(alike).collect(), kind))
+        let coerce = |(part, found): (Expr, Type)| part.widened(found, kind);
+        Ok((bound.into_iter().map(coerce).collect(), kind))
     }
 
-    /// A bound expression of one type as one of a type that holds it.
+    /// Coerces a bound expression from type `from` to the wider type `to`.
     pub(crate) fn widened(self, from: Type, to: Type) -> Expr {
         match (from, to) {
             (Type::Integer, Type::Decimal) => Expr::Cast(Rc::new(self), to),
@@ -91,7 +91,7 @@ impl Expr {
         }
     }
 
-    /// A part that must be true or false.
+    /// Binds a subexpression that must be boolean.
     fn truth(&self, part: &Expr, schema: &Schema) -> Result<Expr, Error> {
         let (bound, kind) = part.bound(schema)?;
         match kind.common(Type::Boolean) {
@@ -129,7 +129,7 @@ impl Expr {
 
     fn bound_in(&self, operand: &Expr, members: &[Expr], schema: &Schema) -> Result<Expr, Error> {
         let all: Vec<&Expr> = std::iter::once(operand).chain(members).collect();
-        let (mut bound, kind) = self.alike(&all, schema)?;
+        let (mut bound, kind) = self.bind_common(&all, schema)?;
         let operand = Rc::new(bound.remove(0));
         let known = |member: &Expr| match member {
             Expr::Literal(value) => Some(value.clone()),
@@ -156,7 +156,7 @@ impl Expr {
         schema: &Schema,
     ) -> Result<(Expr, Type), Error> {
         let results: Vec<&Expr> = cases.iter().map(|(_, value)| value).chain([last]).collect();
-        let (mut results, kind) = self.alike(&results, schema)?;
+        let (mut results, kind) = self.bind_common(&results, schema)?;
         let last = results.pop().ok_or(Error::Empty)?;
         let mut bound = Vec::new();
         for ((condition, _), result) in cases.iter().zip(results) {

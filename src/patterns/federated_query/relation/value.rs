@@ -1,31 +1,31 @@
-//! What stands in a cell: a value of a type, or NULL.
+//! SQL values and their types.
 
 use super::decimal::Decimal;
 use std::fmt;
 use std::rc::Rc;
 
-/// A name of a table or a column.
+/// The name of a table or a column.
 pub type Name = Rc<str>;
 
-/// What a column holds.
+/// The type of a column or a value.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Type {
-    /// NULL and nothing else: the type of a literal NULL. It goes with every other type.
+    /// The type of a literal NULL. It is compatible with every other type.
     Unknown,
     /// True or false.
     Boolean,
-    /// A whole number of 64 bits.
+    /// A 64-bit integer.
     Integer,
     /// An exact number with six places.
     Decimal,
-    /// A moment: microseconds since the start of the run.
+    /// A timestamp, in microseconds since the start of the run.
     Time,
-    /// Characters, in the order of their UTF-8 bytes. Dates are texts such as `1981-02-20`.
+    /// A string, ordered by its UTF-8 bytes. Dates are strings such as `1981-02-20`.
     Text,
 }
 
 impl Type {
-    /// The type that holds the values of both: an integer is a decimal too.
+    /// Returns the common supertype of both types, if any. An integer widens to a decimal.
     pub fn common(self, other: Type) -> Option<Type> {
         match (self, other) {
             (a, b) if a == b => Some(a),
@@ -35,12 +35,12 @@ impl Type {
         }
     }
 
-    /// Whether it can be added up.
+    /// Returns whether the type supports arithmetic.
     pub fn is_number(self) -> bool {
         matches!(self, Type::Integer | Type::Decimal | Type::Unknown)
     }
 
-    /// The bytes of a value of this type in a message, when nothing more is known.
+    /// Returns the assumed encoded size of a value in bytes, for use without statistics.
     pub fn bytes(self) -> u64 {
         match self {
             Type::Unknown | Type::Boolean => 1,
@@ -63,26 +63,26 @@ impl fmt::Display for Type {
     }
 }
 
-/// What stands in a cell. Two NULLs are equal as Rust values, which is what GROUP BY and DISTINCT
-/// ask; the `=` of SQL is [`Comparison`](super::Comparison). The order puts NULL first.
+/// An SQL value. Two NULLs are equal under Rust's `==`, as GROUP BY and DISTINCT require. For SQL's
+/// `=`, see [`Comparison`](super::Comparison). NULL sorts first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
-    /// Not known.
+    /// SQL NULL, an unknown value.
     Null,
     /// True or false.
     Boolean(bool),
-    /// A whole number.
+    /// An integer.
     Integer(i64),
     /// An exact number with six places.
     Decimal(Decimal),
     /// Microseconds since the start of the run.
     Time(i64),
-    /// Characters.
+    /// A string.
     Text(Name),
 }
 
 impl Value {
-    /// The type of the value.
+    /// Returns the type of the value.
     pub fn kind(&self) -> Type {
         match self {
             Value::Null => Type::Unknown,
@@ -94,17 +94,18 @@ impl Value {
         }
     }
 
-    /// Whether it is NULL.
+    /// Returns whether the value is NULL.
     pub fn is_null(&self) -> bool {
         *self == Value::Null
     }
 
-    /// Whether it is TRUE: a filter keeps neither FALSE nor NULL.
+    /// Returns whether the value is TRUE. A filter drops both FALSE and NULL.
     pub fn is_true(&self) -> bool {
         *self == Value::Boolean(true)
     }
 
-    /// Its bytes in a message: 1 for NULL and booleans, 8 for numbers, 2 and its own for a text.
+    /// Returns the encoded size in bytes: 1 for NULL and booleans, 8 for numbers, and 2 plus the
+    /// length for text.
     pub fn bytes(&self) -> u64 {
         match self {
             Value::Null | Value::Boolean(_) => 1,
@@ -114,7 +115,7 @@ impl Value {
     }
 }
 
-/// As a person reads it: a text without quotes, a time in seconds.
+/// Formats the value for display: text without quotes, and a time in seconds.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,4 +1,5 @@
-//! The inset with a bar for each sub-query. Dashed bars show the same times one after another.
+//! The inset with a latency bar for each sub-query. Dashed bars show the same sub-queries run
+//! sequentially.
 
 use super::shapes::{fitted, plain};
 use super::work::{Outcome, Request, Work};
@@ -10,7 +11,7 @@ use crate::patterns::federated_query::message::Why;
 use crate::patterns::federated_query::text::short;
 use crate::sim::Span;
 
-/// The area of the bars, and the time that its width stands for.
+/// The area of the bars, and the time span that its width represents.
 #[derive(Copy, Clone)]
 struct Plot {
     area: Rect,
@@ -27,7 +28,7 @@ impl Plot {
     }
 }
 
-/// Returns the time of the sub-queries one after another, if running them at once saved time.
+/// Returns the sequential total of the sub-query latencies, if parallel execution saved time.
 fn one_by_one(work: &Work<'_>) -> Option<Span> {
     let is_comparable = work.answer.is_some() && work.is_smooth();
     Some(work.total()).filter(|total| is_comparable && total.0 > work.elapsed.0 + 1_000)
@@ -52,7 +53,7 @@ fn mark(set: &Set<'_>, work: &Work<'_>) -> (String, Color) {
     }
 }
 
-/// Returns the inset as one line.
+/// Returns a one-line summary of the inset.
 pub(super) fn conclusion(set: &Set<'_>) -> (String, Color) {
     let Some(work) = &set.work else { return (String::new(), Color::Soft) };
     let (words, color) = mark(set, work);

@@ -1,4 +1,4 @@
-//! The inset with the live price of a share against its price in a replica or the central copy.
+//! The inset that plots a share's live price against its price in a replica or the central copy.
 
 use super::figures::{price, seconds};
 use super::shapes::plain;
@@ -9,16 +9,16 @@ use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::message::Note;
 use crate::sim::{LocalTime, Span};
 
-/// Only this many of the latest price changes are drawn.
+/// Maximum number of recent price changes to draw.
 const STEPS_MAX: usize = 16;
-/// The least time that the width of the chart stands for.
+/// Minimum time span that the width of the chart represents.
 const SPAN_MIN: Span = Span::ms(4_000);
 
-/// A copied price, and the changes of the live price since.
+/// A copied price, and the later changes of the live price.
 pub(super) struct Chart<'s> {
     symbol: &'s str,
     color: Color,
-    /// The word for the holder of the copy.
+    /// The label for the holder of the copied price: "copy" or "replica".
     holder: &'static str,
     copied: i64,
     age: Span,
@@ -29,7 +29,8 @@ pub(super) struct Chart<'s> {
 }
 
 impl<'s> Chart<'s> {
-    /// Returns the chart if there is a central copy, or if a stale replica is the latest news.
+    /// Returns the chart if there is a central copy, or if a replica is stale and
+    /// `is_more_recent_than_query` holds.
     pub(super) fn of(set: &Set<'s>) -> Option<Chart<'s>> {
         let (lesson, feed) = (set.lesson, set.lesson.last_feed());
         let ticks = &set.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
@@ -39,8 +40,9 @@ impl<'s> Chart<'s> {
         } else {
             let mut replicas = (1..lesson.replicas).map(|number| lesson.replica(feed, number));
             let node = replicas.find(|node| set.has_missed_update(*node))?;
-            let replica =
-                set.source(node).filter(|_| is_news(set, ticks.last().map(|it| it.at)))?;
+            let replica = set
+                .source(node)
+                .filter(|_| is_more_recent_than_query(set, ticks.last().map(|it| it.at)))?;
             ("replica", replica.ticks.len(), replica.as_of, set.clock(node))
         };
         let (symbol, copied) = set.quote(feed, version)?;
@@ -73,7 +75,7 @@ impl<'s> Chart<'s> {
         }
     }
 
-    /// Returns the chart as one line.
+    /// Returns a one-line summary of the chart.
     pub(super) fn conclusion(&self) -> (String, Color) {
         (format!("{} in the {} is {}", self.symbol, self.holder, self.gap()), self.ink())
     }
@@ -87,7 +89,7 @@ impl<'s> Chart<'s> {
         let top = prices().fold(self.copied + self.copied / 100, i64::max);
         let range = (top - prices().fold(self.copied - self.copied / 14, i64::min)).max(1);
         let y = |cents: i64| area.y + area.height * (top - cents) as f64 / range as f64;
-        // The lines run on a little, so that a change at this very moment is visible.
+        // Extend the lines slightly, so that a change at the current instant is visible.
         let scale = (area.width - 24.0) / self.age.max(SPAN_MIN).0 as f64;
         let x = |time: Span| area.x + scale * time.min(self.age).0 as f64;
         let end = x(self.age) + 24.0;
@@ -137,8 +139,8 @@ pub(super) fn before_copy(set: &Set<'_>) -> Option<Item> {
     Some(things::inset(INSET, frame, &format!("Price of {symbol}"), Color::Edge).child(prices))
 }
 
-/// Returns whether a change of prices at `changed`, or a sale, is more recent than the last query.
-fn is_news(set: &Set<'_>, changed: Option<LocalTime>) -> bool {
+/// Returns whether the price change at `changed`, or a sale, is more recent than the last query.
+fn is_more_recent_than_query(set: &Set<'_>, changed: Option<LocalTime>) -> bool {
     let Some(work) = &set.work else { return true };
     let last = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);
     let is_selling = matches!(last, Some((.., Note::Sells { .. } | Note::Sold { .. })));

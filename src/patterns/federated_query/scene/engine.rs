@@ -17,10 +17,10 @@ enum State {
     /// No query has been sent.
     Idle,
     Waiting,
-    /// It has no rows, for this reason.
+    /// The step has no rows, for this reason.
     Unused(&'static str),
     Missing,
-    /// It has this output, longest wording first.
+    /// The step is done. Holds the labels for its output, longest first.
     Done(Vec<String>, Color),
 }
 
@@ -30,7 +30,7 @@ pub(super) fn engine(set: &Set<'_>) -> Item {
     let mut item =
         things::server("engine", layout.engine, name, Color::Ink, set.shot.status(ENGINE));
     if let Some((word, color, sign)) = things::outage(set.shot.status(ENGINE)) {
-        // The title bar of a small engine has room only for the sign.
+        // The title bar of a small engine has room only for the icon.
         let frame =
             Rect::around(layout.sum().center().toward(layout.join().center(), 0.5), 76.0, 22.0);
         if item.children.iter().all(|child| child.texts().is_empty()) {
@@ -138,7 +138,7 @@ fn scan_state(set: &Set<'_>, source: u8) -> State {
     }
 }
 
-/// Returns a step of the plan: dashed until its rows are there. A flat frame has a single line.
+/// Returns a step of the plan, dashed until its rows arrive. A low frame has a single line of text.
 fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
     let hull = Shape::rect(frame, 8.0);
     let dashed = hull.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
@@ -223,13 +223,13 @@ fn join_to_sum(set: &Set<'_>, color: Option<Color>) -> [Shape; 2] {
     [flow(&Track::from(start).line_to(end), color), head.stroke(color.unwrap_or(Color::Edge), 1.8)]
 }
 
-/// Returns the settings and the load that affect a query: bound, cache and queue.
+/// Returns tags for the settings and load that affect a query: freshness bound, cache and queue.
 fn tags(set: &Set<'_>) -> Vec<Item> {
     let (lesson, mut tags) = (set.lesson, Vec::new());
     if lesson.cut == Moment::Common {
         tags.push((
             ["Prices as of", "As of", ""],
-            format!("{} ago", short(lesson.back())),
+            format!("{} ago", short(lesson.snapshot_lag())),
             Color::Warn,
         ));
     } else if let Some(bound) = lesson.freshness {

@@ -1,4 +1,4 @@
-//! Prices, ages and counts in the short forms of the scene.
+//! Short formats for prices, ages and counts in the scene.
 
 use crate::patterns::kit::words::{dollars, many};
 use crate::sim::Span;
@@ -20,12 +20,12 @@ pub(super) fn seconds(span: Span) -> String {
     }
 }
 
-/// Returns the wordings of an age, longest first.
+/// Returns the labels for an age, longest first.
 pub(super) fn age(span: Span) -> Vec<String> {
     vec![format!("{} old", seconds(span)), seconds(span)]
 }
 
-/// Returns a label with the scene's word for the rows of the `positions` table.
+/// Replaces "positions" in a label with "holdings", the term that the scene uses.
 pub(super) fn reworded(label: &str) -> String {
     label.replace("positions", "holdings")
 }

@@ -1,4 +1,5 @@
-//! Positions of everything in the scene. They depend only on the settings and the room.
+//! Positions of everything in the scene. They depend only on the settings and the canvas size
+//! (`Room`).
 //!
 //! Sources form rows on the right, or columns at the bottom of a phone.
 
@@ -7,14 +8,14 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::sim::NodeId;
 
-/// The least room above a primary that holds the arrow to its replicas.
+/// Minimum space above a primary for the arrow to its replicas.
 const NOTCH: f64 = 14.0;
 
-/// The frames of the things that do not depend on the number of sources.
+/// The frames of the elements that do not depend on the number of sources.
 pub(super) struct Layout {
     room: Room,
     sources: f64,
-    /// Replicas of each source, without the primary.
+    /// Number of replicas per source, excluding the primary.
     replicas: f64,
     pub(super) screen: Rect,
     /// The point on which the manager stands.
@@ -27,7 +28,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Returns the layout, or `None` if the room is too small for this many sources.
+    /// Returns the layout, or `None` if the canvas is too small for this many sources.
     pub(super) fn new(lesson: &Federation, room: Room) -> Option<Layout> {
         let rect = Rect::new;
         let (most, feet, [screen, bubble, inset, engine, primaries]) = match room {
@@ -75,7 +76,7 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    /// Returns the value for this room: wide, presenting or narrow.
+    /// Returns the value for the current canvas size: wide, presenting or narrow.
     pub(super) fn pick(&self, values: [f64; 3]) -> f64 {
         values[self.room as usize]
     }
@@ -104,7 +105,8 @@ impl Layout {
         slot.part(0.0, slot.height - height - 3.0, slot.width, height)
     }
 
-    /// Returns whether replicas stand behind their primary. In flat rows they stand beside it.
+    /// Returns whether replicas are drawn behind their primary. In low rows they are drawn beside
+    /// it.
     pub(super) fn is_stacked(&self) -> bool {
         !self.is_narrow() && self.primary(0).y - self.slot(0).y >= NOTCH
     }
@@ -272,11 +274,11 @@ impl Layout {
         Track::from(start).curve_to(corner, corner, corner.offset(-14.0, 0.0)).line_to(end)
     }
 
-    /// Returns the middle of the free stretch of the track from the engine to a node.
+    /// Returns the midpoint of the unobstructed part of the track from the engine to a node.
     pub(super) fn lane(&self, source: u8, replica: u16) -> Point {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {
-            // An outcome at a replica leaves the track to the primary free.
+            // Shift a replica's outcome label, so that it does not cover the track to the primary.
             let x = self.slot(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
             return Point::new(x.max(44.0), self.engine.bottom() + 24.0);
         }

@@ -1,11 +1,12 @@
-//! The captions along the top edge with which a chapter explains dots, crosses and sub-queries.
+//! The legend along the top edge, which explains dots, crosses and sub-queries in a chapter.
 
 use super::shapes::plain;
 use super::{Set, cue};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::patterns::federated_query::message::Message;
 
-/// Returns the captions. A phone has no room for them, and a sale needs the edge for its track.
+/// Returns the legend. It is omitted on a phone, which has no space, and during a sale, whose track
+/// uses the top edge.
 pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     let (lesson, layout) = (set.lesson, &set.layout);
     let messages = || set.flights.iter().map(|(_, sent)| sent.message);

@@ -14,7 +14,8 @@ const COLOR: Color = Color::Id(3);
 /// The manager's words and expression.
 pub(super) struct Speech {
     words: String,
-    /// The outcome of a sale, or her outage, in one line for a room that has no bubble.
+    /// A one-line version of a sale's outcome or of her outage, for layouts without a speech
+    /// bubble.
     pub(super) sale: Option<String>,
     pub(super) color: Color,
     mood: Mood,

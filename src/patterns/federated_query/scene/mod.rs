@@ -33,30 +33,30 @@ use layout::Layout;
 use result::Shown;
 use work::Work;
 
-/// The cues with which a chapter selects what is shown.
+/// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
     /// Shows the live price against its copy, even if a query has just finished.
     pub(crate) const PRICE: &str = "price";
-    /// Names the dots and the crosses between primaries and replicas.
+    /// Labels the dots and the crosses between primaries and replicas.
     pub(crate) const LEGEND: &str = "legend";
     /// Puts a heading above the labels of the sub-queries.
     pub(crate) const WANTED: &str = "wanted";
 }
 
-/// The key of the inset, whatever it shows.
+/// The item key of the inset, which is the same for all its variants.
 const INSET: &str = "inset";
 
-/// A moment of the pattern, with its layout.
+/// The inputs for drawing one moment of a run, with the layout.
 struct Set<'s> {
     lesson: &'s Federation,
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
     flights: Vec<(Flight, Sent<'s, Federation>)>,
-    /// The query that the engine is running, or else its last one until the next is sent.
+    /// The running query, or else the last finished one until the next is sent.
     work: Option<Work<'s>>,
 }
 
-/// Draws a moment, or returns `None` if the room is too small for this many sources.
+/// Draws a moment, or returns `None` if the canvas is too small for this many sources.
 pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room) -> Option<Scene> {
     let layout = Layout::new(lesson, room)?;
     let flights = shot.flights();
@@ -125,7 +125,7 @@ impl<'s> Set<'s> {
         })
     }
 
-    /// Returns the symbol that stands for a feed, and its price in this version of the feed.
+    /// Returns the symbol that represents a feed, and its price in this version of the feed.
     fn quote(&self, feed: u8, version: usize) -> Option<(&'s str, i64)> {
         let symbol = self.lesson.shown.get(usize::from(feed))?.as_deref()?;
         let ticks = &self.source(self.lesson.replica(feed, 0))?.ticks;
@@ -138,7 +138,7 @@ impl<'s> Set<'s> {
         ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
     }
 
-    /// Returns whether a replica lacks an update of prices that is no longer on its way.
+    /// Returns whether a replica lacks a price update that is no longer in flight.
     fn has_missed_update(&self, replica: NodeId) -> bool {
         let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
         let next = version(replica) + 1;

@@ -15,23 +15,24 @@ use crate::sim::Span;
 /// The result that the manager sees.
 pub(super) struct Shown<'s> {
     pub(super) answer: &'s Answer,
-    /// Whether a broken rule has made it wrong or incomplete without a warning.
+    /// Whether a broken rule has made the result wrong or incomplete without a warning.
     pub(super) is_wrong: bool,
 }
 
 /// A row on the screen.
 pub(super) struct Row {
-    /// The color of its source.
+    /// The color of the row's source.
     pub(super) color: Color,
     pub(super) name: String,
-    /// A figure that is left out when the room is short.
+    /// A secondary value that is omitted when space is short.
     pub(super) detail: String,
     pub(super) value: String,
     /// The age of its price, or else of its oldest input, when the result was computed.
     pub(super) age: Option<Span>,
-    /// Amber if the result reports it as too old, and green if it has come from the primary.
+    /// The highlight: amber if the result reports the row as too old, and green if it came from the
+    /// primary.
     pub(super) mark: Option<Color>,
-    /// Whether its price has changed suddenly since. The manager cannot see this.
+    /// Whether the row's price has jumped since it was read. The manager cannot see this.
     pub(super) is_stale: bool,
 }
 
@@ -43,12 +44,12 @@ impl<'s> Shown<'s> {
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
         let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
-        let differs = || lesson.judge(answer, set.shot.world.history()).is_err();
+        let differs = || lesson.check_result(answer, set.shot.world.history()).is_err();
         Some(Shown { answer, is_wrong: hides_gap || (!broken(lesson).is_empty() && differs()) })
     }
 
-    /// Returns at most `count` rows, and the number of the result's rows that they leave out. The
-    /// last one is the holding that the story follows, if there is one.
+    /// Returns at most `count` rows and the number of rows omitted. The holding that the story
+    /// follows, if any, is always included, replacing the last row if necessary.
     pub(super) fn rows(&self, set: &Set<'s>, count: usize) -> (Vec<Row>, usize) {
         let all = self.answer.rows.rows();
         let count = count.min(all.len());
@@ -111,7 +112,7 @@ impl<'s> Shown<'s> {
         }
     }
 
-    /// Returns whether it lacks a change of prices that had time to reach the engine.
+    /// Returns whether the result lacks a price change that had time to reach the engine.
     pub(super) fn is_behind(&self, set: &Set<'s>) -> bool {
         let is_behind = |read: &Read| {
             let (_, replaced) = set.shot.world.history().stood(read.source, read.version);

@@ -9,9 +9,9 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::queries::Question;
 
-/// The width of the column of ages.
+/// The width of the age column.
 const AGES: f64 = 74.0;
-/// The lines for rows, except on a phone.
+/// Number of result rows shown, except on a phone.
 const ROWS: u8 = 3;
 
 pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
@@ -99,7 +99,7 @@ pub(super) fn add_stale_tags<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>, scene
     }
 }
 
-/// Returns the wordings of the query, longest first.
+/// Returns the labels for the query, longest first.
 fn question(lesson: &Federation) -> [String; 2] {
     match &lesson.question {
         Question::Holdings { client } | Question::Portfolio { client } => [
@@ -127,7 +127,7 @@ fn question(lesson: &Federation) -> [String; 2] {
     }
 }
 
-/// Returns a row. If the frame is too narrow, the detail goes first and then the age.
+/// Returns a row. If the frame is too narrow, the detail is dropped first and then the age.
 fn row(place: u8, row: &Row, frame: Rect) -> Item {
     let width = |words: &str| text::width(words, MIN_SIZE);
     let at = |x: f64| frame.at(x, frame.height / 2.0);

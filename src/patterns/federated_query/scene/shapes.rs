@@ -1,9 +1,9 @@
-//! The shapes that several things share: fitted text, database cylinders and the laptop.
+//! Shared shapes: fitted text, database cylinders and the laptop.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 
-/// The least height of a line of text.
+/// Minimum height of a line of text.
 const LINE: f64 = 15.0;
 
 /// Returns the first of `wordings` that fits into `room`, as bold text around `center`.
@@ -18,11 +18,11 @@ pub(super) fn plain(at: Point, words: &str, anchor: Anchor, ink: Color) -> Shape
 
 /// A line of text in a box or a cylinder.
 pub(super) struct Line {
-    /// Its wordings, longest first.
+    /// Alternative texts, longest first.
     wordings: Vec<String>,
     ink: Color,
     is_bold: bool,
-    /// A sign before the words. It is left out if the words need its room.
+    /// An icon before the text. It is omitted if the text needs the space.
     sign: Option<Sign>,
 }
 
@@ -68,7 +68,7 @@ pub(super) fn capacity(frame: Rect) -> usize {
     (((frame.height - 6.0) / LINE) as usize).max(1)
 }
 
-/// The paint of a cylinder.
+/// The colors and line style of a cylinder.
 #[derive(Copy, Clone)]
 pub(super) struct Paint {
     pub(super) lid: Color,
@@ -81,12 +81,12 @@ impl Paint {
         Paint { lid, edge, dash: Dash::Solid }
     }
 
-    /// Returns the paint of data that is out of date.
+    /// Returns the style for stale data.
     pub(super) fn stale() -> Paint {
         Paint::new(Color::Bad, Color::Bad)
     }
 
-    /// Returns the paint of something that is absent or not running.
+    /// Returns the style for a database that is absent or not running.
     pub(super) fn dashed(color: Color) -> Paint {
         Paint { lid: color, edge: color, dash: Dash::Dashed }
     }

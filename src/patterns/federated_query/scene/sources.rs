@@ -26,7 +26,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     items
 }
 
-/// Returns the wordings of a source's data in this version: a price, or its main table.
+/// Returns the labels for a source's data in this version: a price, or its main table.
 pub(super) fn content(set: &Set<'_>, source: u8, version: usize) -> Vec<String> {
     if let Some((symbol, cents)) = set.quote(source, version) {
         let price = figures::price(cents);

@@ -1,4 +1,4 @@
-//! Checks what the chapters say against their runs and their pictures, and the other variants.
+//! Tests the chapters' claims against their runs and scenes, and the scenes of the other variants.
 
 use super::figures::price;
 use crate::draw::{Color, Item, Room, Scene};
@@ -22,7 +22,7 @@ fn at(trace: &Trace, event: u32) -> Scene {
     stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
 }
 
-/// Returns the scene at the last event that announces `fact`.
+/// Returns the scene at the last event that emits the note `fact`.
 fn at_last(query: &str, fact: &str) -> Scene {
     let trace = run::<Federation>(query);
     let announces = |event: &u32| trace.record(*event).notes.iter().any(|note| note.fact == fact);
@@ -36,7 +36,7 @@ fn words(scene: &Scene, prefix: &str) -> String {
     texts.map(|text| text.content.replace('\u{a0}', " ")).collect::<Vec<_>>().join(" ")
 }
 
-/// A part, the key of an item, and words that the item shows there.
+/// Each entry is a story part, an item key, and text that the item must show in that part.
 const CLAIMS: &[(&str, &str, &str)] = &[
     ("one-copy", "primary-0", "Portfolio DB 200 holdings"),
     ("one-copy", "engine", "SAGE $180.00"),

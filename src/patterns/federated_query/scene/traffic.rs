@@ -103,7 +103,7 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
         let cargo = Cargo::new(figures::reworded(&label), figures::reworded(&short));
         match sent.message {
             Message::Sold { .. } => scene.send(*flight, track, cargo),
-            // An update would cover the cross on the arrow, which already shows its fate.
+            // An update would cover the cross on the arrow, which already shows that it is lost.
             Message::Replicate { .. }
                 if set.shot.is_cut(sent.from, sent.to)
                     && (flight.progress == Progress::Lost || !set.layout.is_stacked()) => {}

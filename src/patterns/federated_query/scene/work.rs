@@ -1,4 +1,4 @@
-//! The query on display in the engine, with the start and the end of each request for its rows.
+//! The query shown in the engine, with the start and end time of each sub-query attempt.
 
 use crate::lesson::Shot;
 use crate::patterns::federated_query::Federation;
@@ -19,17 +19,17 @@ pub(super) enum Outcome {
     Overtaken,
 }
 
-/// One sending of a sub-query. Times count from the start of the query.
+/// One attempt of a sub-query. Times are relative to the start of the query.
 #[derive(Copy, Clone)]
 pub(super) struct Request {
     pub(super) id: SubId,
     pub(super) to: NodeId,
     pub(super) why: Why,
     pub(super) start: Span,
-    /// Its end, or the current time while it runs.
+    /// The end time, or the current time while the request is running.
     pub(super) end: Span,
     pub(super) outcome: Outcome,
-    /// Whether its receiver has rejected it. The engine may not know that yet.
+    /// Whether the receiver has rejected the request. The engine may not know that yet.
     is_rejected: bool,
 }
 
@@ -38,7 +38,7 @@ pub(super) struct Work<'s> {
     pub(super) branches: &'s [Branch],
     pub(super) answer: Option<&'s Answer>,
     pub(super) requests: Vec<Request>,
-    /// Time from its start until now, or until its result.
+    /// Time from the query's start until now, or until its result.
     pub(super) elapsed: Span,
 }
 
@@ -121,7 +121,7 @@ impl<'s> Work<'s> {
         self.requests.iter().all(|it| it.why == Why::First && is_fine(it))
     }
 
-    /// Returns the sum of the times of all requests.
+    /// Returns the sum of all request latencies.
     pub(super) fn total(&self) -> Span {
         Span(self.requests.iter().map(|it| it.took().0).sum())
     }

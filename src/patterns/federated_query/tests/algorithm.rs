@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Tests that the pseudocode matches the engine's behavior.
 
 use super::run;
 use crate::lesson::Lesson;
@@ -14,7 +14,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
 
 /// Some lines are listed only under settings that need them.
 #[test]
-fn lines_of_other_settings_run_there() {
+fn setting_specific_lines_run_under_their_settings() {
     for (query, lines) in [
         ("centralised=on&skip=all&do=14s.ask.M", &["copy-tables", "read-copy"][..]),
         ("query=sectors&sector=banks&skip=all&do=2s.ask.M", &["filter-above-left-join"]),
@@ -30,7 +30,7 @@ fn lines_of_other_settings_run_there() {
 }
 
 #[test]
-fn without_a_rule_its_guarantee_breaks_and_with_it_it_holds() {
+fn each_rule_is_needed_for_its_guarantee() {
     assert!(RULES.len() >= 13);
     rules::every_rule_is_needed::<Federation>(&RULES);
 }
@@ -52,14 +52,14 @@ fn a_mistake_is_a_line_that_is_off() {
     );
 }
 
-/// The first event at which this was announced.
+/// Returns the first event that emits the note `fact`.
 fn at(trace: &Trace, fact: &str) -> u32 {
     let is = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    (0..=trace.last()).find(is).unwrap_or_else(|| panic!("nobody {fact}"))
+    (0..=trace.last()).find(is).unwrap_or_else(|| panic!("no note {fact}"))
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("freshness=3s&latency=constant");
     let lit = |fact: &str| rules::lit(&trace, at(&trace, fact));
     let plans = ["split", "prove-first", "push-down", "send-query"];

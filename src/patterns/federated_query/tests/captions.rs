@@ -1,11 +1,11 @@
-//! Captions that were false in particular runs.
+//! Regression tests for captions that were wrong in particular runs.
 
-use super::{run, told};
+use super::{narrated, run};
 
 fn part(query: &str, id: &str) -> String {
     let trace = run(query);
-    let found = told(&trace).into_iter().find(|(name, _)| *name == id);
-    found.unwrap_or_else(|| panic!("“{id}” is not told in {query}")).1.to_string()
+    let found = narrated(&trace).into_iter().find(|(name, _)| *name == id);
+    found.unwrap_or_else(|| panic!("“{id}” does not occur in {query}")).1.to_string()
 }
 
 #[test]

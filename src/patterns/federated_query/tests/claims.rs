@@ -1,6 +1,6 @@
-//! One test for every claim; each opens the experiment of the page.
+//! One test per claim, each using the same experiment as the page.
 
-use super::{figure, link, results, run, shown, who};
+use super::{emitters, figure, link, results, run, run_experiment};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::federated_query::Federation;
@@ -11,7 +11,7 @@ use crate::patterns::testing::{holds, keeps_its_promises, mean, notes};
 use crate::run::Trace;
 use crate::sim::{Span, Time};
 
-/// The rows of the last result, without who they are from and how old that was.
+/// Returns the rows of the last result, without the source and age columns.
 fn rows(trace: &Trace) -> Vec<Vec<String>> {
     let table = trace.operator(trace.last(), 0).table;
     if table.rows.is_empty() {
@@ -22,11 +22,10 @@ fn rows(trace: &Trace) -> Vec<Vec<String>> {
     table.rows.into_iter().map(|row| row[..own].to_vec()).collect()
 }
 
-/// A row says who it is from and how old that was: one of Feed A is up to date where one of Feed B,
-/// whose replica is cut off, is not.
+/// Rows from Feed A are up to date, while rows from Feed B, whose replica is cut off, are stale.
 #[test]
-fn every_row_says_who_it_is_from_and_how_old_that_was() {
-    let trace = shown("stale-replica");
+fn every_row_reports_its_source_and_age() {
+    let trace = run_experiment("stale-replica");
     let (asked, _) = results(link("stale-replica"))[1];
     let table = trace.operator(trace.event_at(asked), 0).table;
     let ages = |feed: &str| -> Vec<String> {
@@ -41,13 +40,13 @@ fn every_row_says_who_it_is_from_and_how_old_that_was() {
 
 #[test]
 fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
-    let stale = shown("stale-replica");
+    let stale = run_experiment("stale-replica");
     let age = results(link("stale-replica"))[1].1.age();
     assert!((Span::ms(5_200)..Span::ms(5_250)).contains(&age), "{age}");
     assert!(figure(&stale, "lost_dollars") > 1_000.0);
     keeps_its_promises(&stale);
 
-    let bounded = shown("bound");
+    let bounded = run_experiment("bound");
     let rejected = notes::<Federation>(link("bound")).into_iter().filter_map(|(_, who, note)| {
         let Note::TooOld { age, .. } = note else { return None };
         Some((bounded.cast[who.index()].code.clone(), age.0 / 100_000))
@@ -58,9 +57,9 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
     holds(&bounded, BOUND);
     holds(&bounded, YOUNG);
 
-    let none = shown("bound-missing");
+    let none = run_experiment("bound-missing");
     assert_eq!(results(link("bound-missing"))[1].1.missing.len(), 1);
-    let nothing = who(link("bound-missing"), |note| matches!(note, Note::NothingToSell));
+    let nothing = emitters(link("bound-missing"), |note| matches!(note, Note::NothingToSell));
     assert_eq!(nothing.len(), 1);
     holds(&none, BOUND);
     holds(&none, SAID);
@@ -68,7 +67,7 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
 
 #[test]
 fn claim_2_data_stays_where_it_is() {
-    let (federated, central) = (shown("in-place"), shown("central-copy"));
+    let (federated, central) = (run_experiment("in-place"), run_experiment("central-copy"));
     assert_eq!(figure(&federated, "copied_bytes"), 0.0);
     let copied = figure(&central, "copied_bytes");
     assert!(copied > 10.0 * figure(&federated, "bytes"), "{copied}");
@@ -82,7 +81,8 @@ fn claim_2_data_stays_where_it_is() {
     }
 }
 
-/// The longest of n exponential times has the mean m · H(n): 25/12 m for four; their sum 4 m.
+/// The maximum of n exponential times has mean m · H(n), which is 25/12 m for n = 4. Their sum has
+/// mean 4 m.
 #[test]
 fn claim_3_parallel_takes_the_longest_sequential_the_sum() {
     let query = "join=hash&latency=constant&service=exponential&rows=40&workload=probe&asks=100";
@@ -95,7 +95,7 @@ fn claim_3_parallel_takes_the_longest_sequential_the_sum() {
 
 #[test]
 fn claim_4_pushdown_moves_fewer_bytes() {
-    let (on, off) = (shown("pushdown"), shown("whole-tables"));
+    let (on, off) = (run_experiment("pushdown"), run_experiment("whole-tables"));
     assert_eq!(rows(&on), rows(&off));
     let (few, many) = (figure(&on, "bytes"), figure(&off, "bytes"));
     assert!(few * 5.0 < many, "{few} and {many}");
@@ -104,11 +104,15 @@ fn claim_4_pushdown_moves_fewer_bytes() {
 
 #[test]
 fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
-    assert_eq!(figure(&shown("cache"), "remembered"), 4.0, "the second query goes to no source");
+    assert_eq!(
+        figure(&run_experiment("cache"), "remembered"),
+        4.0,
+        "the second query goes to no source"
+    );
     let (time, result) = &results(link("cache"))[1];
     assert_eq!(*time, Time(7_010_000), "as soon as it has the query");
     assert!((Span::ms(6_600)..Span::ms(6_650)).contains(&result.age()), "{}", result.age());
-    let bounded = shown("cache-bound");
+    let bounded = run_experiment("cache-bound");
     assert_eq!(figure(&bounded, "remembered"), 0.0);
     assert!(results(link("cache-bound"))[1].0 > Time(7_040_000));
     holds(&bounded, BOUND);
@@ -116,12 +120,12 @@ fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
 
 #[test]
 fn claim_6_a_replica_takes_over_or_the_result_says_what_is_missing() {
-    let replica = shown("fail-over");
+    let replica = run_experiment("fail-over");
     assert_eq!((figure(&replica, "failed_over"), figure(&replica, "partial")), (1.0, 0.0));
     let took = figure(&replica, "latency_ms");
     assert!((550.0..560.0).contains(&took), "the timeout, and then 30 ms: {took}");
     keeps_its_promises(&replica);
-    let none = shown("partial");
+    let none = run_experiment("partial");
     assert_eq!(figure(&none, "partial"), 1.0);
     let result = &results(link("partial"))[0].1;
     assert_eq!(result.named(&result.missing), ["Feed B"]);
@@ -130,13 +134,13 @@ fn claim_6_a_replica_takes_over_or_the_result_says_what_is_missing() {
 }
 
 #[test]
-fn claim_7_only_those_that_matter_are_queried() {
-    let fresh = shown("only-needed");
+fn claim_7_only_relevant_sources_are_queried() {
+    let fresh = run_experiment("only-needed");
     assert_eq!(figure(&fresh, "sub_queries"), 4.0);
     let skips_two = |note: &Note| matches!(note, Note::Planned { pruned, .. } if pruned.len() == 2);
-    assert_eq!(who(link("only-needed"), skips_two).len(), 1);
+    assert_eq!(emitters(link("only-needed"), skips_two).len(), 1);
     holds(&fresh, NEEDED);
-    let stale = shown("stale-catalog");
+    let stale = run_experiment("stale-catalog");
     assert_eq!(figure(&stale, "sub_queries"), 6.0);
     assert_eq!(rows(&fresh).len(), rows(&stale).len());
     keeps_its_promises(&stale);
@@ -158,10 +162,10 @@ fn claim_8_hedging_cuts_the_tail() {
 
 #[test]
 fn claim_9_workers_help_until_a_source_saturates() {
-    let rate = |id| figure(&shown(id), "per_second");
+    let rate = |id| figure(&run_experiment(id), "per_second");
     let [one, four, eight] = ["one-worker", "four-workers", "eight-workers"].map(rate);
     assert!(four > 2.5 * one, "{one} {four}");
-    // A replica works 10 ms on each: at most a hundred in a second.
+    // A replica takes 10 ms per sub-query, so it serves at most 100 per second.
     assert!(eight < 1.1 * four && eight < 100.0, "{four} {eight}");
 }
 
@@ -173,7 +177,7 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
         it.split.parts.iter().any(|part| !part.needs.is_empty())
     };
     assert_eq!((sends_keys("few-rows"), sends_keys("many-rows")), (false, true));
-    // The same data by both plans.
+    // Both plans return the same rows.
     let link = |join: &str, rows: u32| {
         format!("query=limits&rows={rows}&join={join}&latency=constant&skip=all&do=2s.ask.M")
     };
@@ -182,8 +186,8 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
         assert_eq!(bind, hash);
         assert!(!bind.is_empty() || count < 100);
     }
-    keeps_its_promises(&shown("few-rows"));
-    keeps_its_promises(&shown("many-rows"));
+    keeps_its_promises(&run_experiment("few-rows"));
+    keeps_its_promises(&run_experiment("many-rows"));
 }
 
 #[test]
@@ -192,18 +196,18 @@ fn claim_11_prices_are_of_one_moment_or_the_result_says_they_are_not() {
     let (latest, common) = (of("apart"), of("common-moment"));
     assert_eq!(latest.moments, Moments::Apart(Span::ms(400)));
     assert_eq!(common.moments, Moments::One);
-    assert_eq!(figure(&shown("common-moment"), "one_moment"), 1.0);
+    assert_eq!(figure(&run_experiment("common-moment"), "one_moment"), 1.0);
     assert_ne!(latest.total, common.total);
     for id in ["apart", "common-moment"] {
-        holds(&shown(id), MOMENT);
-        holds(&shown(id), EQUAL);
+        holds(&run_experiment(id), MOMENT);
+        holds(&run_experiment(id), EQUAL);
     }
 }
 
-/// Ten thousand rows do not hold up a page: what takes long is cut short and gone on with, and the
-/// results are those that a single database gives.
+/// Ten thousand rows do not block the page: long work is suspended and resumed, and the results
+/// equal those of a single database.
 #[test]
-fn large_tables_are_worked_off_in_slices() {
+fn large_tables_are_evaluated_in_slices() {
     let lesson: &dyn AnyLesson = &Entry::<Federation>::new();
     let derived = |link: &str| {
         let (mut run, mut slices) = (lesson.derive(&Link::parse(link)), 1);

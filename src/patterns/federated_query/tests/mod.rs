@@ -1,4 +1,4 @@
-//! What is claimed of federated queries, seen happening.
+//! Tests of the federated query pattern's claims, pseudocode and story.
 
 mod algorithm;
 mod captions;
@@ -17,13 +17,13 @@ fn run(query: &str) -> Trace {
     testing::run::<Federation>(query)
 }
 
-/// The query of the experiment of this id.
+/// Returns the query string of the experiment with this id.
 fn link(id: &str) -> &'static str {
     experiment::<Federation>(id)
 }
 
-/// The run of the experiment of this id.
-fn shown(id: &str) -> Trace {
+/// Runs the experiment with this id.
+fn run_experiment(id: &str) -> Trace {
     run(link(id))
 }
 
@@ -32,7 +32,7 @@ fn figure(trace: &Trace, name: &str) -> f64 {
     testing::metric(trace, name).unwrap_or_else(|| panic!("there is no {name}"))
 }
 
-/// The results that the engine had in that run, and when.
+/// Returns the engine's results in a run, with their times.
 fn results(query: &str) -> Vec<(Time, Rc<Answer>)> {
     let all = notes::<Federation>(query).into_iter();
     let result = |(time, _, note)| match note {
@@ -42,19 +42,19 @@ fn results(query: &str) -> Vec<(Time, Rc<Answer>)> {
     all.filter_map(result).collect()
 }
 
-/// Who announced something that `is` so.
-fn who(query: &str, is: fn(&Note) -> bool) -> Vec<NodeId> {
+/// Returns the nodes that emitted a note for which `is` holds.
+fn emitters(query: &str, is: fn(&Note) -> bool) -> Vec<NodeId> {
     let all = notes::<Federation>(query).into_iter();
     all.filter(|(.., note)| is(note)).map(|(_, who, _)| who).collect()
 }
 
-/// The ids of the parts that came, each with what it said.
-fn told(trace: &Trace) -> Vec<(&'static str, &str)> {
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    came.map(|part| (part.name, part.text.as_str())).collect()
+/// Returns the id and caption of each story part that occurred.
+fn narrated(trace: &Trace) -> Vec<(&'static str, &str)> {
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    occurred.map(|part| (part.name, part.text.as_str())).collect()
 }
 
-/// The event at which the part of this id came.
-fn came(trace: &Trace, id: &str) -> Option<u32> {
+/// Returns the event at which the story part with this id occurred.
+fn part_event(trace: &Trace, id: &str) -> Option<u32> {
     trace.beats.iter().find(|part| part.name == id)?.at
 }

@@ -1,6 +1,6 @@
-//! The story, its questions, and what breaks when a rule is left out.
+//! Tests of the story, its questions, and the effects of switching off a rule.
 
-use super::{came, figure, run, shown, told};
+use super::{figure, narrated, part_event, run, run_experiment};
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
@@ -13,7 +13,7 @@ use crate::sim::NodeId;
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let ids: Vec<&str> = told(&trace).into_iter().map(|(id, _)| id).collect();
+    let ids: Vec<&str> = narrated(&trace).into_iter().map(|(id, _)| id).collect();
     assert_eq!(
         ids,
         [
@@ -29,7 +29,7 @@ fn the_default_story_is_the_scenario() {
             "again",
         ]
     );
-    let first = came(&trace, "query").expect("it comes");
+    let first = part_event(&trace, "query").expect("the part occurs");
     assert_eq!(trace.record(first).notes[0].fact, "asks", "the story begins with the query");
     assert!(figure(&trace, "lost_dollars") > 2_000.0);
     keeps_its_promises(&trace);
@@ -50,33 +50,36 @@ fn questions_are_answered_by_the_run() {
     assert_eq!(answers("freshness=3s"), all(0, 1, 0));
 }
 
-/// Whether it was faster is seen where the result is told, with the time that it would have taken.
+/// The question is resolved at the result's story part, which states the sequential latency.
 #[test]
-fn a_result_says_what_one_source_after_another_would_take() {
+fn the_result_caption_states_the_sequential_latency() {
     let at_once = run("latency=constant");
     let in_turn = run("latency=constant&execution=sequential");
     for trace in [&at_once, &in_turn] {
-        let split = trace.beats.iter().find(|part| part.name == "split").expect("it comes");
+        let split = trace.beats.iter().find(|part| part.name == "split").expect("the part occurs");
         let answer = split.predict.as_ref().and_then(|question| question.answer);
-        assert_eq!(answer.map(|(_, event)| event), came(trace, "result"));
+        assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
-    let time = |id: &str| in_turn.record(came(&in_turn, id).expect("it comes")).time;
+    let time = |id: &str| in_turn.record(part_event(&in_turn, id).expect("the part occurs")).time;
     let took = text::short(time("result").since(time("query")));
-    let told = told(&at_once);
-    assert!(told.iter().any(|(id, text)| *id == "result" && text.contains(&took)), "{told:?}");
+    let narrated = narrated(&at_once);
+    assert!(
+        narrated.iter().any(|(id, text)| *id == "result" && text.contains(&took)),
+        "{narrated:?}"
+    );
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted wrongly can open a run in which that answer is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn each_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::answers_are_elsewhere::<Federation>();
 }
 
-/// A source shows its data, and how old that is when it is behind.
+/// A source shows its data and, if it lags, the data's age.
 #[test]
 fn a_stale_replica_shows_the_age_of_its_prices() {
     let trace = run("latency=constant");
-    let at = came(&trace, "old-prices").expect("it comes");
+    let at = part_event(&trace, "old-prices").expect("the part occurs");
     let cards = trace.stage().cards(at);
     let of = |code: &str| &cards[trace.node(code).expect("a node").index()];
     let about = |code: &str| match &of(code).picture {
@@ -90,7 +93,7 @@ fn a_stale_replica_shows_the_age_of_its_prices() {
     assert!(now.starts_with('$') && now != then, "{now} {then}");
     assert_eq!((of("FB1").tone, of("FB2").tone), (Tone::Plain, Tone::Warn));
     assert_eq!([of("M"), of("E")].map(|card| card.picture.clone()), [None, None]);
-    // The manager sells what the card shows, and counts on the price that stands there.
+    // The manager expects the price that the stale replica's card shows.
     let expected = notes::<Federation>("latency=constant").into_iter().find_map(|it| match it.2 {
         Note::Sells { seen, .. } => Some(text::money(seen)),
         _ => None,
@@ -98,11 +101,11 @@ fn a_stale_replica_shows_the_age_of_its_prices() {
     assert_eq!(Some(then), expected);
 }
 
-/// From the first update on that it does not have, a replica shows how old its data is.
+/// A replica shows the age of its data as soon as it misses one update.
 #[test]
 fn a_replica_that_misses_one_update_is_not_up_to_date() {
     let trace = run("latency=constant");
-    let cards = trace.stage().cards(came(&trace, "update-lost").expect("it comes"));
+    let cards = trace.stage().cards(part_event(&trace, "update-lost").expect("the part occurs"));
     let about = |code: &str| match &cards[trace.node(code).expect("a node").index()].picture {
         Some(Picture::Data { about, .. }) => about.clone(),
         other => panic!("{code}: {other:?}"),
@@ -110,7 +113,7 @@ fn a_replica_that_misses_one_update_is_not_up_to_date() {
     assert_eq!([about("FB1"), about("FB2")], ["up to date", "2\u{a0}s old"]);
 }
 
-/// Where a moment is asked for, the age of a replica's data is not why it rejects a sub-query.
+/// For a snapshot read, the rejection must not cite the age of the replica's data as its reason.
 #[test]
 fn a_replica_says_why_it_rejects_a_sub_query() {
     let why = |query: &str| {
@@ -123,7 +126,7 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
     assert!(!why("moment=common&latency=constant").contains(age));
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// Every text stays within the length that fits the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
@@ -161,17 +164,17 @@ fn no_text_is_too_long() {
 
 #[test]
 fn a_replica_is_counted_twice() {
-    let trace = shown("count-once");
+    let trace = run_experiment("count-once");
     breaks(&trace, ONCE);
     breaks(&trace, EQUAL);
     assert!(figure(&trace, "hedged") > 0.0);
 }
 
-/// The sum above the plan does not pass for the whole one.
+/// The total above the plan must not look complete if it is partial.
 #[test]
 fn the_plan_names_what_its_result_lacks() {
     let result = |id: &str| {
-        let trace = shown(id);
+        let trace = run_experiment(id);
         trace.tree(trace.last()).result.expect("there is a result")
     };
     assert!(result("partial").contains("Feed B"));
@@ -180,12 +183,13 @@ fn the_plan_names_what_its_result_lacks() {
 
 #[test]
 fn a_source_is_dropped_silently() {
-    let trace = shown("say-missing");
+    let trace = run_experiment("say-missing");
     assert_eq!(breaks(&trace, SAID), broken::said(1, "Feed B"));
     assert_eq!(figure(&trace, "partial"), 0.0);
 }
 
-/// One step of the engine finishes a query and takes the next; each of its announcements is judged.
+/// One step of the engine finishes a query and takes the next. Each of the step's notes must be
+/// checked.
 #[test]
 fn every_result_of_a_burst_is_judged() {
     let link = "workload=burst&latency=constant&join=hash&workers=1&mistake=silent&replicas=1&\
@@ -195,37 +199,42 @@ fn every_result_of_a_burst_is_judged() {
 
 #[test]
 fn a_stale_catalog_leaves_rows_out() {
-    breaks(&shown("prove-first"), EQUAL);
+    breaks(&run_experiment("prove-first"), EQUAL);
 }
 
 #[test]
-fn the_age_of_the_request_is_bounded() {
-    breaks(&shown("age-of-data"), BOUND);
+fn counting_age_from_arrival_breaks_the_bound() {
+    breaks(&run_experiment("age-of-data"), BOUND);
 }
 
 #[test]
 fn a_limit_is_applied_once() {
-    assert_eq!(breaks(&shown("limit-again"), EQUAL), broken::equal(1, (10, None), (5, None)));
+    assert_eq!(
+        breaks(&run_experiment("limit-again"), EQUAL),
+        broken::equal(1, (10, None), (5, None))
+    );
 }
 
 #[test]
 fn averages_are_averaged() {
-    breaks(&shown("sum-and-count"), EQUAL);
+    breaks(&run_experiment("sum-and-count"), EQUAL);
 }
 
 #[test]
-fn one_moment_is_claimed() {
-    // The first result has prices of one moment, so that the claim is true there.
-    assert_eq!(breaks(&shown("one-moment"), MOMENT), broken::moment(2));
+fn a_false_snapshot_claim_is_detected() {
+    // The first result really is a consistent snapshot, so the violation is in the second.
+    assert_eq!(breaks(&run_experiment("one-moment"), MOMENT), broken::moment(2));
 }
 
-/// The story says when the missing rule does harm, and tells no rule as kept that is off.
+/// The story reports the event at which a disabled rule does harm, and never describes that rule as
+/// enforced.
 #[test]
 fn the_story_says_when_a_missing_rule_does_harm() {
     let broken = Federation::presets().iter().filter(|it| it.shows == Shows::Mistake);
     for it in broken {
         let trace = run(it.link);
-        let at = came(&trace, "rule-off").unwrap_or_else(|| panic!("{}: no such part", it.title));
+        let at =
+            part_event(&trace, "rule-off").unwrap_or_else(|| panic!("{}: no such part", it.title));
         let breaks = trace.verdicts.iter().any(|verdict| match &verdict.standing {
             Standing::Broken(event, _) => *event == at,
             _ => false,
@@ -234,9 +243,9 @@ fn the_story_says_when_a_missing_rule_does_harm() {
     }
 }
 
-/// What is told is what happened in the run, whatever the settings are.
+/// The narration matches the run under any settings.
 #[test]
-fn the_story_tells_what_the_settings_do() {
+fn the_story_parts_follow_the_settings() {
     let ids = |query: &str| -> Vec<&'static str> {
         run(query).beats.iter().map(|part| part.name).collect()
     };
@@ -250,14 +259,14 @@ fn the_story_tells_what_the_settings_do() {
     }
     let missing = |query: &str, says_so| {
         let trace = run(query);
-        told(&trace).contains(&("missing", text::missing("Feed B", says_so).as_str()))
+        narrated(&trace).contains(&("missing", text::missing("Feed B", says_so).as_str()))
     };
     assert!(missing("replicas=1&do=1.9s.crash.FB1", true));
     assert!(missing("mistake=silent&replicas=1&do=1.9s.crash.FB1", false));
-    assert!(!ids("").contains(&"next-replica"), "what did not come up is not told");
+    assert!(!ids("").contains(&"next-replica"), "parts that did not occur are not listed");
 }
 
-/// New guarantees hold where their rules are kept, whatever the network does.
+/// The newer guarantees hold under any network behavior, as long as their rules are on.
 #[test]
 fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {
@@ -272,14 +281,14 @@ fn text_of(trace: &Trace, event: u32) -> &str {
     &trace.record(event).text
 }
 
-/// Commands are told by what they do; those without effect say so.
+/// A command's caption describes its effect, or says that it has none.
 #[test]
-fn commands_are_told_as_what_they_do() {
+fn command_captions_describe_their_effect() {
     let trace =
         run("skip=all&do=1s.tick.FB1.-8~1.1s.tick.FB2.5~1.2s.ask.M~1.3s.crash.M~1.4s.ask.M");
     let said = |id: &str| {
         let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
-        text_of(&trace, (0..=trace.last()).find(of).expect("it is announced"))
+        text_of(&trace, (0..=trace.last()).find(of).expect("the note is emitted"))
     };
     assert_eq!(said("no-own-prices"), "Feed B replica is asked for new prices.");
     assert_eq!(said("asks"), "The portfolio manager sends the query.");
@@ -290,15 +299,15 @@ fn commands_are_told_as_what_they_do() {
     assert_eq!(all.iter().filter(void).count(), 1, "{all:?}");
 }
 
-/// Every argument that is suggested fits, and names are those of the stage.
+/// Node names match those on the stage, and the commands declare the expected arguments.
 #[test]
-fn nodes_are_called_as_they_are_in_a_sentence() {
+fn nodes_have_display_names_and_sentence_names() {
     let trace = run("replicas=3");
     let names: Vec<&str> = trace.cast.iter().take(5).map(|actor| actor.name.as_str()).collect();
     assert_eq!(names[2..], ["Portfolio DB", "Portfolio DB replica 1", "Portfolio DB replica 2"]);
     let (values, _) = Federation::params().resolve(&[]);
     let it = Federation::new(&values);
-    assert_eq!(it.node_said(NodeId(7)), "the replica of Feed B");
+    assert_eq!(it.node_in_sentence(NodeId(7)), "the replica of Feed B");
     let args = it.commands().into_iter().flat_map(|spec| spec.args);
     assert!(
         args.clone().count() == 4 && args.into_iter().any(|it| it.kind == ArgKind::Node("feed"))

@@ -1,4 +1,4 @@
-//! The words of the stage and the inspector: names of rows, and what stands in them.
+//! Labels and values for the nodes' badges and inspector cards.
 
 use super::{money, short};
 use crate::lesson::Picture;
@@ -21,7 +21,7 @@ pub const OVER_BOUND: &str = "older than the bound";
 pub const LOST: &str = "lost by trading on results";
 pub const NO_RESULT: &str = "no result yet";
 
-/// The badge of a manager who has a result.
+/// Returns the badge of a manager who has a result.
 pub fn badge(result: &Answer) -> String {
     match result.is_whole() {
         true => result.total.map_or_else(|| "complete".to_string(), money),
@@ -56,7 +56,7 @@ pub const COPY: &str = "central copy";
 pub const COPYING: &str = "copying";
 pub const IDLE: &str = "idle";
 
-/// The badge of the engine; `workers` are how many it has.
+/// Returns the badge of the engine. `workers` is the total number of workers.
 pub fn busy(busy: usize, waiting: usize, workers: u32) -> String {
     match (busy, waiting) {
         (0, 0) => IDLE.to_string(),
@@ -114,7 +114,7 @@ pub const STALE: &str = "stale";
 pub const PRIMARY: &str = "primary";
 pub const REPLICA: &str = "replica";
 
-/// The badge of a feed: how many updates its prices have had.
+/// Returns the badge of a feed: its number of price updates.
 pub fn version(updates: usize) -> String {
     format!("#{updates}")
 }
@@ -123,7 +123,7 @@ pub fn price_of(symbol: &str) -> String {
     format!("price of {symbol}")
 }
 
-/// A table and how many rows it has.
+/// A table's name and row count.
 pub type Table<'t> = (&'t str, usize);
 
 pub fn tables(all: &[Table<'_>]) -> String {
@@ -142,7 +142,7 @@ pub fn percent(speed: i32) -> String {
     format!("{speed}%")
 }
 
-/// What a source has, in a word, and how old that is; nothing where it is up to date.
+/// Returns the picture of a source's data. `old` is the data's age, or `None` if it is up to date.
 pub fn picture(value: String, old: Option<Span>) -> Picture {
     let about = match old {
         None => "up to date".to_string(),
@@ -151,7 +151,7 @@ pub fn picture(value: String, old: Option<Span>) -> Picture {
     Picture::Data { value, about }
 }
 
-/// What a database has, in a word.
+/// Returns a one-word description of a database's content.
 pub fn content(tables: &[Table<'_>]) -> &'static str {
     let has = |name: &&str| tables.iter().any(|(table, _)| table == name);
     ["positions", "profiles"].into_iter().find(has).unwrap_or("data")

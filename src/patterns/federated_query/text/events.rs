@@ -1,4 +1,4 @@
-//! The words of messages, timers, commands and announcements, as they stand in the list of events.
+//! Text for messages, timers, commands and notes in the event list.
 
 use super::{are, bytes, money, short};
 use crate::lesson::Switch;
@@ -62,7 +62,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// "All prices fall by 8%."
+/// Describes a price change, such as "All prices fall by 8%".
 fn moves(what: &str, percent: i32) -> String {
     match percent {
         0 => format!("{what} change"),
@@ -71,8 +71,8 @@ fn moves(what: &str, percent: i32) -> String {
     }
 }
 
-/// A command that has its effect, as a sentence; `who` is its node, and `has_prices` whether that
-/// is the primary of a feed.
+/// Returns the sentence for a command that was delivered. `who` names its node, and `has_prices` is
+/// whether that node is the primary of a feed.
 pub fn asked(who: &str, has_prices: bool, command: &Command) -> String {
     match command {
         Command::Ask => "The portfolio manager sends the query.".to_string(),
@@ -221,9 +221,9 @@ pub fn note(lesson: &Federation, note: &Note) -> String {
             format!("It {verb} {}.", lesson.source_name(*source))
         }
         Note::Sent { to, why: Why::Hedged, .. } => {
-            format!("It asks {} as well.", lesson.node_said(*to))
+            format!("It asks {} as well.", lesson.node_in_sentence(*to))
         }
-        Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_said(*to)),
+        Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_in_sentence(*to)),
         Note::Got { age, .. } => format!("The data is {} old.", short(*age)),
         Note::Ignored { had: true, .. } => {
             "The sub-query already has its rows, so these are ignored.".to_string()
@@ -256,7 +256,7 @@ pub fn timer(lesson: &Federation, timer: &Timer) -> Option<String> {
     Some(format!("The sub-query to {} {happens}.", lesson.source_name(part.query.source)))
 }
 
-/// A few characters for a flag on the diagram.
+/// Returns the short label for a note's flag in the diagram.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Answered { answer } if !answer.missing.is_empty() => Some("partial".to_string()),

@@ -1,4 +1,4 @@
-//! The names of messages, for capsules in the scene and for titles in the diagram and the captions.
+//! Message labels for the scene, and message titles for the diagram and the captions.
 
 use super::money;
 use crate::patterns::federated_query::Federation;
@@ -7,7 +7,7 @@ use crate::patterns::federated_query::queries::Question;
 use crate::patterns::federated_query::split::Request;
 use crate::patterns::kit::words::many;
 
-/// Returns the content of a table in one word.
+/// Returns a one-word description of a table's content.
 pub fn table(name: &str) -> &str {
     match name {
         "quotes" => "prices",
@@ -16,7 +16,7 @@ pub fn table(name: &str) -> &str {
     }
 }
 
-/// Returns the rows that a sub-query asks for, in a long and a short form.
+/// Returns the long and the short label for the rows that a sub-query requests.
 fn wanted(lesson: &Federation, query: &Request) -> (String, String) {
     let both = |words: String| (words.clone(), words);
     let table = query.tables.last().map_or("rows", |name| table(name));

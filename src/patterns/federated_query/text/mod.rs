@@ -1,9 +1,9 @@
-//! Every sentence of this pattern that a learner reads.
+//! All learner-facing text of this pattern.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said. `story` has the parts of
-//! the story, `events` what stands in the list of events, `cards` the stage and the inspector, and
-//! `plan` what is said of the plan beside the stage.
+//! Fixed text is in tables keyed by a stable id, so its wording can change. Text that depends on a
+//! run is a pure function of facts, so nothing here decides when text is shown. `story` has the
+//! story parts, `events` the event list, `cards` the badges and inspector cards, and `plan` the
+//! plan tree.
 
 pub mod cards;
 mod events;
@@ -48,10 +48,10 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     bad(11, "The prices in a result come from different moments"),
 ];
 
-/// What the tree beside the stage is called.
+/// The title of the plan tree.
 pub const PLAN: &str = "Plan";
 
-// Settings: what the form calls them, and what they control.
+// Settings: each has a label and a description.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("query", "Query", "What the portfolio manager wants to know"),
@@ -179,7 +179,7 @@ pub const MISTAKE: &[(&str, &str)] = &[
     ("moments", "a result always claims that its prices are from the same moment"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: each has a title and a hint on what to watch.
 
 pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -369,7 +369,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings over the experiments, each with the id of its first one.
+/// Headings for groups of experiments, each keyed by the id of the group's first experiment.
 pub const TOPICS: &[Phrase] = &[
     phrase("stale-replica", "Stale data", "A replica falls behind, and a bound keeps it out."),
     phrase("in-place", "Copy or fetch", "A central copy against reading the sources each time."),
@@ -382,7 +382,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase("count-once", "Broken rules", "Each run leaves out one line of the algorithm."),
 ];
 
-// What people may ask for.
+// User commands.
 
 pub const PERCENT: &str = "percent";
 pub const AT: &str = "at";
@@ -398,7 +398,7 @@ pub fn no_command(verb: &str) -> String {
 // Names.
 
 pub const MANAGER: &str = "Portfolio manager";
-/// What stands for the name of something that has none.
+/// The placeholder for a missing name.
 pub const NO_NAME: &str = "–";
 
 /// Returns the name of the engine, which is a database if it keeps a central copy.
@@ -419,7 +419,7 @@ pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
     }
 }
 
-/// Returns the same name as it stands in a sentence.
+/// Returns the name of a source's node, worded for use in a sentence.
 pub fn replica_said(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => format!("the primary of {source}"),
@@ -428,9 +428,9 @@ pub fn replica_said(source: &str, replica: u16, nodes: u16) -> String {
     }
 }
 
-// Figures.
+// Number formats.
 
-/// Cents as dollars: `$1,234.50`.
+/// Formats cents as dollars: `$1,234.50`.
 pub fn money(cents: i64) -> String {
     let sign = if cents < 0 { "−" } else { "" };
     let (whole, rest) = (cents.unsigned_abs() / 100, cents.unsigned_abs() % 100);
@@ -441,7 +441,7 @@ pub fn money(cents: i64) -> String {
     }
 }
 
-/// A time to a tenth of a second; to a millisecond when it is short.
+/// Formats a duration in tenths of a second, or in milliseconds if it is below a second.
 pub fn short(span: Span) -> String {
     let ms = (span.0 + 500) / 1_000;
     match ms {
@@ -456,7 +456,7 @@ pub fn short(span: Span) -> String {
     }
 }
 
-/// `950 bytes`, `12.3 kB`.
+/// Formats a size: `950 bytes`, `12.3 kB`.
 pub fn bytes(count: u64) -> String {
     match count {
         1 => "1\u{a0}byte".to_string(),
@@ -465,12 +465,12 @@ pub fn bytes(count: u64) -> String {
     }
 }
 
-/// The verb for so many.
+/// Returns "is" or "are" to agree with the number of `things`.
 pub fn are<T>(things: &[T]) -> &'static str {
     if things.len() == 1 { "is" } else { "are" }
 }
 
-// Guarantees: the rule, and more about it.
+// Guarantees: each has a statement and an explanation.
 
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -542,7 +542,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' names in exports, unchanged since the first release.
 const EXPORTED: &[(&str, &str)] = &[
     ("equal", "An answer is what one database would say of the same snapshots"),
     ("traced", "Every row says which source it is from and as of when"),
@@ -558,21 +558,21 @@ const EXPORTED: &[(&str, &str)] = &[
     ("order", "No order is executed twice"),
 ];
 
-/// Why something is not guaranteed.
+/// Reasons why a guarantee does not apply.
 pub mod unless {
     pub const NO_BOUND: &str = "there is no freshness bound";
     pub const STALE_CATALOG: &str = "a stale catalog proves nothing";
     pub const SKEWED: &str = "a clock was set, and the age of data is measured with two clocks";
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub mod broken {
     use super::{money, short};
     use crate::patterns::federated_query::relation::{Error, Value};
     use crate::patterns::kit::words::many;
     use crate::sim::{LocalTime, Span};
 
-    /// How many rows, and their sum in cents where there is one.
+    /// A row count and, if there is one, the total in cents.
     pub type Sum = (u64, Option<i64>);
 
     fn summed((rows, total): Sum) -> String {
@@ -593,7 +593,7 @@ pub mod broken {
         format!("the result of query {number} has other rows than a single database gives")
     }
 
-    /// A value that should be another one; `of` names its column and its row.
+    /// Describes a wrong value. `of` identifies its column and its row.
     pub fn value(number: u32, of: Option<(&str, &Value)>, got: &Value, should: &Value) -> String {
         let what = match of {
             Some((column, key)) => format!("the {column} of {key}"),
@@ -726,7 +726,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Model checks: the property that each one examines in every interleaving.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("equal-crashes", "Replicas crash: the result equals that of a single database", ""),
@@ -736,14 +736,14 @@ pub const CHECKS: &[Phrase] = &[
     phrase("count-once", "Broken rule: the late rows of a replica count as well", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check with this id.
 pub const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
-// Measures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: export name and label.
 pub const FIGURES: &[(&str, &str)] = &[
     ("latency_ms", "Time of a result, ms"),
     ("latency_p99_ms", "99 of 100 results within, ms"),
@@ -766,7 +766,7 @@ pub const FIGURES: &[(&str, &str)] = &[
 pub const LONGEST: &str = "longest service time + 4 delays";
 pub const SUM: &str = "all service times + 2 delays per query and sub-query";
 
-/// What is measured over many seeds, each with what to look at.
+/// The parameter sweeps, each with a hint on what to watch.
 pub const SWEEPS: &[Phrase] = &[
     phrase(
         "sources",

@@ -1,5 +1,4 @@
-//! The words of the plan beside the stage: why the planner does what it does, and what there is to
-//! say of an operator.
+//! Text for the plan tree: the planner's explanations, and descriptions of operators.
 
 use super::{are, money};
 use crate::lesson::Switch;
@@ -10,10 +9,10 @@ use crate::patterns::kit::words::{listed, many};
 
 // The planner's decisions.
 
-/// Two layouts of the data: that of the catalog, and the newest one.
+/// The catalog's layout version and the newest layout version.
 pub type Layouts = (u32, u32);
 
-/// "it sends", "they send".
+/// Returns the singular or plural verb to agree with the number of `names`.
 fn verb<T>(names: &[T], one: &'static str, several: &'static str) -> &'static str {
     if names.len() == 1 { one } else { several }
 }
@@ -147,7 +146,7 @@ pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
     )
 }
 
-/// What the whole plan costs, when sources do everything, nothing, and what was chosen.
+/// Compares the plan's cost with full pushdown, with no pushdown, and as chosen.
 pub fn compared(all: &Estimate, whole: &Estimate, some: &Estimate) -> String {
     format!(
         "If sources did all that they can, the query would take about {}. Whole tables would take \
@@ -170,7 +169,7 @@ pub fn one_replica(source: &Name) -> String {
     format!("{source} has one replica.")
 }
 
-/// Of `fit` replicas that may be asked, this one sends rows first.
+/// Explains that `replica` is the fastest of the `fit` eligible replicas.
 pub fn soonest(
     source: &Name,
     replica: u32,
@@ -189,12 +188,12 @@ fn cost_of(estimate: &Estimate) -> String {
     format!("{} and {}", ms(estimate.time_us), size(estimate.bytes))
 }
 
-/// `2.6 ms`
+/// Formats microseconds: `2.6 ms`.
 fn ms(us: u64) -> String {
     format!("{}.{}\u{a0}ms", us / 1_000, us % 1_000 / 100)
 }
 
-/// `1.2 KB`
+/// Formats a size: `1.2 KB`.
 fn size(bytes: u64) -> String {
     match bytes {
         0..1_000 => format!("{bytes}\u{a0}B"),
@@ -212,7 +211,7 @@ pub const AGE: &str = "age";
 pub const REPLICAS_TAKE_TURNS: &str =
     "Replicas take turns, and the primary is asked last, to spare it.";
 
-/// Returns the short name of an operator. Its columns and conditions stand in its detail.
+/// Returns the short name of an operator. Its columns and conditions appear in its detail view.
 pub fn operator(plan: &Plan) -> String {
     match plan {
         Plan::Scan(scan) => format!("Scan {}", scan.table),
@@ -227,7 +226,7 @@ pub fn operator(plan: &Plan) -> String {
     }
 }
 
-/// The query that the tree works out; `number` when it was sent.
+/// Returns the title of the plan tree. `number` is `None` if the query has not been sent.
 pub fn title(number: Option<u32>, asks: &str) -> String {
     match number {
         Some(number) => format!("Query {number}: {asks}"),
@@ -235,8 +234,7 @@ pub fn title(number: Option<u32>, asks: &str) -> String {
     }
 }
 
-/// What came of a query: so many rows, their sum in cents where there is one, and the sources that
-/// are missing.
+/// Summarizes a result: its row count, its total (given in cents) if any, and the missing sources.
 pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
     let mut text = many(rows as u64, "row");
     if let Some(total) = total {
@@ -248,7 +246,7 @@ pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
     text
 }
 
-/// One of the plans that can be compared.
+/// Returns the label of an alternative plan.
 pub fn choice(join: Join, pushdown: Switch) -> String {
     let join = match join {
         Join::Bind => "bind join",
@@ -261,27 +259,27 @@ pub fn choice(join: Join, pushdown: Switch) -> String {
     }
 }
 
-/// Where rows are from that the engine had already.
+/// Returns the origin label for cached rows.
 pub fn cached(source: &str) -> String {
     format!("{source}, from the cache")
 }
 
-/// How far the sub-query to a source is.
+/// The status of a sub-query, for display.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Stands<'s> {
-    /// The query was not sent yet.
+    /// The query has not been sent yet.
     NotSent,
-    /// The same, and the engine will read its own copy.
+    /// The query has not been sent yet, and the engine will read its central copy.
     WillReadCopy,
-    /// It waits for keys.
+    /// The sub-query waits for its bind join keys.
     Waits,
-    /// The source has it.
+    /// The sub-query has been sent to the source.
     Asked,
-    /// No replica has what is needed.
+    /// No replica returned rows.
     Missing,
-    /// There are no keys.
+    /// The sub-query was skipped, because there are no keys.
     Needless,
-    /// Its rows came from there, from data that was so old.
+    /// The rows have arrived. Holds their origin and the age of their data.
     Done(&'s str, &'s str),
 }
 

@@ -1,4 +1,4 @@
-//! The parts of the story and its questions.
+//! Text for the story's parts and questions.
 
 use super::{are, bytes, money, short};
 use crate::lesson::{Phrase, phrase};
@@ -7,8 +7,8 @@ use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::words::{capital, listed, many};
 use crate::sim::Span;
 
-// The parts: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// The story parts: a title, and a hint on how to trigger the part if it did not occur. A part
+// without a hint is listed only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("copied", "All tables are copied", "It takes a copy that is finished."),
@@ -47,9 +47,9 @@ pub const PARTS: &[Phrase] = &[
     phrase("all-results", "All results have arrived", "It takes a result for every query."),
 ];
 
-// What is asked.
+// The query.
 
-/// What the portfolio manager asks, without a question mark.
+/// Returns the portfolio manager's question, without a question mark.
 pub fn asks(question: &Question) -> String {
     match question {
         Question::Holdings { client } | Question::Portfolio { client } => {
@@ -75,7 +75,7 @@ pub fn asks(question: &Question) -> String {
     }
 }
 
-/// What a table has, as people say it.
+/// Describes a table's content in plain language.
 pub fn content(table: &str) -> &'static str {
     match table {
         "positions" => "positions (shares per client)",
@@ -88,14 +88,14 @@ pub fn content(table: &str) -> &'static str {
     }
 }
 
-/// What the engine has of the data before a query.
+/// The data that the engine holds before a query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Has {
-    /// Nothing: it is federated.
+    /// No data, because the query is federated.
     Nothing,
-    /// A copy of all that the query needs.
+    /// A copy of everything that the query needs.
     All,
-    /// A copy that lacks something.
+    /// An incomplete copy.
     Some,
 }
 
@@ -117,30 +117,30 @@ pub fn query(asks: &str, places: &[Place], has: Has) -> String {
     format!("The portfolio manager asks: {asks}? The engine needs {needs}. {then}.")
 }
 
-// The plan is carried out.
+// Query execution.
 
-/// What the catalog was good for.
+/// The state of the catalog, and whether the planner relied on it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Catalog {
-    /// It is up to date.
+    /// The catalog is up to date.
     Fresh,
-    /// It is not, so it proves nothing.
+    /// The catalog is stale, so it is not used for pruning.
     Stale,
-    /// It is not, and is trusted all the same.
+    /// The catalog is stale, but is used for pruning anyway.
     Trusted,
 }
 
-/// How a query is split.
+/// The facts for the caption about splitting a query.
 pub struct Splits<'s> {
-    /// Into so many sub-queries.
+    /// Number of sub-queries.
     pub count: usize,
-    /// To these sources.
+    /// The sources that are queried.
     pub asked: &'s [String],
-    /// These sources are left out.
+    /// The sources that are pruned.
     pub left_out: &'s [String],
-    /// Whether sources are sent all that they can do.
+    /// Whether pushdown is on.
     pub pushes: bool,
-    /// What the catalog was good for.
+    /// The state of the catalog.
     pub catalog: Catalog,
 }
 
@@ -176,7 +176,7 @@ pub fn split(Splits { count, asked, left_out, pushes, catalog }: &Splits<'_>) ->
 pub const FROM_COPY: &str = "\
 No source is queried. All rows are in the engine's copy, so the result is ready at once.";
 
-/// The engine has copied so many bytes, but not all tables of these sources.
+/// Describes a central copy of `count` bytes that lacks tables of the `missing` sources.
 pub fn copied(count: u64, missing: &[String]) -> String {
     let what = match missing {
         [] => format!("every table of every source, {}", bytes(count)),
@@ -196,7 +196,8 @@ pub fn queue(workers: u32, waiting: usize) -> String {
     )
 }
 
-/// Rows of these sources are used again; `by_data` tells whether their age is that of the data.
+/// Describes cache hits for these sources. `by_data` is whether `age` counts from the data's
+/// timestamp instead of its arrival.
 pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
     let (sources, age) = (listed(sources), short(age));
@@ -209,7 +210,8 @@ pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
     format!("The engine reuses the rows that {sources} sent before, so {is} not queried. {old}")
 }
 
-/// `bound` is how old data may be; without one a moment is asked for that is not known there yet.
+/// Describes a rejection. `bound` is the freshness bound, or `None` if the node has not caught up
+/// to the requested snapshot.
 pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
     let who = capital(who);
     match bound {
@@ -238,7 +240,7 @@ pub fn hedges(source: &str, next: &str) -> String {
     format!("The sub-query to {source} takes longer than most, so {next} gets it as well.")
 }
 
-/// Rows that came when they were there already, or when nobody waited for them any more.
+/// Describes a late reply to a sub-query that either already `had` its rows or was abandoned.
 pub fn late(who: &str, had: bool) -> String {
     let who = capital(who);
     match had {
@@ -276,47 +278,48 @@ pub fn missing(source: &str, says_so: bool) -> String {
 
 // Results.
 
-/// What a result says of its prices.
+/// The snapshot consistency of a result's prices.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Prices {
-    /// There are none, or of one feed only.
+    /// The result has no prices, or prices from only one feed.
     Few,
-    /// They are of one moment.
+    /// The prices form a consistent snapshot.
     OneMoment,
-    /// It says so, and they are not.
+    /// The result wrongly claims a consistent snapshot.
     NotOneMoment,
-    /// They are so far apart.
+    /// The prices have this much skew.
     Apart(Span),
 }
 
-/// What is said of the order in which a result's sources were asked.
+/// The caption's remark on how the sub-queries were scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Turns {
-    /// Nothing.
+    /// No remark.
     Unsaid,
-    /// They were asked one after another.
+    /// The sub-queries ran sequentially.
     Taken,
-    /// They were not. Holds the time that the sub-queries and the result would then have taken.
+    /// The sub-queries ran in parallel. Holds the times that the sub-queries and the whole query
+    /// would have taken sequentially.
     Spared(Span, Span),
 }
 
-/// A result that the manager has.
+/// The facts for the caption about a result that the manager has received.
 pub struct Arrives {
-    /// How many rows.
+    /// Number of rows.
     pub rows: u64,
-    /// What they come to, in cents.
+    /// The total, in cents.
     pub total: Option<i64>,
-    /// How long after the query.
+    /// The query's latency.
     pub took: Span,
-    /// What is said of the order in which sources were asked.
+    /// The remark on how the sub-queries were scheduled.
     pub turns: Turns,
-    /// How old the oldest part is; nothing when there is none.
+    /// The age of the oldest input; `None` if nothing was read.
     pub age: Option<Span>,
-    /// What it says of its prices.
+    /// The snapshot consistency of the prices.
     pub prices: Prices,
-    /// Sources that it names as missing.
+    /// Sources that the result reports as missing.
     pub missing: Vec<String>,
-    /// Sources that it names as older than the bound.
+    /// Sources that the result reports as older than the bound.
     pub stale: Vec<String>,
 }
 
@@ -363,17 +366,17 @@ pub fn rule_off(why: &str) -> String {
     format!("{}. A rule that prevents this is off.", capital(why))
 }
 
-/// How long queries took that were measured.
+/// Latency statistics of a measured workload.
 pub struct Took {
-    /// How many have a result.
+    /// Number of answered queries.
     pub count: u64,
-    /// From the first query to the last result.
+    /// Time from the first query to the last result.
     pub whole: Span,
-    /// Results in a second, where queries are sent at once.
+    /// Results per second, for a burst.
     pub rate: Option<u64>,
-    /// On average.
+    /// The mean latency.
     pub mean: Span,
-    /// The slowest.
+    /// The maximum latency.
     pub longest: Span,
 }
 
@@ -402,8 +405,8 @@ pub fn jump(feed: &str, percent: i32) -> String {
     format!("All prices on {feed} {way} by {}% at once.", percent.unsigned_abs())
 }
 
-/// Prices of `feed` are from before a sudden change. `total` is what the result says and what it
-/// would say with current prices, in cents.
+/// Describes prices of `feed` that predate a jump. `total` holds the result's total and the total
+/// at current prices, in cents.
 pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: bool) -> String {
     let age = short(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
@@ -424,7 +427,7 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: boo
     text
 }
 
-/// `exchange` is the node that executes the order.
+/// Describes a sell order. `exchange` is the node that executes it.
 pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
     format!(
         "The manager trusts the result and sells {} of {symbol}, expecting {} each. The order \
@@ -437,8 +440,8 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
 pub const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
-/// Prices in cents; `bound` is how old the price was at least when a replica read it, if that had a
-/// newer one to miss.
+/// Describes the proceeds of a sale, with prices in cents. `bound` is a lower bound on the price's
+/// age when a replica read it, if a newer price existed by then.
 pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
     let off = (seen - paid) * shares;
     let (seen, paid) = (money(seen), money(paid));
@@ -470,7 +473,8 @@ pub fn catches_up(feed: &str) -> String {
     )
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters, because `story.rs` identifies the correct one by its
+// index.
 
 pub const IS_IT_FASTER: Asked =
     ("Will this be faster than asking one source after another?", &["Yes", "No"]);

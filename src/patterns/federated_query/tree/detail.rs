@@ -1,7 +1,6 @@
-//! What there is to read of one operator: its SQL, what became of it, and its rows, each with who
-//! it is from and how old that was.
+//! The detail view of one operator: its SQL, its status, and its rows with their sources and ages.
 
-use super::{Place, View, kept};
+use super::{Place, View, memo};
 use crate::lesson::Switch;
 use crate::lesson::tree::{Detail, Table};
 use crate::patterns::federated_query::Federation;
@@ -14,7 +13,7 @@ use crate::patterns::federated_query::text::{NO_NAME, short};
 use crate::patterns::kit::words::listed;
 use crate::sim::{Time, World};
 
-/// So many rows of an operator are shown.
+/// Maximum number of rows shown for an operator.
 const SHOWN: usize = 12;
 
 pub(in super::super) fn operator(
@@ -24,7 +23,7 @@ pub(in super::super) fn operator(
     now: Time,
 ) -> Detail {
     let view = View::new(protocol, world, now);
-    let drawn = kept::drawn(protocol);
+    let drawn = memo::drawn(protocol);
     let Some(place) = drawn.places.get(at) else { return Detail::default() };
     let (schema, rows) = (place.node.plan.schema(), view.rows(place));
     let rows = rows.as_ref().and_then(|all| all.get(place.node.operator as usize));
@@ -38,7 +37,7 @@ pub(in super::super) fn operator(
 }
 
 impl View<'_> {
-    /// The first rows, and of each who it is from and how old the oldest part of it was.
+    /// Returns the first rows, each with its sources and the age of its oldest input.
     fn table(&self, place: &Place, schema: &Schema, rows: &[Row]) -> Table {
         let mut head: Vec<String> =
             schema.columns().iter().map(|column| column.bare().to_string()).collect();
@@ -48,16 +47,16 @@ impl View<'_> {
         }
         let row = |(at, row): (usize, &Row)| {
             let cells = row.iter().map(Value::to_string);
-            // All rows of a sub-query are of one origin.
+            // All rows of a sub-query share a single origin entry.
             let origin = origins.get(at.min(origins.len().saturating_sub(1)));
-            cells.chain(origin.into_iter().flat_map(|parts| self.said(*parts))).collect()
+            cells.chain(origin.into_iter().flat_map(|parts| self.origin_cells(*parts))).collect()
         };
         let rows_shown = rows.iter().take(SHOWN).enumerate().map(row).collect();
         Table { head, rows: rows_shown, more: rows.len().saturating_sub(SHOWN) as u64 }
     }
 
-    /// Of every row the sub-queries that it is made from, a bit for each; one for all rows of a
-    /// sub-query.
+    /// Returns each row's bit mask of contributing sub-queries. An operator within a sub-query has
+    /// a single mask for all rows.
     fn origins(&self, place: &Place) -> Vec<u32> {
         let split = &self.protocol.split;
         match place.node.site {
@@ -72,8 +71,9 @@ impl View<'_> {
         }
     }
 
-    /// Those sub-queries by their sources, and how old the oldest of their rows were.
-    fn said(&self, parts: u32) -> [String; 2] {
+    /// Returns the source names of the sub-queries in the bit mask `parts`, and the age of their
+    /// oldest data.
+    fn origin_cells(&self, parts: u32) -> [String; 2] {
         let (mut sources, mut oldest) = (Vec::new(), None);
         for (at, branch) in (0..).zip(self.branches).filter(|(at, _)| parts >> at & 1 == 1) {
             let name = self.protocol.source_name(self.source(at));
@@ -113,7 +113,7 @@ impl View<'_> {
                 Some(Stage::Missing) => Stands::Missing,
                 Some(Stage::Needless) => Stands::Needless,
                 Some(Stage::Done(got)) => {
-                    from = self.where_of(part, Some(got));
+                    from = self.origin_label(part, Some(got));
                     old = short(got.came.since(got.as_of));
                     Stands::Done(&from, &old)
                 }

@@ -1,10 +1,11 @@
-//! Columns that nobody looks at are left out where their table is read.
+//! Projection pushdown: unused columns are dropped at the table scan.
 
 use crate::patterns::federated_query::plan::logical::{Join, Plan};
 use crate::patterns::federated_query::relation::{Aggregate, Error, Expr, Name, Named, Schema};
 use std::rc::Rc;
 
-/// The plan with at least the needed columns of its result; all of them when all are needed.
+/// Returns the plan with unused columns pruned. Its output has at least the `needed` columns, and
+/// is unchanged if all are needed.
 pub(in super::super) fn narrow(plan: &Plan, needed: &[Name]) -> Result<Plan, Error> {
     Ok(match plan {
         Plan::Nothing(_) => plan.clone(),
@@ -12,7 +13,7 @@ pub(in super::super) fn narrow(plan: &Plan, needed: &[Name]) -> Result<Plan, Err
         Plan::Filter(input, predicate) => {
             let schema = input.schema()?;
             match &**input {
-                // Rows are chosen by columns that need not be sent.
+                // Project above the filter, because the columns that it reads need not be sent.
                 Plan::Scan(_) => kept(plan.clone(), &schema, needed),
                 _ => {
                     let all = with(needed, [predicate]);
@@ -66,12 +67,12 @@ pub(in super::super) fn narrow(plan: &Plan, needed: &[Name]) -> Result<Plan, Err
     })
 }
 
-/// All labels of these columns.
+/// Returns the labels of all columns.
 pub(in super::super) fn labels(schema: &Schema) -> Vec<Name> {
     schema.columns().iter().map(|column| column.label.clone()).collect()
 }
 
-/// What is needed already, and what these look at.
+/// Returns `needed` plus the columns that `exprs` reference.
 fn with<'e>(needed: &[Name], exprs: impl IntoIterator<Item = &'e Expr>) -> Vec<Name> {
     let mut all = needed.to_vec();
     for label in exprs.into_iter().flat_map(Expr::columns) {
@@ -82,7 +83,7 @@ fn with<'e>(needed: &[Name], exprs: impl IntoIterator<Item = &'e Expr>) -> Vec<N
     all
 }
 
-/// The needed columns of a plan that has these; the first one when none is.
+/// Projects a plan onto its needed columns, or onto the first column if none is needed.
 fn kept(plan: Plan, schema: &Schema, needed: &[Name]) -> Plan {
     let all = labels(schema);
     let mut kept: Vec<Name> = all.iter().filter(|label| needed.contains(label)).cloned().collect();

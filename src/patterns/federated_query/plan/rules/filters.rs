@@ -1,34 +1,35 @@
-//! Filters go down as far as the rows they choose stay the same.
+//! Predicate pushdown: filters move as far down as they can without changing the result.
 //!
 //! ```text
-//! through a projection, an order, DISTINCT     always
-//! below a group                                what is asked of keys alone
+//! through a projection, a sort, DISTINCT       always
+//! below an aggregation                         predicates on the grouping keys only
 //! below a union                                into every branch
-//! below an inner join                          to the side that is asked
-//! below a left join                            to the left side; to the right side only what the
-//!                                              ON asks, or when the join becomes an inner one
+//! below an inner join                          to the side that the predicate references
+//! below a left join                            to the left side; to the right side only ON
+//!                                              predicates, unless it becomes an inner join
 //! below a limit                                never
 //! ```
 //!
-//! What is asked of a column that must equal another is asked of the other, too.
+//! Predicates are also inferred across equi-joins: a predicate on one key is applied to the other
+//! key too.
 
 use super::nulls::rejects_nulls;
-use crate::patterns::federated_query::plan::joining::equal_sides;
+use crate::patterns::federated_query::plan::hash_join::equal_sides;
 use crate::patterns::federated_query::plan::logical::{Join, JoinKind, Plan};
 use crate::patterns::federated_query::plan::physical::{Decision, Mistake, Rule};
 use crate::patterns::federated_query::relation::{Column, Error, Expr, Name, Named, Schema};
 use crate::patterns::federated_query::text::plan as words;
 use std::rc::Rc;
 
-/// Filters on their way down.
-pub(in super::super) struct Sinking<'d> {
+/// The predicate pushdown pass.
+pub(in super::super) struct PredicatePushdown<'d> {
     pub(in super::super) mistake: Mistake,
     pub(in super::super) decisions: &'d mut Vec<Decision>,
 }
 
-impl Sinking<'_> {
-    /// The plan with these conditions on its result, all as far down as they go.
-    pub(in super::super) fn sink(
+impl PredicatePushdown<'_> {
+    /// Returns the plan filtered by these conditions, each pushed down as far as possible.
+    pub(in super::super) fn push_down(
         &mut self,
         plan: &Plan,
         mut conditions: Vec<Expr>,
@@ -37,21 +38,21 @@ impl Sinking<'_> {
             Plan::Scan(_) | Plan::Nothing(_) => filtered(plan.clone(), conditions),
             Plan::Filter(input, predicate) => {
                 conditions.extend(predicate.conjuncts());
-                self.sink(input, conditions)?
+                self.push_down(input, conditions)?
             }
             Plan::Project(input, columns) => {
-                let meant = conditions.iter().map(|part| replaced(part, columns)).collect();
-                Plan::Project(Rc::new(self.sink(input, meant)?), columns.clone())
+                let rewritten = conditions.iter().map(|part| replaced(part, columns)).collect();
+                Plan::Project(Rc::new(self.push_down(input, rewritten)?), columns.clone())
             }
             Plan::Sort(..) | Plan::Distinct(_) => {
                 let mut inputs = Vec::new();
                 for input in plan.inputs() {
-                    inputs.push(self.sink(input, conditions.clone())?);
+                    inputs.push(self.push_down(input, conditions.clone())?);
                 }
                 plan.above(inputs)
             }
             Plan::Limit(input, window) => {
-                let input = Rc::new(self.sink(input, Vec::new())?);
+                let input = Rc::new(self.push_down(input, Vec::new())?);
                 filtered(Plan::Limit(input, *window), conditions)
             }
             Plan::Aggregate(input, keys, made) => {
@@ -62,19 +63,19 @@ impl Sinking<'_> {
                 };
                 let (below, stay) = split(conditions, of_keys);
                 let below = below.iter().map(|part| replaced(part, keys)).collect();
-                let input = Rc::new(self.sink(input, below)?);
+                let input = Rc::new(self.push_down(input, below)?);
                 filtered(Plan::Aggregate(input, keys.clone(), made.clone()), stay)
             }
-            Plan::Union(branches) => self.sink_union(plan, branches, conditions)?,
+            Plan::Union(branches) => self.push_into_union(plan, branches, conditions)?,
             Plan::Join(join) if join.kind == JoinKind::Inner => {
                 conditions.extend(join.on.conjuncts());
-                self.sink_inner(join, conditions)?
+                self.push_into_inner_join(join, conditions)?
             }
-            Plan::Join(join) => self.sink_left(join, conditions)?,
+            Plan::Join(join) => self.push_into_left_join(join, conditions)?,
         })
     }
 
-    fn sink_union(
+    fn push_into_union(
         &mut self,
         plan: &Plan,
         branches: &[Plan],
@@ -85,27 +86,28 @@ impl Sinking<'_> {
         for branch in branches {
             schemas.push(branch.schema()?);
         }
-        // A column that is wider in the union than in a branch may be computed with otherwise.
+        // A predicate may evaluate differently on a column whose type is wider in the union than in
+        // a branch.
         let same = |label: &Name| {
             let Ok(at) = schema.find(label) else { return false };
             let kind = schema.columns()[at].kind;
             schemas.iter().all(|branch| branch.columns()[at].kind == kind)
         };
         let (below, stay) = split(conditions, |part| part.columns().iter().all(same));
-        let mut sunk = Vec::new();
+        let mut pushed = Vec::new();
         for (branch, own) in branches.iter().zip(&schemas) {
             let name = |(from, to): (&Column, &Column)| Named {
                 name: from.label.clone(),
                 expr: Expr::Column(to.label.clone()),
             };
             let names: Vec<Named> = schema.columns().iter().zip(own.columns()).map(name).collect();
-            let meant = below.iter().map(|part| replaced(part, &names)).collect();
-            sunk.push(self.sink(branch, meant)?);
+            let rewritten = below.iter().map(|part| replaced(part, &names)).collect();
+            pushed.push(self.push_down(branch, rewritten)?);
         }
-        Ok(filtered(Plan::Union(sunk.into()), stay))
+        Ok(filtered(Plan::Union(pushed.into()), stay))
     }
 
-    fn sink_inner(&mut self, join: &Join, conditions: Vec<Expr>) -> Result<Plan, Error> {
+    fn push_into_inner_join(&mut self, join: &Join, conditions: Vec<Expr>) -> Result<Plan, Error> {
         let (left, right) = (join.left.schema()?, join.right.schema()?);
         let (mut to_left, rest) = split(conditions, |part| within(part, &left));
         let (mut to_right, on) = split(rest, |part| within(part, &right));
@@ -115,23 +117,24 @@ impl Sinking<'_> {
             carried.into_iter().filter(|part| !to_right.contains(part)).collect::<Vec<_>>(),
         );
         to_left.extend(back.into_iter().filter(|part| !to_left.contains(part)).collect::<Vec<_>>());
-        let (left, right) = (self.sink(&join.left, to_left)?, self.sink(&join.right, to_right)?);
+        let (left, right) =
+            (self.push_down(&join.left, to_left)?, self.push_down(&join.right, to_right)?);
         let (left, right) = (Rc::new(left), Rc::new(right));
         Ok(Plan::Join(Join { kind: JoinKind::Inner, left, right, on: Expr::all(on) }))
     }
 
-    fn sink_left(&mut self, join: &Join, conditions: Vec<Expr>) -> Result<Plan, Error> {
+    fn push_into_left_join(&mut self, join: &Join, conditions: Vec<Expr>) -> Result<Plan, Error> {
         let (left, right) = (join.left.schema()?, join.right.schema()?);
         let (to_left, rest) = split(conditions, |part| within(part, &left));
-        let careless = self.mistake.has(Mistake::OuterFilter);
-        if !careless && let Some(part) = rest.iter().find(|part| rejects_nulls(part, &right)) {
+        let is_rule_off = self.mistake.has(Mistake::OuterFilter);
+        if !is_rule_off && let Some(part) = rest.iter().find(|part| rejects_nulls(part, &right)) {
             self.decisions.push(Decision::new(Rule::Filter, words::becomes_inner(part)));
             let mut all = join.on.conjuncts();
             all.extend(to_left);
             all.extend(rest);
-            return self.sink_inner(join, all);
+            return self.push_into_inner_join(join, all);
         }
-        let (wrong, stay) = split(rest, |part| careless && within(part, &right));
+        let (wrong, stay) = split(rest, |part| is_rule_off && within(part, &right));
         for part in &wrong {
             self.decisions.push(Decision::new(Rule::Filter, words::below_left_join(part)));
         }
@@ -141,13 +144,13 @@ impl Sinking<'_> {
         let (mut to_right, on) = split(join.on.conjuncts(), |part| within(part, &right));
         to_right.extend(wrong);
         to_right.extend(self.carried(&to_left, &on, &left, &right));
-        let left = Rc::new(self.sink(&join.left, to_left)?);
-        let right = Rc::new(self.sink(&join.right, to_right)?);
+        let left = Rc::new(self.push_down(&join.left, to_left)?);
+        let right = Rc::new(self.push_down(&join.right, to_right)?);
         let on = Expr::all(on);
         Ok(filtered(Plan::Join(Join { kind: JoinKind::Left, left, right, on }), stay))
     }
 
-    /// What is asked of one side's columns, asked of the columns of the other that must equal them.
+    /// Infers predicates on the join keys of `to` from the conditions on the equal keys of `from`.
     fn carried(
         &mut self,
         conditions: &[Expr],
@@ -173,7 +176,7 @@ impl Sinking<'_> {
     }
 }
 
-/// The plan, with what is left of the conditions above it.
+/// Returns the plan below a filter with the remaining conditions, if there are any.
 fn filtered(plan: Plan, conditions: Vec<Expr>) -> Plan {
     match conditions.is_empty() {
         true => plan,
@@ -181,7 +184,7 @@ fn filtered(plan: Plan, conditions: Vec<Expr>) -> Plan {
     }
 }
 
-/// The expression with what these columns stand for.
+/// Returns `expr` with each reference to one of `columns` replaced by its definition.
 pub(in super::super) fn replaced(expr: &Expr, columns: &[Named]) -> Expr {
     match expr {
         Expr::Column(label) => {
@@ -195,12 +198,12 @@ pub(in super::super) fn replaced(expr: &Expr, columns: &[Named]) -> Expr {
     }
 }
 
-/// Those that are asked of these columns alone.
+/// Returns whether a conjunct references only columns of `schema`.
 fn within(part: &Expr, schema: &Schema) -> bool {
     part.columns().iter().all(|label| schema.has(label))
 }
 
-/// Those for which it holds, and the others.
+/// Partitions conjuncts into those for which `holds` is true and the rest.
 pub(in super::super) fn split(
     parts: Vec<Expr>,
     holds: impl Fn(&Expr) -> bool,

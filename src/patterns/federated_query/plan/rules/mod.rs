@@ -1,4 +1,4 @@
-//! What may be moved in a plan without changing its rows.
+//! Rewrite rules that preserve a plan's result.
 
 pub(super) mod columns;
 pub(super) mod filters;

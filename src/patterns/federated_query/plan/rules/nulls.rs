@@ -1,17 +1,17 @@
-//! What a predicate can be where a left join has filled in NULLs.
+//! Detects null-rejecting predicates, for simplifying left joins.
 //!
-//! A filter above a left join that is never TRUE for a row without a partner makes the join an
-//! inner one (Galindo-Legaria and Rosenthal 1997): `sal > 2000` rejects NULLs, `sal IS NULL` and
+//! A filter above a left join that is never TRUE for a NULL-padded row turns the join into an inner
+//! join (Galindo-Legaria and Rosenthal 1997). `sal > 2000` rejects NULLs, while `sal IS NULL` and
 //! `COALESCE(sal, 0) = 0` do not.
 
 use crate::patterns::federated_query::relation::{Expr, Schema, Value};
 
-/// Whether `predicate` is not TRUE whenever all these columns are NULL.
+/// Returns whether `predicate` is never TRUE when all these columns are NULL.
 pub(in super::super) fn rejects_nulls(predicate: &Expr, columns: &Schema) -> bool {
     !may_be(predicate, true, columns)
 }
 
-/// Whether it is certainly NULL when all these columns are.
+/// Returns whether `expr` is always NULL when all these columns are NULL.
 fn is_null(expr: &Expr, columns: &Schema) -> bool {
     let null = |part: &Expr| is_null(part, columns);
     match expr {
@@ -26,7 +26,7 @@ fn is_null(expr: &Expr, columns: &Schema) -> bool {
     }
 }
 
-/// Whether it may be TRUE (or, for `truth` false, FALSE) when all these columns are NULL.
+/// Returns whether `expr` can evaluate to `truth` when all these columns are NULL.
 fn may_be(expr: &Expr, truth: bool, columns: &Schema) -> bool {
     let part = |part: &Expr| may_be(part, truth, columns);
     match expr {
@@ -47,7 +47,7 @@ mod tests {
     use crate::patterns::federated_query::relation::{Type, col, lit, null};
 
     #[test]
-    fn which_filters_make_a_left_join_an_inner_one() {
+    fn detects_null_rejecting_predicates() {
         let right = Schema::new(&[("r.x", Type::Integer), ("r.y", Type::Integer)]);
         let (x, y, l) = (|| col("r.x"), || col("r.y"), || col("l.z"));
         for (predicate, rejects) in [

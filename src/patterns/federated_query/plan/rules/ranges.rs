@@ -1,7 +1,7 @@
-//! What declared ranges prove.
+//! Partition pruning with declared range constraints.
 //!
 //! ```text
-//! client_id 1–50      client_id = 7 ▸ may be there      client_id > 50 ▸ nothing is there
+//! client_id 1–50      client_id = 7 ▸ may match      client_id > 50 ▸ pruned
 //! ```
 
 use crate::patterns::federated_query::plan::catalog::Range;
@@ -10,7 +10,8 @@ use crate::patterns::federated_query::relation::{
 };
 use std::cmp::Ordering;
 
-/// Whether no row within the range, whose column is called `label` here, can make this TRUE.
+/// Returns whether `condition` cannot be TRUE for any row in the range. `label` is the range's
+/// column.
 pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) -> bool {
     let is_column = |expr: &Expr| matches!(expr, Expr::Column(other) if other == label);
     match condition {
@@ -34,12 +35,12 @@ pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) 
     }
 }
 
-/// Whether no value of the range compares so with this one.
+/// Returns whether no value in the range satisfies the comparison with `value`.
 fn outside(comparison: Comparison, value: &Value, range: &Range) -> bool {
     if value.is_null() {
         return true;
     }
-    // Nothing is known of an order between values of different types, and of an open bound.
+    // An open bound, or a bound of an incomparable type, has no order and proves nothing.
     let least = order(&range.least, value);
     let greatest = order(&range.greatest, value);
     let below = greatest == Some(Ordering::Less);
@@ -69,8 +70,8 @@ fn order(bound: &Value, value: &Value) -> Option<Ordering> {
     }
 }
 
-/// Whether no value can be in both ranges, NULL included.
-pub(in super::super) fn apart(a: &Range, b: &Range) -> bool {
+/// Returns whether two ranges are disjoint, counting NULL as a value.
+pub(in super::super) fn are_disjoint(a: &Range, b: &Range) -> bool {
     let before = |a: &Range, b: &Range| {
         !b.least.is_null() && order(&a.greatest, &b.least) == Some(Ordering::Less)
     };
@@ -78,7 +79,7 @@ pub(in super::super) fn apart(a: &Range, b: &Range) -> bool {
     !nulls && (before(a, b) || before(b, a))
 }
 
-/// What holds of every row within the range that is not NULL in its column.
+/// Returns a predicate that holds for every non-NULL value in the range.
 pub(in super::super) fn condition(label: &Name, range: &Range) -> Expr {
     let column = || Expr::Column(label.clone());
     let mut parts = Vec::new();
@@ -97,7 +98,7 @@ mod tests {
     use crate::patterns::federated_query::relation::{col, dec, lit, null};
 
     #[test]
-    fn what_cannot_be_within_a_range() {
+    fn a_range_excludes_unsatisfiable_conditions() {
         let (label, range) = (Name::from("p.id"), Range::new("id", 10, 20));
         let id = || col("p.id");
         for (condition, proved) in [
@@ -123,7 +124,7 @@ mod tests {
             (col("p.x").eq(1), false),
             ((id() + 1).eq(1), false),
             (lit(false), true),
-            // A word is in no order with numbers, and NOT is not looked into.
+            // Text is not comparable with numbers, and NOT is not analyzed.
             (id().eq("x"), false),
             (id().eq(1).not(), false),
         ] {
@@ -137,10 +138,13 @@ mod tests {
         let range = Range::new("id", Value::Null, 20);
         assert!(!excludes(&col("id").eq(-1_000), &label, &range));
         assert!(excludes(&col("id").gt(20), &label, &range));
-        assert!(!apart(&range, &Range::new("id", 20, 30)));
-        assert!(apart(&range, &Range::new("id", 21, Value::Null)));
+        assert!(!are_disjoint(&range, &Range::new("id", 20, 30)));
+        assert!(are_disjoint(&range, &Range::new("id", 21, Value::Null)));
         let maybe = Range { nulls: Nullable::WithNull, ..range };
         assert!(!excludes(&col("id").is_null(), &label, &maybe));
-        assert!(!apart(&maybe, &Range { nulls: Nullable::WithNull, ..Range::new("id", 21, 30) }));
+        assert!(!are_disjoint(
+            &maybe,
+            &Range { nulls: Nullable::WithNull, ..Range::new("id", 21, 30) }
+        ));
     }
 }

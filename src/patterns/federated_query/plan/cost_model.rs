@@ -1,35 +1,35 @@
-//! What parts are expected to cost, and plans over their answers.
+//! The cost model for sub-queries and for plans over their results.
 
 use super::catalog::{Catalog, Filters, Fragment};
-use super::cost::{Estimate, Known, Shape};
+use super::cost::{Estimate, Estimator, RelationStats};
 use super::logical::{Plan, Scan};
 use super::physical::{Execution, SubQuery, part_table};
 use crate::patterns::federated_query::relation::{Error, Name};
 
-/// Who knows the catalog and the parts so far.
-pub(super) struct Expect<'e> {
+/// Estimates costs from the catalog and the sub-queries planned so far.
+pub(super) struct CostModel<'e> {
     pub(super) catalog: &'e Catalog,
     pub(super) parts: &'e [SubQuery],
 }
 
-impl Expect<'_> {
-    /// What is expected of a plan over the answers of parts.
-    pub(super) fn shape(&self, plan: &Plan) -> Result<Shape, Error> {
+impl CostModel<'_> {
+    /// Estimates the result of a plan over the results of sub-queries.
+    pub(super) fn shape(&self, plan: &Plan) -> Result<RelationStats, Error> {
         self.known(plan, &[], 0)
     }
 
-    /// What is expected of a plan over these fragments, when so many keys are shipped to it.
+    /// Estimates the result of a plan over these fragments, given the number of shipped keys.
     pub(super) fn known(
         &self,
         plan: &Plan,
         fragments: &[(Name, u32)],
         keys: u64,
-    ) -> Result<Shape, Error> {
+    ) -> Result<RelationStats, Error> {
         let scan = |scan: &Scan| self.scanned(scan, fragments);
-        Known { scan: &scan, keys }.shape(plan)
+        Estimator { scan: &scan, keys }.shape(plan)
     }
 
-    fn scanned(&self, scan: &Scan, fragments: &[(Name, u32)]) -> Shape {
+    fn scanned(&self, scan: &Scan, fragments: &[(Name, u32)]) -> RelationStats {
         let of_part = |part: &&SubQuery| part_table(part.number) == *scan.table;
         if let Some(part) = self.parts.iter().find(of_part)
             && let Ok(shape) = self.answer(part)
@@ -42,32 +42,32 @@ impl Expect<'_> {
             fragments.is_empty() || fragments.contains(&(scan.table.clone(), *number))
         };
         let held: Vec<&Fragment> = (0..).zip(all).filter(chosen).map(|(_, held)| held).collect();
-        Shape::of(&scan.schema, &held)
+        RelationStats::of(&scan.schema, &held)
     }
 
-    /// What is expected of a part's answer.
-    pub(super) fn answer(&self, part: &SubQuery) -> Result<Shape, Error> {
+    /// Estimates the result of a sub-query.
+    pub(super) fn answer(&self, part: &SubQuery) -> Result<RelationStats, Error> {
         self.within(&part.plan, part)
     }
 
-    /// What is expected of an operator of a part.
-    pub(super) fn within(&self, plan: &Plan, part: &SubQuery) -> Result<Shape, Error> {
+    /// Estimates the output of an operator within a sub-query.
+    pub(super) fn within(&self, plan: &Plan, part: &SubQuery) -> Result<RelationStats, Error> {
         self.known(plan, &part.fragments, self.keys(part)?)
     }
 
-    /// How many keys are shipped with a part.
+    /// Estimates the number of keys that are shipped with a sub-query.
     pub(super) fn keys(&self, part: &SubQuery) -> Result<u64, Error> {
         part.bind.as_ref().map_or(Ok(0), |bind| Ok(self.shape(&bind.keys)?.rows))
     }
 
-    /// What a part is expected to cost, from its request to its answer.
+    /// Estimates the cost of a sub-query, from request to reply.
     pub(super) fn cost(&self, part: &SubQuery) -> Result<Estimate, Error> {
         let keys = self.keys(part)?;
         let shape = self.known(&part.plan, &part.fragments, keys)?;
         let source = self.catalog.source(part.source);
         let replica = part.replicas.first().and_then(|at| source.replicas.get(*at as usize));
         let latency = replica.map_or(0, |replica| replica.latency_us);
-        // Rows that are chosen by a key are found; others are looked through.
+        // A key lookup reads only the matching rows. Anything else is a full scan.
         let held = |(table, number): &(Name, u32)| {
             self.catalog.table(table)?.fragments.get(*number as usize)
         };
@@ -87,14 +87,14 @@ impl Expect<'_> {
         Ok(Estimate { rows: shape.rows, bytes, time_us, messages: 2 })
     }
 
-    /// Microseconds until a part has answered, when all that can be are asked at once.
+    /// Returns the time until a sub-query's reply under parallel execution, in microseconds.
     fn arrives(&self, part: &SubQuery) -> u64 {
         let before = part.bind.iter().flat_map(|bind| &bind.after);
         let waited = before.filter_map(|at| self.parts.get(*at as usize)).map(|p| self.arrives(p));
         waited.max().unwrap_or(0).saturating_add(part.estimate.time_us)
     }
 
-    /// What all parts that this plan reads cost together, and those they wait for.
+    /// Estimates the total cost of the sub-queries that a plan reads, including their dependencies.
     pub(super) fn total(&self, plan: &Plan, execution: Execution) -> Result<Estimate, Error> {
         let mut numbers = part_numbers(plan, self.parts);
         let mut at = 0;
@@ -119,7 +119,7 @@ impl Expect<'_> {
     }
 }
 
-/// The numbers of the parts whose answers a plan reads.
+/// Returns the numbers of the sub-queries whose results a plan reads.
 pub(super) fn part_numbers(plan: &Plan, parts: &[SubQuery]) -> Vec<u32> {
     let tables = plan.tables();
     let read = |part: &&SubQuery| tables.iter().any(|table| **table == *part.table());

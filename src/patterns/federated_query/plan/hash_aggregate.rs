@@ -1,35 +1,35 @@
-//! An aggregation at work: every row is added to what is known of its group.
+//! Hash aggregation: each row updates the accumulators of its group.
 
 use super::work::{Rows, slice};
 use crate::patterns::federated_query::relation::{
-    Error, Expr, Function, Index, Row, Running, Value,
+    Accumulator, Error, Expr, Function, Index, Row, Value,
 };
 
-/// An aggregation, and how far it is.
-pub(super) struct Grouping {
+/// The state of a running aggregation.
+pub(super) struct HashAggregate {
     keys: Vec<Expr>,
     functions: Vec<(Function, Expr)>,
     index: Index,
-    /// For every group, one for each function.
-    running: Vec<Running>,
+    /// One accumulator per group and function.
+    running: Vec<Accumulator>,
     at: usize,
-    told: usize,
+    emitted: usize,
 }
 
-impl Grouping {
-    pub(super) fn new(keys: Vec<Expr>, functions: Vec<(Function, Expr)>) -> Grouping {
+impl HashAggregate {
+    pub(super) fn new(keys: Vec<Expr>, functions: Vec<(Function, Expr)>) -> HashAggregate {
         let (index, running) = (Index::default(), Vec::new());
-        let mut grouping = Grouping { keys, functions, index, running, at: 0, told: 0 };
+        let mut grouping = HashAggregate { keys, functions, index, running, at: 0, emitted: 0 };
         if grouping.keys.is_empty() {
             grouping.group(&[]);
         }
         grouping
     }
 
-    /// The number of the group of this key, which is begun if it is new.
+    /// Returns the number of this key's group, and creates the group if it is new.
     fn group(&mut self, key: &[Value]) -> usize {
         let number = self.index.number(key);
-        self.running.resize(self.index.len() * self.functions.len(), Running::new());
+        self.running.resize(self.index.len() * self.functions.len(), Accumulator::new());
         number
     }
 
@@ -37,10 +37,10 @@ impl Grouping {
         &mut self,
         input: &[Row],
         out: &mut Rows,
-        left: &mut u64,
+        budget: &mut u64,
     ) -> Result<bool, Error> {
         let mut key = Vec::new();
-        for row in slice(input, &mut self.at, left) {
+        for row in slice(input, &mut self.at, budget) {
             key.clear();
             for expr in &self.keys {
                 key.push(expr.value(row)?);
@@ -55,18 +55,18 @@ impl Grouping {
         if self.at < input.len() {
             return Ok(false);
         }
-        while self.told < self.index.len() {
-            if *left == 0 {
+        while self.emitted < self.index.len() {
+            if *budget == 0 {
                 return Ok(false);
             }
-            *left -= 1;
-            let from = self.told * self.functions.len();
-            let mut row = self.index.key(self.told).to_vec();
+            *budget -= 1;
+            let from = self.emitted * self.functions.len();
+            let mut row = self.index.key(self.emitted).to_vec();
             for ((function, _), running) in self.functions.iter().zip(&self.running[from..]) {
                 row.push(running.result(*function)?);
             }
             out.push(row.into());
-            self.told += 1;
+            self.emitted += 1;
         }
         Ok(true)
     }

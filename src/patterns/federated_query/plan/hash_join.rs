@@ -1,4 +1,4 @@
-//! A join at work: the right side is put in an index, then every left row looks its partners up.
+//! Hash join: builds an index on the right side and probes it with each left row.
 
 use super::logical::{Join, JoinKind};
 use super::work::Rows;
@@ -6,26 +6,26 @@ use crate::patterns::federated_query::relation::{
     Comparison, Error, Expr, Index, Row, Schema, Value,
 };
 
-/// A join, and how far it is.
-pub(super) struct Joining {
+/// The state of a running hash join.
+pub(super) struct HashJoin {
     kind: JoinKind,
-    /// What must be equal, of a left row and of a right row. May be empty.
+    /// The equi-join keys of the left and the right side. May be empty.
     keys: (Vec<Expr>, Vec<Expr>),
-    /// What must be TRUE besides, of both rows.
+    /// The rest of the join condition, evaluated on each pair of rows.
     residual: Option<Expr>,
-    /// NULLs in place of a right row.
-    nobody: Row,
+    /// The NULL padding for an unmatched left row.
+    null_padding: Row,
     index: Index,
-    /// For every key, its first right row and one; 0 for none.
+    /// For each key, the index of its first right row plus one; 0 for none.
     first: Vec<u32>,
-    /// For every right row, the next one of the same key and one, in their order.
+    /// For each right row, the index of the next row with the same key plus one; 0 for none.
     next: Vec<u32>,
     built: usize,
     probed: usize,
 }
 
-impl Joining {
-    pub(super) fn new(join: &Join) -> Result<Joining, Error> {
+impl HashJoin {
+    pub(super) fn new(join: &Join) -> Result<HashJoin, Error> {
         let (left, right) = (join.left.schema()?, join.right.schema()?);
         let mut keys = (Vec::new(), Vec::new());
         let mut rest = Vec::new();
@@ -45,11 +45,11 @@ impl Joining {
             true => None,
             false => Some(Expr::all(rest).bound(&both)?.0),
         };
-        Ok(Joining {
+        Ok(HashJoin {
             kind: join.kind,
             keys,
             residual,
-            nobody: std::iter::repeat_n(Value::Null, right.len()).collect(),
+            null_padding: std::iter::repeat_n(Value::Null, right.len()).collect(),
             index: Index::default(),
             first: Vec::new(),
             next: Vec::new(),
@@ -67,7 +67,7 @@ impl Joining {
         let [left, right] = inputs else { return Ok(true) };
         let mut key = Vec::new();
         self.next.resize(right.len(), 0);
-        // From the last to the first, each before those that came: chains are in order.
+        // Prepend the rows from last to first, so that each chain is in input order.
         while self.built < right.len() {
             if *budget == 0 {
                 return Ok(false);
@@ -95,7 +95,7 @@ impl Joining {
         Ok(true)
     }
 
-    /// Hands on the pairs of a left row; how many were looked at.
+    /// Emits the join output for a left row, and returns the number of candidates examined.
     fn pairs(
         &self,
         row: &Row,
@@ -104,7 +104,7 @@ impl Joining {
         out: &mut Rows,
     ) -> Result<u64, Error> {
         let mut next = number.map_or(0, |number| self.first[number]);
-        let (mut looked, mut alone) = (0, true);
+        let (mut looked, mut unmatched) = (0, true);
         while let Some(at) = next.checked_sub(1) {
             let pair = beside(row, &right[at as usize]);
             let belongs = match &self.residual {
@@ -113,13 +113,13 @@ impl Joining {
             };
             if belongs {
                 out.push(pair);
-                alone = false;
+                unmatched = false;
             }
             looked += 1;
             next = self.next[at as usize];
         }
-        if alone && self.kind == JoinKind::Left {
-            out.push(beside(row, &self.nobody));
+        if unmatched && self.kind == JoinKind::Left {
+            out.push(beside(row, &self.null_padding));
         }
         Ok(looked)
     }
@@ -129,7 +129,7 @@ fn beside(left: &Row, right: &Row) -> Row {
     left.iter().chain(right.iter()).cloned().collect()
 }
 
-/// Puts the values of a row's key into `key`; whether none of them is NULL.
+/// Writes a row's key into `key`. Returns false if any part of it is NULL.
 fn key_of(keys: &[Expr], row: &Row, key: &mut Vec<Value>) -> Result<bool, Error> {
     key.clear();
     for expr in keys {
@@ -142,8 +142,7 @@ fn key_of(keys: &[Expr], row: &Row, key: &mut Vec<Value>) -> Result<bool, Error>
     Ok(true)
 }
 
-/// What must be equal of a left and of a right row, when that is all that this part of a
-/// condition asks.
+/// Returns the left and the right key, if this conjunct is an equi-join condition.
 pub(super) fn equal_sides(part: &Expr, left: &Schema, right: &Schema) -> Option<(Expr, Expr)> {
     let Expr::Compare(Comparison::Equal, a, b) = part else { return None };
     let within = |expr: &Expr, schema: &Schema| {

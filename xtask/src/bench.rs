@@ -1,5 +1,5 @@
-//! `cargo xtask bench`: builds the engine's measurements natively and for the browser, those of its
-//! peers, and the page, and lets the end-to-end harness measure them all and print one table.
+//! `cargo xtask bench`: builds the engine benchmarks (native and wasm), the peer benchmarks and the
+//! page. The end-to-end harness then runs them all and prints one table.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,8 @@ use crate::page;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 
-/// In one build, or the features of what they share would differ and all of it be compiled twice.
+/// Everything is built in one invocation. Otherwise the features of shared dependencies would
+/// differ, and they would be compiled twice.
 const NATIVE: &str = "--release --package patternscope --bin patternscope --bench engine \
     --package peers --bin peers";
 const WASM: &str =
@@ -27,23 +28,24 @@ pub fn bench(toolbox: &mut Toolbox) -> Result {
     page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
 }
 
-/// Where cargo puts these programs; that of benches/engine gets a name that it makes up.
+/// Builds the targets and returns the paths of the executables in `names`. The paths come from
+/// cargo's output, because cargo generates the file name of a bench.
 fn build<const N: usize>(toolbox: &Toolbox, what: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
     let line = format!("build {what} --message-format json-render-diagnostics");
     let messages = shell::run_for_output(&mut toolbox.shell.cargo(&line))?;
     let programs = names.map(|name| messages.lines().find_map(|line| executable(name, line)));
     let found: Vec<PathBuf> = programs.into_iter().flatten().collect();
-    found.try_into().map_err(|_| format!("`cargo {line}` does not say what it has built."))
+    found.try_into().map_err(|_| format!("`cargo {line}` did not report the expected executables."))
 }
 
-/// Where `message` of cargo says that the program `name` is.
+/// Returns the executable path in a cargo JSON message, if the message is about target `name`.
 fn executable(name: &str, message: &str) -> Option<PathBuf> {
     let message: Value = serde_json::from_str(message).ok()?;
     let is_it = message["target"]["name"] == name;
     is_it.then(|| message["executable"].as_str().map(PathBuf::from))?
 }
 
-/// A page that runs it, made as trunk makes ours: by the same tools with the same options.
+/// Builds a page that runs the wasm benchmark, with the same tools and options as the release page.
 fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
     let folder = toolbox.shell.root().join("target/bench");
     let module = folder.join("engine_bg.wasm");
@@ -56,7 +58,7 @@ fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
     }
     let page = toolbox.shell.root().join("benches/engine/index.html");
     fs::copy(&page, folder.join("index.html"))
-        .map_err(|error| format!("{} cannot be copied: {error}.", page.display()))?;
+        .map_err(|error| format!("Cannot copy {}: {error}.", page.display()))?;
     Ok(folder)
 }
 
@@ -66,7 +68,7 @@ mod tests {
     use std::path::PathBuf;
 
     #[test]
-    fn a_program_is_found_among_the_messages_of_cargo() {
+    fn the_executable_is_found_in_cargo_messages() {
         let message = |name, program| {
             format!(r#"{{"reason":"x","target":{{"name":"{name}"}},"executable":{program}}}"#)
         };

@@ -1,4 +1,4 @@
-//! The browsers of the wasm and end-to-end tests: finding each, or installing Debian's.
+//! Finds the browsers for the wasm and end-to-end tests, or installs them from Debian packages.
 
 use std::env;
 use std::fs;
@@ -7,21 +7,21 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use crate::shell::{self, Result, Shell};
-use crate::tools::say;
+use crate::tools::report;
 
-/// A program: the variable that may name it, and what it may be called.
+/// An executable: the environment variable that overrides its path, and its possible names.
 struct Program {
     variable: &'static str,
     names: &'static [&'static str],
 }
 
-/// What the shell must know to use a browser.
+/// The executables and configuration needed to drive a browser.
 pub struct Browser {
     name: &'static str,
     programs: &'static [Program],
-    /// Debian's packages of the programs.
+    /// The Debian packages that provide the executables.
     packages: &'static str,
-    /// Where webdriver.json has its options.
+    /// The key of the browser's options in webdriver.json.
     options: &'static str,
 }
 
@@ -44,7 +44,7 @@ pub static CHROMIUM: Browser = Browser {
     options: "goog:chromeOptions",
 };
 
-/// Debian has no geckodriver.
+/// Firefox without its driver, because Debian does not package geckodriver.
 pub static FIREFOX: Browser = Browser {
     name: "Firefox",
     programs: &[Program { variable: "FIREFOX", names: &["firefox", "firefox-esr"] }],
@@ -52,7 +52,8 @@ pub static FIREFOX: Browser = Browser {
     options: "moz:firefoxOptions",
 };
 
-/// Puts the browser's variables into the shell; true if it had to be installed for that.
+/// Sets the browser's environment variables in `shell`. Returns whether the browser had to be
+/// installed.
 pub fn provide(shell: &mut Shell, browser: &Browser) -> Result<bool> {
     let missing = find(shell, browser)?.is_none();
     if missing {
@@ -60,7 +61,7 @@ pub fn provide(shell: &mut Shell, browser: &Browser) -> Result<bool> {
     }
     let found = find(shell, browser)?.ok_or_else(|| {
         let (name, variables) = (browser.name, browser.variables());
-        format!("{name} was installed and still is not on PATH: set {variables}.")
+        format!("{name} was installed but is still not on PATH: set {variables}.")
     })?;
     let config = write_webdriver_config(shell, browser, &found[0])?;
     shell.set("WASM_BINDGEN_TEST_WEBDRIVER_JSON", config);
@@ -77,16 +78,20 @@ impl Browser {
     }
 }
 
-/// Where each of its programs is, if all are somewhere.
+/// Returns the paths of the browser's executables, or `None` if any is missing.
 fn find(shell: &Shell, browser: &Browser) -> Result<Option<Vec<PathBuf>>> {
-    browser.programs.iter().map(|program| one(shell, program.variable, program.names)).collect()
+    browser
+        .programs
+        .iter()
+        .map(|program| find_program(shell, program.variable, program.names))
+        .collect()
 }
 
-/// Where the environment says a program is, or else PATH.
-pub fn one(shell: &Shell, variable: &str, names: &[&str]) -> Result<Option<PathBuf>> {
+/// Returns the path in the environment variable `variable`, or else searches PATH for `names`.
+pub fn find_program(shell: &Shell, variable: &str, names: &[&str]) -> Result<Option<PathBuf>> {
     match env::var_os(variable).map(PathBuf::from) {
         Some(path) if path.is_file() => Ok(Some(path)),
-        Some(path) => Err(format!("{variable} names no file: {}.", path.display())),
+        Some(path) => Err(format!("{variable} is not a file: {}.", path.display())),
         None => Ok(names.iter().find_map(|name| shell.which(name))),
     }
 }
@@ -95,10 +100,10 @@ fn install(shell: &Shell, browser: &Browser) -> Result {
     let Browser { name, packages, .. } = browser;
     let variables = browser.variables();
     if shell.which("apt-get").is_none() {
-        return Err(format!("{name} is missing: install it, or set {variables} to where it is."));
+        return Err(format!("{name} is missing: install it, or set {variables} to its path."));
     }
-    say(&format!("{name} is missing, so apt-get installs {packages}."));
-    let root = shell.ask("id", &["-u"]).is_some_and(|id| id.trim() == "0");
+    report(&format!("{name} is missing. Installing {packages} with apt-get."));
+    let root = shell.try_output("id", &["-u"]).is_some_and(|id| id.trim() == "0");
     let apt = |words: &str| {
         let sudo = if root { "" } else { "sudo -n " };
         let line = format!("{sudo}env DEBIAN_FRONTEND=noninteractive apt-get {words}");
@@ -112,20 +117,20 @@ fn install(shell: &Shell, browser: &Browser) -> Result {
         })
 }
 
-/// The committed webdriver.json cannot know where this machine keeps its browsers. The file names
-/// all that were found so far.
+/// Writes a copy of webdriver.json with the paths of all browsers found so far, because the
+/// committed file cannot contain machine-specific paths.
 fn write_webdriver_config(shell: &Shell, browser: &Browser, program: &Path) -> Result<PathBuf> {
     let folder = shell.root().join("target");
     let file = folder.join("webdriver.json");
     let committed = shell.root().join("webdriver.json");
     let source = shell.var("WASM_BINDGEN_TEST_WEBDRIVER_JSON").map_or(committed, PathBuf::from);
     let text = fs::read_to_string(&source)
-        .map_err(|error| format!("{} cannot be read: {error}.", source.display()))?;
+        .map_err(|error| format!("Cannot read {}: {error}.", source.display()))?;
     let mut config: Value = serde_json::from_str(&text)
         .map_err(|error| format!("{} is not valid: {error}.", source.display()))?;
     config[browser.options]["binary"] = json!(program);
     fs::create_dir_all(&folder)
         .and_then(|()| fs::write(&file, config.to_string()))
-        .map_err(|error| format!("{} cannot be written: {error}.", file.display()))?;
+        .map_err(|error| format!("Cannot write {}: {error}.", file.display()))?;
     Ok(file)
 }

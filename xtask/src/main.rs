@@ -1,4 +1,5 @@
-//! The project's own commands. `cargo xtask <command>` installs what a command needs and runs it.
+//! The project's build commands. `cargo xtask <command>` installs the required tools and runs the
+//! command.
 
 mod bench;
 mod browser;
@@ -27,11 +28,11 @@ Commands:
   build [--site-url URL]      Build the release page into dist/, for any static host; with its
                               public URL, also write a sitemap and absolute og: tags
   package                     Make one archive of the page and the native command that serves it
-  test [step ...]             Run all checks, or only the steps named
-  bench                       Print speeds, native and in the browser, and sizes, with the aims
+  test [step ...]             Run all checks, or only the named steps
+  bench                       Print speeds (native and browser) and sizes, with their targets
   screenshots [folder]        Save the page in all sizes and themes (target/screenshots)
   seal                        Make a built page work offline; trunk calls this, see Trunk.toml
-  help                        Print this
+  help                        Print this help
 
 Steps of `test`, always in this order:
 ";
@@ -42,12 +43,12 @@ others into the user's cache folder, keyed by version. Tools already on PATH in 
 are used.
 
 Environment:
-  CHROME, CHROMEDRIVER   Browser and driver to use instead of those on PATH
-  FIREFOX, GECKODRIVER   The same
-  BENCH_MINUTES          How long `bench` plays to see whether memory grows (5)
-  AXE                    The script axe.min.js of axe-core, instead of the one that npm installs
+  CHROME, CHROMEDRIVER   Chromium and its driver, instead of those on PATH
+  FIREFOX, GECKODRIVER   Firefox and its driver, instead of those on PATH
+  BENCH_MINUTES          Duration of the memory growth test in `bench` (default 5)
+  AXE                    Path of axe-core's axe.min.js, instead of the copy from npm
   PATTERNSCOPE_SITE_URL  The default for `--site-url`
-  XDG_CACHE_HOME         Where tools are kept (default ~/.cache, in the folder patternscope)
+  XDG_CACHE_HOME         Parent of the tool cache folder patternscope (default ~/.cache)
 ";
 
 fn main() -> ExitCode {
@@ -63,7 +64,7 @@ fn main() -> ExitCode {
 fn run(args: Vec<String>) -> Result {
     let wants_help = |arg: &String| arg == "--help" || arg == "-h";
     if args.is_empty() || args[0] == "help" || args.iter().any(wants_help) {
-        // Whoever reads only the head of it, through a pipe, has not made a mistake.
+        // Ignore a broken pipe, as in `cargo xtask help | head`.
         let _ = write!(io::stdout(), "{HELP}{}{HELP_END}", steps::list());
         return Ok(());
     }
@@ -81,7 +82,7 @@ fn run(args: Vec<String>) -> Result {
             page::build(&mut toolbox)
         }
         "package" => {
-            no_more("package", rest)?;
+            reject_extra_args("package", rest)?;
             package::package(&mut Toolbox::open()?)
         }
         "test" => {
@@ -89,11 +90,11 @@ fn run(args: Vec<String>) -> Result {
             steps::run(&mut Toolbox::open()?, &chosen)
         }
         "bench" => {
-            no_more("bench", rest)?;
+            reject_extra_args("bench", rest)?;
             bench::bench(&mut Toolbox::open()?)
         }
         "seal" => {
-            no_more("seal", rest)?;
+            reject_extra_args("seal", rest)?;
             seal::seal()
         }
         "screenshots" => {
@@ -104,10 +105,10 @@ fn run(args: Vec<String>) -> Result {
     }
 }
 
-fn no_more(command: &str, rest: &[String]) -> Result {
+fn reject_extra_args(command: &str, rest: &[String]) -> Result {
     match rest.first() {
         None => Ok(()),
-        Some(word) => Err(format!("`{command}` does not know what to do with `{word}`.")),
+        Some(word) => Err(format!("Unexpected argument `{word}` for `{command}`.")),
     }
 }
 
@@ -117,23 +118,26 @@ fn site_url(rest: &[String]) -> Result<Option<&str>> {
     let is_url = |url: &str| url.starts_with("https://") || url.starts_with("http://");
     match rest {
         [flag, url, more @ ..] if flag == "--site-url" && is_url(url) => {
-            no_more("build", more).map(|()| Some(url.as_str()))
+            reject_extra_args("build", more).map(|()| Some(url.as_str()))
         }
         [flag, ..] if flag == "--site-url" => {
             Err("`--site-url` needs an address such as https://example.org/lab/.".to_owned())
         }
-        _ => no_more("build", rest).map(|()| None),
+        _ => reject_extra_args("build", rest).map(|()| None),
     }
 }
 
-/// Relative to where the user typed the command, not to the workspace.
+/// Parses the arguments of `screenshots`. The folder is relative to the current directory, not to
+/// the workspace.
 fn screenshot_folder(rest: &[String]) -> Result<Option<PathBuf>> {
     match rest {
         [] => Ok(None),
         [folder] if !folder.starts_with('-') => std::path::absolute(folder)
             .map(Some)
-            .map_err(|error| format!("`{folder}` cannot be a folder: {error}.")),
-        [word] | [_, word, ..] => no_more("screenshots", std::slice::from_ref(word)).map(|()| None),
+            .map_err(|error| format!("`{folder}` is not a valid folder: {error}.")),
+        [word] | [_, word, ..] => {
+            reject_extra_args("screenshots", std::slice::from_ref(word)).map(|()| None)
+        }
     }
 }
 

@@ -14,7 +14,7 @@ use std::path::Path;
 use crate::chunks::target_folder;
 use crate::page;
 use crate::shell::{self, Result};
-use crate::tools::{Toolbox, say};
+use crate::tools::{Toolbox, report};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -25,14 +25,14 @@ Open a terminal in this folder, type
 
     ./patternscope --serve
 
-and open the address that it prints. Everybody in the room is served with
+and open the address that it prints. To serve the whole room, type
 
     ./patternscope --serve 0.0.0.0:8080
 
 Nothing has to be installed, and no network is needed.
 ";
 
-/// Builds page and program and packs them.
+/// Builds the page and the native command, and packs them into an archive.
 pub fn package(toolbox: &mut Toolbox) -> Result {
     page::build(toolbox)?;
     shell::run(&mut toolbox.shell.cargo("build --release --package patternscope"))?;
@@ -44,26 +44,26 @@ pub fn package(toolbox: &mut Toolbox) -> Result {
     let program = format!("patternscope{EXE_SUFFIX}");
     let put = |from: &Path, to: &str| {
         fs::copy(from, inner.join(to))
-            .map_err(|why| format!("{} cannot be copied: {why}.", from.display()))
+            .map_err(|error| format!("Cannot copy {}: {error}.", from.display()))
     };
     put(&target.join("release").join(&program), &program)?;
     put(&toolbox.shell.root().join("LICENSE"), "LICENSE")?;
-    fs::write(inner.join("README.txt"), README).map_err(|why| why.to_string())?;
+    fs::write(inner.join("README.txt"), README).map_err(|error| error.to_string())?;
     let archive = folder.join(format!("{name}-{OS}-{ARCH}.tar.gz"));
     let mut tar = toolbox.shell.command("tar", ["-czf"]);
     shell::run(tar.arg(&archive).arg("-C").arg(&folder).arg(&name))?;
-    say(&format!("The archive is {}.", archive.display()));
+    report(&format!("Created {}.", archive.display()));
     Ok(())
 }
 
-/// Copies the files of a folder, which has no folders in it.
+/// Copies the files of a folder that has no subfolders.
 fn copy(from: &Path, to: &Path) -> Result {
-    let told = |why: std::io::Error| format!("{} cannot be copied: {why}.", from.display());
-    fs::create_dir_all(to).map_err(told)?;
-    for entry in fs::read_dir(from).map_err(told)? {
-        let path = entry.map_err(told)?.path();
+    let copy_error = |error: std::io::Error| format!("Cannot copy {}: {error}.", from.display());
+    fs::create_dir_all(to).map_err(copy_error)?;
+    for entry in fs::read_dir(from).map_err(copy_error)? {
+        let path = entry.map_err(copy_error)?.path();
         let name = path.file_name().unwrap_or_default();
-        fs::copy(&path, to.join(name)).map_err(told)?;
+        fs::copy(&path, to.join(name)).map_err(copy_error)?;
     }
     Ok(())
 }

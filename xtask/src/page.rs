@@ -1,4 +1,4 @@
-//! The commands around the page itself: serving, building and photographing it.
+//! The commands that serve the page, build it and take screenshots of it.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
@@ -8,22 +8,22 @@ use crate::chunks;
 use crate::program;
 use crate::seal;
 use crate::shell::{self, Result};
-use crate::tools::{Tool, Toolbox, say};
+use crate::tools::{Tool, Toolbox, report};
 
 pub const BUILD_TOOLS: &[Tool] = &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmOpt, Tool::Trunk];
 
-/// How many seconds one processor takes to compile the page that `serve` shows, for the first time.
-const FIRST_PAGE: u32 = 300;
+/// Estimated CPU seconds for the first compilation of the page that `serve` shows.
+const FIRST_BUILD_SECONDS: u32 = 300;
 
-/// What the page is not made of: an edit there does not build it anew.
-const NOT_THE_PAGE: [&str; 3] = ["benches", "tests", "xtask"];
+/// Folders in which an edit does not trigger a rebuild of the page.
+const UNWATCHED: [&str; 3] = ["benches", "tests", "xtask"];
 
-/// How Trunk.toml has the page built that is being worked on.
-const TO_SERVE: &str = "--profile serve";
+/// The cargo options with which Trunk.toml builds the development page.
+const SERVE_OPTIONS: &str = "--profile serve";
 
-/// How the page to publish is built, as trunk and as cargo call it. Not `--release`: trunk would
-/// have wasm-opt work for minutes on a program that `seal`, at the end of the build, takes apart.
-const TO_PUBLISH: (&str, &str) =
+/// Options for building the release page, for trunk and for cargo. They avoid `--release`, with
+/// which trunk would run wasm-opt for minutes on a binary that `seal` then splits.
+const RELEASE_OPTIONS: (&str, &str) =
     ("--cargo-profile page --features chunks", "--profile page --features chunks");
 
 #[derive(Debug, PartialEq)]
@@ -43,7 +43,7 @@ impl ServeOptions {
                     let port = args.next().and_then(|word| word.parse().ok());
                     options.port = port.ok_or("`--port` needs a number from 0 to 65535.")?;
                 }
-                other => return Err(format!("`serve` does not know what to do with `{other}`.")),
+                other => return Err(format!("Unexpected argument `{other}` for `serve`.")),
             }
         }
         Ok(options)
@@ -51,31 +51,36 @@ impl ServeOptions {
 }
 
 pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
-    // Trunk would find that out after the build.
-    free(options.port)?;
+    // Fail early: trunk would report a busy port only after the build.
+    check_port_free(options.port)?;
     let program = "wasm32-unknown-unknown/serve/page.wasm";
     let is_first = !chunks::target_folder(&toolbox.shell)?.join(program).is_file();
     let tools = toolbox.seconds_to_serve()?;
-    let page = if is_first { FIRST_PAGE } else { 0 };
+    let page = if is_first { FIRST_BUILD_SECONDS } else { 0 };
     if tools + page > 0 {
         let time = program::estimate(tools + page);
-        say(&format!("The first page takes {time}: {} compiled once.", what(tools, page)));
+        report(&format!(
+            "The first start takes {time} to compile {}.",
+            pending_builds(tools, page)
+        ));
     }
     toolbox.need(&[Tool::WasmTarget])?;
-    let meanwhile = if tools > 0 && is_first { compile_meanwhile(toolbox, TO_SERVE) } else { None };
+    let background =
+        if tools > 0 && is_first { compile_in_background(toolbox, SERVE_OPTIONS) } else { None };
     let installed = toolbox.need(&[Tool::WasmBindgen, Tool::Trunk]);
-    if let Some(mut page) = meanwhile {
+    if let Some(mut page) = background {
         match installed {
-            Ok(_) => say("The tools are there. The page, compiled meanwhile, comes next."),
+            Ok(_) => report("The tools are installed. Waiting for the page to compile."),
             Err(_) => drop(page.kill()),
         }
-        // Its mistakes are told by trunk, which finds what is compiled and goes on from there.
+        // Trunk reuses the compiled artifacts and reports any compile errors.
         let _ = page.wait();
     }
     installed?;
-    say("Trunk builds the page and then prints the address to open.");
-    // Not into dist/, where its unoptimised, reloading page would pass for the one to publish, nor
-    // into target/serve, which is cargo's: trunk empties its folder at every build.
+    report("Trunk builds the page and then prints the address to open.");
+    // Avoid dist/, where the unoptimized, auto-reloading page could be mistaken for the release
+    // page. Also avoid cargo's target/serve, because trunk empties its output folder on every
+    // build.
     let mut line = format!("serve --dist target/site --port {}", options.port);
     let version = program::version_of(&toolbox.shell, "trunk").unwrap_or_default();
     for folder in ignored(&version) {
@@ -85,33 +90,33 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     if options.open {
         line.push_str(" --open");
     }
-    shell::become_program(&mut trunk(toolbox, &line))
+    shell::replace_process(&mut trunk(toolbox, &line))
 }
 
-fn what(tools: u32, page: u32) -> &'static str {
+fn pending_builds(tools: u32, page: u32) -> &'static str {
     match (tools, page) {
-        (_, 0) => "tools are",
-        (0, _) => "it is",
-        _ => "tools and page are",
+        (_, 0) => "the tools",
+        (0, _) => "the page",
+        _ => "the tools and the page",
     }
 }
 
-/// Starts to compile the page as trunk will when it is given these `options`: the last of its
-/// crates keeps only one processor busy. Its mistakes are told by trunk, which finds what is
-/// compiled and goes on from there.
-fn compile_meanwhile(toolbox: &Toolbox, options: &str) -> Option<Child> {
+/// Starts compiling the page in the background with the `options` that trunk will use, because its
+/// last crate occupies only one core. Trunk later reuses the artifacts and reports any compile
+/// errors.
+fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
     let line = "build --quiet --target wasm32-unknown-unknown --package page";
     let mut command = toolbox.shell.cargo(&format!("{line} {options}"));
     command.stdin(Stdio::null()).stderr(Stdio::null()).spawn().ok()
 }
 
-/// The program of the page to publish, being compiled beside whatever else is done.
-pub struct Ahead(Child);
+/// A background compilation of the release page's wasm binary.
+pub struct BackgroundBuild(Child);
 
-impl Ahead {
-    /// `None` where it cannot be started; then [`build`] does it all.
+impl BackgroundBuild {
+    /// Returns `None` if cargo cannot be started, in which case [`build`] does all the work.
     pub fn start(toolbox: &Toolbox) -> Option<Self> {
-        compile_meanwhile(toolbox, TO_PUBLISH.1).map(Self)
+        compile_in_background(toolbox, RELEASE_OPTIONS.1).map(Self)
     }
 
     pub fn wait(mut self) {
@@ -119,35 +124,36 @@ impl Ahead {
     }
 }
 
-/// Nobody needs it any more.
-impl Drop for Ahead {
+/// Cancels the compilation if it is still running.
+impl Drop for BackgroundBuild {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
 }
 
-fn free(port: u16) -> Result {
+fn check_port_free(port: u16) -> Result {
     TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map(drop).map_err(|error| {
-        format!("The page cannot be served on port {port} ({error}): choose another by `--port`.")
+        format!("Cannot serve on port {port} ({error}): choose another with `--port`.")
     })
 }
 
-/// [`NOT_THE_PAGE`] as this version of trunk wants it: up to 0.21 paths, from 0.22 on globs.
+/// Returns [`UNWATCHED`] in the form that this trunk version expects: paths up to 0.21, globs from
+/// 0.22 on.
 fn ignored(trunk: &str) -> [String; 3] {
     let end = if program::numbers(trunk) < vec![0, 22] { "" } else { "/**" };
-    NOT_THE_PAGE.map(|folder| format!("{folder}{end}"))
+    UNWATCHED.map(|folder| format!("{folder}{end}"))
 }
 
 pub fn build(toolbox: &mut Toolbox) -> Result {
     toolbox.need(BUILD_TOOLS)?;
-    let line = format!("build {}", TO_PUBLISH.0);
-    shell::run(trunk(toolbox, &line).env(seal::APART, "true"))
+    let line = format!("build {}", RELEASE_OPTIONS.0);
+    shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
 }
 
 fn trunk(toolbox: &Toolbox, words: &str) -> Command {
     let mut command = toolbox.shell.command("trunk", words.split(' '));
-    // By convention any value of NO_COLOR counts, but trunk stops at all but `true` and `false`.
+    // By convention any value of NO_COLOR counts, but trunk accepts only `true` and `false`.
     if std::env::var_os("NO_COLOR").is_some() {
         command.env("NO_COLOR", "true");
     }
@@ -159,7 +165,7 @@ pub fn screenshots(toolbox: &mut Toolbox, folder: Option<PathBuf>) -> Result {
     build(toolbox)?;
     let folder = folder.unwrap_or_else(|| toolbox.shell.root().join("target/screenshots"));
     e2e_program(toolbox, "screenshots", &[&folder])?;
-    say(&format!("The screenshots are in {}.", folder.display()));
+    report(&format!("The screenshots are in {}.", folder.display()));
     Ok(())
 }
 
@@ -172,7 +178,7 @@ pub fn e2e_program(toolbox: &Toolbox, name: &str, args: &[&Path]) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use super::{ServeOptions, free, ignored};
+    use super::{ServeOptions, check_port_free, ignored};
     use std::net::{Ipv4Addr, TcpListener};
 
     fn parse(line: &str) -> Result<ServeOptions, String> {
@@ -186,21 +192,21 @@ mod tests {
     }
 
     #[test]
-    fn serve_names_the_word_it_does_not_know() {
+    fn serve_reports_an_invalid_argument() {
         assert!(parse("--prot 9000").unwrap_err().contains("`--prot`"));
         assert!(parse("--port many").unwrap_err().contains("number"));
     }
 
     #[test]
-    fn a_port_in_use_is_told_before_anything_is_built() {
+    fn a_port_in_use_is_reported() {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let port = listener.local_addr().unwrap().port();
-        assert!(free(port).unwrap_err().contains("--port"));
-        assert_eq!(free(0), Ok(()), "any port");
+        assert!(check_port_free(port).unwrap_err().contains("--port"));
+        assert_eq!(check_port_free(0), Ok(()), "any port");
     }
 
     #[test]
-    fn trunk_is_told_in_its_own_way_what_the_page_is_not_made_of() {
+    fn ignored_folders_use_the_syntax_of_the_trunk_version() {
         assert_eq!(ignored("0.21.14"), ["benches", "tests", "xtask"]);
         assert_eq!(ignored("0.22.1"), ["benches/**", "tests/**", "xtask/**"]);
     }

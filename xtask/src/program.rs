@@ -1,38 +1,40 @@
-//! Programs from crates.io: which versions will do, and how to compile one in little time.
+//! Tools from crates.io: their accepted versions, and how to compile them quickly.
 
 use std::path::{Path, PathBuf};
 use std::thread;
 
 use crate::shell::{self, Result, Shell};
-use crate::tools::say;
+use crate::tools::report;
 
-/// Cuts the time to a third: these programs wait for others more than they compute.
-const QUICK: [(&str, &str); 4] = [
+/// Disabling optimization cuts the compile time to a third. These tools mostly wait for other
+/// processes.
+const FAST_COMPILE: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_LTO", "false"),
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_DEBUG", "false"),
 ];
 
-/// A package and what it installs.
+/// A crates.io package and the executables that it installs.
 pub struct Program {
     pub package: &'static str,
-    /// The version that is installed where there is none that will do.
+    /// The version to install if no acceptable version is found.
     pub version: String,
-    /// Later versions will do up to this one; without it, no other will.
+    /// The exclusive upper bound of the accepted versions. If `None`, only `version` is accepted.
     pub below: Option<&'static str>,
     pub names: &'static [&'static str],
-    /// What its default features add is encryption, for downloads that we never ask for.
-    pub without_features: bool,
-    /// Packages in it that do have much to compute, and are optimised.
-    pub busy: &'static [&'static str],
-    /// How many seconds one processor takes to compile it.
+    /// Whether to disable the default features, which only add TLS for downloads that we never use.
+    pub no_default_features: bool,
+    /// CPU-bound dependencies, which are compiled with optimization.
+    pub optimized_crates: &'static [&'static str],
+    /// Estimated compile time, in CPU seconds.
     pub seconds: u32,
 }
 
 impl Program {
-    /// Whether it is on PATH, or was installed into the folder, which then goes onto PATH.
-    pub fn is_there(&self, shell: &mut Shell, cache: &Path) -> bool {
+    /// Returns whether an accepted version is on PATH or in `cache`. Unless it is already on PATH,
+    /// its cache folder is added to PATH.
+    pub fn is_available(&self, shell: &mut Shell, cache: &Path) -> bool {
         if self.is_on_path(shell) {
             return true;
         }
@@ -47,11 +49,11 @@ impl Program {
     fn is_on_path(&self, shell: &Shell) -> bool {
         self.names.iter().all(|name| {
             let version = version_of(shell, name);
-            version.is_some_and(|version| self.is_served_by(&version))
+            version.is_some_and(|version| self.accepts(&version))
         })
     }
 
-    fn is_served_by(&self, version: &str) -> bool {
+    fn accepts(&self, version: &str) -> bool {
         match self.below {
             None => version == self.version,
             Some(below) => (numbers(&self.version)..numbers(below)).contains(&numbers(version)),
@@ -60,30 +62,30 @@ impl Program {
 
     pub fn install(&self, shell: &Shell, cache: &Path) -> Result {
         let Self { package, version, .. } = self;
-        say(&format!(
-            "{package} {version} is missing, so cargo compiles it: {}.",
+        report(&format!(
+            "{package} {version} is missing. Compiling it takes {}.",
             estimate(self.seconds)
         ));
         let line = format!("install {package} --version {version} --locked");
         let mut command = shell.cargo(&line);
         command.arg("--root").arg(self.folder(cache));
-        if self.without_features {
+        if self.no_default_features {
             command.arg("--no-default-features");
         }
-        for name in self.busy {
+        for name in self.optimized_crates {
             command.arg(format!("--config=profile.release.package.{name}.opt-level=1"));
         }
-        // In its own temporary target folder: a shared one would keep these artefacts forever.
-        command.env_remove("CARGO_TARGET_DIR").envs(QUICK);
+        // Use a temporary target folder, because a shared one would keep these artifacts forever.
+        command.env_remove("CARGO_TARGET_DIR").envs(FAST_COMPILE);
         shell::run(&mut command).map_err(|_| {
             format!("{package} {version} is missing: go online and run `cargo {line}`.")
         })
     }
 }
 
-/// How long something takes that keeps one processor busy for so many seconds.
+/// Formats the estimated wall-clock time for `seconds` of CPU time.
 pub fn estimate(seconds: u32) -> String {
-    // More of them wait for each other.
+    // Beyond four cores, the compile jobs mostly wait for each other.
     let processors = thread::available_parallelism().map_or(1, usize::from).clamp(1, 4) as u32;
     match seconds.div_ceil(60 * processors) {
         0 | 1 => "about a minute".to_owned(),
@@ -91,12 +93,12 @@ pub fn estimate(seconds: u32) -> String {
     }
 }
 
-/// `trunk 0.21.14`, `geckodriver 0.37.1 (…)`
+/// Parses the version from output such as `trunk 0.21.14` or `geckodriver 0.37.1 (…)`.
 pub fn version_of(shell: &Shell, program: &str) -> Option<String> {
-    shell.ask(program, &["--version"])?.split_whitespace().nth(1).map(str::to_owned)
+    shell.try_output(program, &["--version"])?.split_whitespace().nth(1).map(str::to_owned)
 }
 
-/// To compare versions by, up to what is no number: 0.22.1-beta.2 is taken for 0.22.
+/// Returns the leading numeric components of a version, for comparison: 0.22.1-beta.2 gives 0.22.
 pub fn numbers(version: &str) -> Vec<u32> {
     version.split('.').map_while(|number| number.parse().ok()).collect()
 }
@@ -112,16 +114,16 @@ mod tests {
             version,
             below,
             names: &[],
-            without_features: false,
-            busy: &[],
+            no_default_features: false,
+            optimized_crates: &[],
             seconds: 0,
         }
     }
 
     #[test]
-    fn versions_will_do_up_to_the_next_that_may_break() {
+    fn versions_within_the_range_are_accepted() {
         let program = program(Some("0.23"));
-        for (version, will_do) in [
+        for (version, is_accepted) in [
             ("0.21.14", true),
             ("0.21.15", true),
             ("0.22.0", true),
@@ -132,13 +134,13 @@ mod tests {
             ("1.0.0", false),
             ("", false),
         ] {
-            assert_eq!(program.is_served_by(version), will_do, "{version}");
+            assert_eq!(program.accepts(version), is_accepted, "{version}");
         }
     }
 
     #[test]
-    fn some_programs_must_be_of_one_version() {
-        assert!(program(None).is_served_by("0.21.14"));
-        assert!(!program(None).is_served_by("0.21.15"));
+    fn without_an_upper_bound_only_the_exact_version_is_accepted() {
+        assert!(program(None).accepts("0.21.14"));
+        assert!(!program(None).accepts("0.21.15"));
     }
 }

@@ -1,17 +1,17 @@
-//! `cargo xtask seal`, which trunk calls at the end of a build (Trunk.toml): makes a release page
-//! complete in itself.
+//! `cargo xtask seal`: makes a release page self-contained and usable offline. Trunk calls it at
+//! the end of a build (see Trunk.toml).
 //!
 //! ```text
-//! native command ─▶ home page in index.html, documents that need no engine
-//! built files ─▶ version ─▶ service-worker.js   keeps these files, except link previews
+//! native command ─▶ home page in index.html, static documents
+//! built files ─▶ version ─▶ service-worker.js   caches these files, except link previews
 //!                     └───▶ offline.js          registers it and offers newer versions
-//! index.html  ─▶ + policy                       nothing from elsewhere, no inline script
+//! index.html  ─▶ + Content Security Policy      same origin only, no inline scripts
 //! ```
 //!
-//! A page that `trunk serve --release` serves gets the policy too, so that what it would refuse is
-//! seen early; the one thing added to it is trunk's own script, which reloads the page. Nothing
-//! keeps that page: a service worker would show yesterday's code. Other pages that are being worked
-//! on are left alone.
+//! A page served by `trunk serve --release` also gets the Content Security Policy, so that
+//! violations show up early. Its policy additionally allows trunk's auto-reload script. That page
+//! gets no service worker, which would serve stale code. Other development builds are left
+//! unchanged.
 
 use std::env;
 use std::fs;
@@ -24,36 +24,37 @@ use crate::chunks;
 use crate::shell::{self, Result};
 use crate::tools::Toolbox;
 
-/// Set where the page is for publishing although trunk does not build it with `--release`, and its
-/// program is to be taken apart.
-pub const APART: &str = "PATTERNSCOPE_APART";
+/// Environment variable that marks a release build made without `--release`, whose wasm binary must
+/// be split.
+pub const SPLIT: &str = "PATTERNSCOPE_APART";
 
 /// Environment variable with the public address of the site, for the sitemap and link previews.
 pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
 
-/// What the page may do. Yew writes style attributes; a saved drawing is an image made here.
+/// The Content Security Policy. Yew writes style attributes, and saving a drawing loads a locally
+/// generated image.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
     connect-src 'self'; frame-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
     form-action 'none'";
 
-/// What the script that `trunk serve` puts into a page asks, so that the page reloads itself. Trunk
-/// writes it without a slash before it, and the browser puts the address together.
-const RELOADS: &str = ".well-known/trunk/ws";
+/// The WebSocket path that identifies trunk's auto-reload script. It has no leading slash, because
+/// the script assembles the URL at run time.
+const RELOAD_PATH: &str = ".well-known/trunk/ws";
 
 struct File {
-    /// Below the folder, with slashes.
+    /// The path relative to the build folder, with forward slashes.
     name: String,
     bytes: Vec<u8>,
 }
 
-/// Seals the build that trunk has just finished, if it is one to publish.
+/// Seals the build that trunk has just finished, if it is a release build.
 pub fn seal() -> Result {
-    let folder = trunk_says("TRUNK_STAGING_DIR")?;
-    let sources = trunk_says("TRUNK_SOURCE_DIR")?.join("static");
+    let folder = trunk_env("TRUNK_STAGING_DIR")?;
+    let sources = trunk_env("TRUNK_SOURCE_DIR")?.join("static");
     let is_release = env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "release");
-    if env::var_os(APART).is_some() {
-        chunks::take_apart(&folder)?;
+    if env::var_os(SPLIT).is_some() {
+        chunks::split_engine(&folder)?;
     } else if !is_release {
         return Ok(());
     }
@@ -62,24 +63,24 @@ pub fn seal() -> Result {
     seal_folder(&folder, &sources)
 }
 
-/// Returns whether a file is the picture of a link preview, which only other sites load.
+/// Returns whether a file is a link preview image, which only other sites load.
 fn is_preview(name: &str) -> bool {
     name.starts_with("preview") && name.ends_with(".png")
 }
 
-/// Copies the pictures that the documents' Open Graph tags name.
+/// Copies the images that the documents' Open Graph tags refer to.
 fn copy_previews(sources: &Path, folder: &Path) -> Result {
     let entries = fs::read_dir(sources).map_err(|error| unreadable(sources, &error))?;
     for entry in entries.flatten().filter(|it| is_preview(&it.file_name().to_string_lossy())) {
         let to = folder.join(entry.file_name());
         fs::copy(entry.path(), &to)
-            .map_err(|error| format!("{} cannot be written: {error}.", to.display()))?;
+            .map_err(|error| format!("Cannot write {}: {error}.", to.display()))?;
     }
     Ok(())
 }
 
-/// Has the native command write what can be read without the engine; not for a page that is being
-/// worked on, which would wait for it after every edit.
+/// Runs the native command to generate the static documents. Skips a development page, where this
+/// would delay every rebuild.
 fn write_documents(folder: &Path) -> Result {
     let html = read_text(&folder.join("index.html"))?;
     if inline_scripts(&html).any(|script| script.reloads()) {
@@ -92,7 +93,7 @@ fn write_documents(folder: &Path) -> Result {
     shell::run(command.arg(folder).args(env::var_os(SITE_URL).filter(|url| !url.is_empty())))
 }
 
-fn trunk_says(variable: &str) -> Result<PathBuf> {
+fn trunk_env(variable: &str) -> Result<PathBuf> {
     env::var_os(variable).map(PathBuf::from).ok_or_else(|| {
         "`seal` is called by trunk at the end of a build: run `cargo xtask build`.".to_owned()
     })
@@ -102,21 +103,21 @@ fn seal_folder(folder: &Path, sources: &Path) -> Result {
     let page = folder.join("index.html");
     let html = read_text(&page)?;
     if let Some(script) = inline_scripts(&html).find(InlineScript::reloads) {
-        let files = files_below(folder)?;
+        let files = list_files(folder)?;
         let version = version(&files, "");
         return write(&page, &served_page(&html, script.at, &version, &files)?);
     }
     let offline = read_text(&sources.join("offline.js"))?;
     let worker = read_text(&sources.join("service-worker.js"))?;
     write(&folder.join("offline.js"), &offline)?;
-    let files = files_below(folder)?;
+    let files = list_files(folder)?;
     let version = version(&files, &worker);
     write(&page, &sealed_page(&html, &version, &files)?)?;
     write(&folder.join("service-worker.js"), &sealed_worker(&worker, &version, &files))
 }
 
-/// Every file of the build, in order, so that the same build has the same version.
-fn files_below(folder: &Path) -> Result<Vec<File>> {
+/// Returns all files of the build, sorted so that the version hash is deterministic.
+fn list_files(folder: &Path) -> Result<Vec<File>> {
     let mut files = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(inner) = folders.pop() {
@@ -127,7 +128,7 @@ fn files_below(folder: &Path) -> Result<Vec<File>> {
                 folders.push(path);
             } else {
                 let bytes = fs::read(&path).map_err(|error| unreadable(&path, &error))?;
-                files.push(File { name: name_below(folder, &path)?, bytes });
+                files.push(File { name: relative_name(folder, &path)?, bytes });
             }
         }
     }
@@ -135,17 +136,18 @@ fn files_below(folder: &Path) -> Result<Vec<File>> {
     Ok(files)
 }
 
-/// As the browser will ask for it; a name that it would have to escape is refused.
-fn name_below(folder: &Path, path: &Path) -> Result<String> {
+/// Returns the relative URL of `path`. Rejects a name that would need percent-encoding.
+fn relative_name(folder: &Path, path: &Path) -> Result<String> {
     let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy().replace('\\', "/");
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./".contains(letter);
+    let is_plain =
+        |character: char| character.is_ascii_alphanumeric() || "-_./".contains(character);
     match name.chars().all(is_plain) {
         true => Ok(name),
-        false => Err(format!("The page has a file that is not plainly named: `{name}`.")),
+        false => Err(format!("The file name `{name}` would need escaping in a URL.")),
     }
 }
 
-/// Another for any other content; it tells builds apart and protects nothing.
+/// Returns a content hash that distinguishes builds. It is not cryptographic.
 fn version(files: &[File], worker: &str) -> String {
     let mut hasher = DefaultHasher::new();
     let mut add = |bytes: &[u8]| {
@@ -161,50 +163,52 @@ fn version(files: &[File], worker: &str) -> String {
     format!("{:016x}", hasher.finish())
 }
 
-/// The page to publish.
+/// Returns the release page's HTML.
 fn sealed_page(html: &str, version: &str, files: &[File]) -> Result<String> {
-    refuse(inline_scripts(html).next())?;
+    reject_inline_script(inline_scripts(html).next())?;
     let offline = format!("<meta name=\"offline\" content=\"./offline.js?{version}\">\n    ");
     page_with(html, POLICY, &offline, files)
 }
 
-/// The page that `trunk serve` reloads by its script at `reloads`. The script is let in by a name
-/// and not by its digest, because trunk writes an address into it whenever the page is asked for.
+/// Returns the HTML for `trunk serve`, whose auto-reload script starts at offset `reloads`. The
+/// policy allows that script by nonce, not by hash, because trunk inserts an address into it on
+/// every request.
 fn served_page(html: &str, reloads: usize, name: &str, files: &[File]) -> Result<String> {
-    refuse(inline_scripts(html).find(|script| script.at != reloads))?;
+    reject_inline_script(inline_scripts(html).find(|script| script.at != reloads))?;
     let (before, script) = html.split_at(reloads + SCRIPT.len());
     let html = format!("{before} nonce=\"{name}\"{script}");
     let policy = replace_one(POLICY, "script-src ", &format!("script-src 'nonce-{name}' "))?;
     page_with(&html, &policy, "", files)
 }
 
-fn refuse(script: Option<InlineScript>) -> Result {
+fn reject_inline_script(script: Option<InlineScript>) -> Result {
     script.map_or(Ok(()), |InlineScript { tag, .. }| {
-        Err(format!("The page's own policy would refuse its inline script `{tag}`."))
+        Err(format!("The Content Security Policy would block the inline script `{tag}`."))
     })
 }
 
 fn page_with(html: &str, policy: &str, metas: &str, files: &[File]) -> Result<String> {
     let engine = files.iter().find(|file| file.name.ends_with(chunks::ENGINE));
-    let engine = engine.ok_or("The built page has no engine: a file that ends with _bg.wasm.")?;
-    // Before everything that the policy is about. There may be no `<head>`: it can be left out.
+    let engine = engine.ok_or("The built page has no engine (no file ends with _bg.wasm).")?;
+    // The policy must precede everything that it governs. `<head>` is optional, so look for
+    // `<meta`.
     let (start, rest) = html.split_once("<meta").ok_or("The built index.html has no `<meta`.")?;
     let html = format!(
         "{start}<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\n    \
          {metas}<meta{rest}"
     );
-    // Further down: the page has to name its encoding within the first thousand letters.
+    // This goes further down, because the encoding must be declared in the first 1,024 bytes.
     let parts = format!("<meta name=\"chunks\" content='{}'>\n    <title>", parts(engine, files));
     // Drawings on the home page have titles, too.
     let (head, body) = html.split_once("<title>").ok_or("The built index.html has no title.")?;
-    let html = waiting(&format!("{head}{parts}{body}"));
+    let html = defer_preloads(&format!("{head}{parts}{body}"));
     let progress = format!("<progress max=\"{}\"", engine.bytes.len());
     replace_one(&html, "<progress", &progress)
 }
 
-/// Where the home page is there from the start, program and engine wait until static/boot.js asks
-/// for them: who only looks need not load them.
-fn waiting(html: &str) -> String {
+/// If the page has a static home page, defers the preloads of the script and the engine until
+/// static/boot.js asks for them. A visitor who only reads the home page does not load them.
+fn defer_preloads(html: &str) -> String {
     if !html.contains("id=\"home\"") {
         return html.to_owned();
     }
@@ -213,7 +217,7 @@ fn waiting(html: &str) -> String {
     })
 }
 
-/// Address and size of what is loaded later, by name, for static/boot.js.
+/// Returns the name, URL and size of each lazily loaded module, for static/boot.js.
 fn parts(engine: &File, files: &[File]) -> Value {
     let start = engine.name.trim_end_matches(chunks::ENGINE);
     let part = |file: &File| {
@@ -225,7 +229,7 @@ fn parts(engine: &File, files: &[File]) -> Value {
 
 const SCRIPT: &str = "<script";
 
-/// A script that is in the page itself.
+/// A `<script>` element without a `src` attribute.
 struct InlineScript<'a> {
     at: usize,
     tag: &'a str,
@@ -234,7 +238,7 @@ struct InlineScript<'a> {
 
 impl InlineScript<'_> {
     fn reloads(&self) -> bool {
-        self.text.contains(RELOADS)
+        self.text.contains(RELOAD_PATH)
     }
 }
 
@@ -250,7 +254,7 @@ fn inline_scripts(html: &str) -> impl Iterator<Item = InlineScript<'_>> {
 fn replace_one(text: &str, from: &str, to: &str) -> Result<String> {
     match text.matches(from).count() {
         1 => Ok(text.replace(from, to)),
-        count => Err(format!("The built index.html has {count} times `{from}` instead of once.")),
+        count => Err(format!("Expected one `{from}` in the built index.html, found {count}.")),
     }
 }
 
@@ -265,18 +269,18 @@ fn read_text(path: &Path) -> Result<String> {
 }
 
 fn unreadable(path: &Path, error: &std::io::Error) -> String {
-    format!("{} cannot be read: {error}.", path.display())
+    format!("Cannot read {}: {error}.", path.display())
 }
 
 fn write(path: &Path, text: &str) -> Result {
-    fs::write(path, text).map_err(|error| format!("{} cannot be written: {error}.", path.display()))
+    fs::write(path, text).map_err(|error| format!("Cannot write {}: {error}.", path.display()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::{
-        File, POLICY, inline_scripts, name_below, seal_folder, sealed_page, sealed_worker, version,
-        waiting,
+        File, POLICY, defer_preloads, inline_scripts, relative_name, seal_folder, sealed_page,
+        sealed_worker, version,
     };
     use std::fs;
     use std::path::Path;
@@ -302,10 +306,10 @@ mod tests {
     }
 
     #[test]
-    fn the_engine_waits_only_behind_a_home_page() {
+    fn preloads_are_deferred_only_with_a_home_page() {
         let link = "<link rel=\"preload\" href=\"x\"><link rel=\"modulepreload\">";
-        assert_eq!(waiting(link), link);
-        let page = waiting(&format!("{link}<main id=\"home\">"));
+        assert_eq!(defer_preloads(link), link);
+        let page = defer_preloads(&format!("{link}<main id=\"home\">"));
         assert!(
             page.contains("rel=\"later\" data-rel=\"preload\" href")
                 && !page.contains(" rel=\"mod")
@@ -324,8 +328,8 @@ mod tests {
         assert_eq!(first_tag("<script src=\"a\"></script><script>b</script>"), Some("<script>"));
     }
 
-    /// The lines that matter of what trunk adds: src/autoreload.js of 0.21.14 and of 0.22.1, as it
-    /// is written and as their minifiers may leave it.
+    /// The relevant lines of trunk's src/autoreload.js in 0.21.14 and 0.22.1, in source and
+    /// minified forms.
     const RELOADING: [&str; 3] = [
         "<script>\"use strict\";\nconst url = protocol + '://' + address + base + \
          '.well-known/trunk/ws';</script>",
@@ -333,7 +337,7 @@ mod tests {
         "<script>let u=p+\"://{{__TRUNK_ADDRESS__}}/.well-known/trunk/ws\"</script>",
     ];
 
-    /// A folder as trunk leaves it for `seal`, sealed.
+    /// Seals a temporary folder that mimics trunk's output. Returns the page and the file names.
     fn sealed_folder(name: &str, html: &str) -> (Result<String, String>, Vec<String>) {
         let folder = std::env::temp_dir().join(format!("seal-{name}-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
@@ -351,12 +355,13 @@ mod tests {
     }
 
     #[test]
-    fn a_page_that_trunk_reloads_may_run_that_script_and_keeps_nothing() {
+    fn a_served_page_allows_the_reload_script_and_has_no_service_worker() {
         for (at, script) in RELOADING.iter().enumerate() {
             let (page, names) = sealed_folder(&format!("served-{at}"), &format!("{PAGE}{script}"));
             let page = page.unwrap();
-            let (_, rest) = page.split_once("script-src 'nonce-").expect("a policy with a name");
-            let (name, _) = rest.split_once("' 'self' 'wasm-unsafe-eval';").expect("the others");
+            let (_, rest) = page.split_once("script-src 'nonce-").expect("a policy with a nonce");
+            let (name, _) =
+                rest.split_once("' 'self' 'wasm-unsafe-eval';").expect("the other sources");
             assert!(page.contains(&format!("<script nonce=\"{name}\">")), "{page}");
             assert!(!page.contains("offline"), "{page}");
             assert_eq!(names, ["index.html", "x_bg.wasm"]);
@@ -385,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn any_change_is_another_version() {
+    fn any_change_gives_a_new_version() {
         let all = [
             version(&[file("a", b"x"), file("b", b"y")], "worker"),
             version(&[file("a", b"x"), file("b", b"y")], "another"),
@@ -399,8 +404,8 @@ mod tests {
     }
 
     #[test]
-    fn names_are_as_a_browser_asks_for_them() {
-        let name = |path| name_below(Path::new("dist"), Path::new(path));
+    fn file_names_are_plain_relative_urls() {
+        let name = |path| relative_name(Path::new("dist"), Path::new(path));
         assert_eq!(name("dist/a/b-1.js"), Ok("a/b-1.js".to_owned()));
         assert!(name("dist/a b.js").is_err());
     }

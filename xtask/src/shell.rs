@@ -1,18 +1,19 @@
-//! Running other programs: where, with which PATH, and what to say when one fails.
+//! Runs subprocesses with the right working directory and PATH, and reports their failures.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// Every error of this program is one clear sentence for the person who typed the command.
+/// A result whose error is one clear sentence for the user.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
 /// Suffixes of programs on Windows. The bare name is not one of them: npm installs a POSIX script
 /// under that name next to each `.cmd` file.
 const WINDOWS_SUFFIXES: &[&str] = &[".exe", ".cmd", ".bat"];
 
-/// What programs run here have in common: the workspace as their folder, a PATH, variables.
+/// The environment shared by all subprocesses: the workspace root as working directory, PATH and
+/// other variables.
 pub struct Shell {
     root: PathBuf,
     path: Vec<PathBuf>,
@@ -40,13 +41,13 @@ impl Shell {
         self.vars.push((name.to_owned(), value.into()));
     }
 
-    /// What was set last under this name.
+    /// Returns the value most recently set for the variable `name`.
     pub fn var(&self, name: &str) -> Option<&OsStr> {
         let mut all = self.vars.iter().rev();
         all.find(|(set, _)| set == name).map(|(_, value)| value.as_os_str())
     }
 
-    /// The program a bare name stands for.
+    /// Searches PATH for the executable `name`.
     pub fn which(&self, name: &str) -> Option<PathBuf> {
         self.path.iter().find_map(|folder| {
             let mut files = self.suffixes.iter().map(|end| folder.join(format!("{name}{end}")));
@@ -70,13 +71,14 @@ impl Shell {
         command
     }
 
-    /// `cargo` with words separated by blanks, which none of ours contains.
+    /// Returns a `cargo` command. `words` is split at whitespace, which none of our arguments
+    /// contains.
     pub fn cargo(&self, words: &str) -> Command {
         self.command("cargo", words.split_whitespace())
     }
 
-    /// What the program prints, if it succeeds.
-    pub fn ask(&self, program: &str, args: &[&str]) -> Option<String> {
+    /// Runs a program silently, and returns its standard output if it succeeds.
+    pub fn try_output(&self, program: &str, args: &[&str]) -> Option<String> {
         let output = self.command(program, args).stdin(Stdio::null()).output().ok()?;
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
         output.status.success().then_some(text)
@@ -90,11 +92,11 @@ pub fn run(command: &mut Command) -> Result {
     match command.status() {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => Err(format!("`{line}` failed ({status}).")),
-        Err(error) => Err(format!("`{line}` could not be started: {error}.")),
+        Err(error) => Err(format!("Cannot start `{line}`: {error}.")),
     }
 }
 
-/// The same for a program whose output is not for people: returns it instead of showing it.
+/// Like `run`, but captures and returns the standard output.
 pub fn run_for_output(command: &mut Command) -> Result<String> {
     let line = command_line(command);
     println!("$ {line}");
@@ -104,23 +106,23 @@ pub fn run_for_output(command: &mut Command) -> Result<String> {
             Ok(String::from_utf8_lossy(&output.stdout).into_owned())
         }
         Ok(output) => Err(format!("`{line}` failed ({}).", output.status)),
-        Err(error) => Err(format!("`{line}` could not be started: {error}.")),
+        Err(error) => Err(format!("Cannot start `{line}`: {error}.")),
     }
 }
 
-/// Runs a program instead of this one, so that a signal meant to end it reaches it.
+/// Replaces this process with `command`, so that termination signals reach the program.
 #[cfg(unix)]
-pub fn become_program(command: &mut Command) -> Result {
+pub fn replace_process(command: &mut Command) -> Result {
     use std::os::unix::process::CommandExt;
 
     let line = command_line(command);
     println!("$ {line}");
     let error = command.exec();
-    Err(format!("`{line}` could not be started: {error}."))
+    Err(format!("Cannot start `{line}`: {error}."))
 }
 
 #[cfg(not(unix))]
-pub fn become_program(command: &mut Command) -> Result {
+pub fn replace_process(command: &mut Command) -> Result {
     run(command)
 }
 

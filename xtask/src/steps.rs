@@ -1,40 +1,40 @@
-//! `cargo xtask test`: the checks in order, each with the tools it needs and the time it took.
+//! `cargo xtask test`: runs the checks in order, installs their tools and reports their times.
 
 use std::fmt::Write;
 use std::time::{Duration, Instant};
 
 use crate::page;
 use crate::shell::{self, Result};
-use crate::tools::{Tool, Toolbox, say};
+use crate::tools::{Tool, Toolbox, report};
 
 pub struct Step {
     name: &'static str,
-    does: &'static str,
+    description: &'static str,
     tools: &'static [Tool],
     run: fn(&mut Toolbox) -> Result,
 }
 
-/// The page is compiled beside the native tests: it keeps one processor busy for minutes.
+/// The page is compiled in parallel with this step, because it occupies one core for minutes.
 const NATIVE: &str = "native";
 const PAGE: &str = "page";
 
-/// Cheapest first, so that most mistakes show within seconds.
+/// The steps, cheapest first, so that most errors show up within seconds.
 static STEPS: [Step; 10] = [
     Step {
         name: "fmt",
-        does: "check that rustfmt would change nothing",
+        description: "check that rustfmt would change nothing",
         tools: &[Tool::Rustfmt],
         run: |toolbox| cargo(toolbox, "fmt --all --check"),
     },
     Step {
         name: "eslint",
-        does: "lint JavaScript, except the files that eslint.config.cjs exempts",
+        description: "lint JavaScript, except the files that eslint.config.cjs exempts",
         tools: &[Tool::Eslint],
         run: |toolbox| eslint(toolbox),
     },
     Step {
         name: "clippy",
-        does: "lint natively and for wasm32; a warning is an error",
+        description: "lint natively and for wasm32; a warning is an error",
         tools: &[Tool::Clippy, Tool::WasmTarget],
         run: |toolbox| {
             cargo(toolbox, "clippy --workspace --all-targets -- -D warnings")?;
@@ -45,7 +45,7 @@ static STEPS: [Step; 10] = [
     },
     Step {
         name: "doc",
-        does: "build the API documentation natively and for wasm32; a warning is an error",
+        description: "build the API documentation natively and for wasm32; a warning is an error",
         tools: &[Tool::WasmTarget],
         run: |toolbox| {
             doc(toolbox, "--workspace")?;
@@ -54,26 +54,26 @@ static STEPS: [Step; 10] = [
     },
     Step {
         name: NATIVE,
-        does: "run the unit, integration and doc tests natively",
+        description: "run the unit, integration and doc tests natively",
         tools: &[],
-        // `e2e` uses the built page, and `split` is tested where it builds that.
+        // `e2e` needs the built page, and `split` is tested in the step that builds the page.
         run: |toolbox| cargo(toolbox, "test --workspace --exclude e2e --exclude split"),
     },
     Step {
         name: "wasm",
-        does: "run the tests that need a browser, as wasm in headless Chromium",
+        description: "run the tests that need a browser, as wasm in headless Chromium",
         tools: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium],
         run: |toolbox| wasm_tests(toolbox, "GECKODRIVER"),
     },
     Step {
         name: "wasm-firefox",
-        does: "run them in headless Firefox: the digests are the same",
+        description: "run the wasm tests in headless Firefox, which must give the same digests",
         tools: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Firefox, Tool::Geckodriver],
         run: |toolbox| wasm_tests(toolbox, "CHROMEDRIVER"),
     },
     Step {
         name: PAGE,
-        does: "build the release page into dist/, and test what takes it apart",
+        description: "build the release page into dist/, and test the wasm splitter",
         tools: page::BUILD_TOOLS,
         run: |toolbox| {
             page::build(toolbox)?;
@@ -82,13 +82,13 @@ static STEPS: [Step; 10] = [
     },
     Step {
         name: "e2e",
-        does: "use the page in dist/ as a reader would, in headless Chromium",
+        description: "run the end-to-end tests on the page in dist/, in headless Chromium",
         tools: &[Tool::Chromium, Tool::AxeCore],
         run: |toolbox| e2e_tests(toolbox, "chromium"),
     },
     Step {
         name: "e2e-firefox",
-        does: "use it in headless Firefox, where browsers differ",
+        description: "run the browser-specific end-to-end tests in headless Firefox",
         tools: &[Tool::Firefox, Tool::Geckodriver, Tool::AxeCore],
         run: |toolbox| e2e_tests(toolbox, "firefox"),
     },
@@ -110,7 +110,7 @@ fn eslint(toolbox: &Toolbox) -> Result {
     shell::run(command.args(["--max-warnings", "0", "."]).env("NODE_PATH", modules))
 }
 
-/// The runner takes any driver that it knows of, so it must not know of the other one.
+/// Runs the wasm tests. The runner picks any configured driver, so `other_driver` is unset.
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     let words = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
     let mut command = toolbox.shell.cargo(words);
@@ -121,8 +121,8 @@ fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     shell::run(&mut command)
 }
 
-/// What a browser does in its own way: focus and keys, pointers, history, storage, workers. What is
-/// drawn is the same everywhere, and the digests of the runs are compared by the wasm tests.
+/// Tests of browser-specific behavior: focus, keys, pointers, history, storage and workers. Drawing
+/// is the same in all browsers, and the wasm tests compare the digests of the runs.
 const FIREFOX_TESTS: [&str; 10] = [
     "access::",
     "film::a_video",
@@ -151,16 +151,16 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     shell::run(&mut command)
 }
 
-/// The steps' lines of `--help`.
+/// Returns the list of steps for `--help`.
 pub fn list() -> String {
     let mut text = String::new();
     for step in &STEPS {
-        let _ = writeln!(text, "  {:14}{}", step.name, step.does);
+        let _ = writeln!(text, "  {:14}{}", step.name, step.description);
     }
     text
 }
 
-/// The steps named, in the order of the list; all of them if none is.
+/// Returns the named steps in their standard order, or all steps if `names` is empty.
 pub fn choose(names: &[String]) -> Result<Vec<&'static Step>> {
     if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != **name)) {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
@@ -170,36 +170,36 @@ pub fn choose(names: &[String]) -> Result<Vec<&'static Step>> {
     Ok(STEPS.iter().filter(chosen).collect())
 }
 
-/// Runs the steps up to the first that fails, and always ends with how long each took.
+/// Runs the steps until one fails. Always prints the duration of each step at the end.
 pub fn run(toolbox: &mut Toolbox, steps: &[&Step]) -> Result {
     let start = Instant::now();
     let mut rows = Vec::new();
-    let mut ahead: Option<page::Ahead> = None;
+    let mut background: Option<page::BackgroundBuild> = None;
     let result = steps.iter().enumerate().try_for_each(|(at, step)| {
         let later = || steps[at + 1..].iter().any(|step| step.name == PAGE);
         if step.name == NATIVE && later() {
             toolbox.need(&[Tool::WasmTarget])?;
-            ahead = page::Ahead::start(toolbox);
-        } else if let Some(ahead) = ahead.take_if(|_| step.name == PAGE) {
-            ahead.wait();
+            background = page::BackgroundBuild::start(toolbox);
+        } else if let Some(background) = background.take_if(|_| step.name == PAGE) {
+            background.wait();
         }
         run_step(toolbox, step, &mut rows)
     });
-    drop(ahead);
+    drop(background);
     println!("\n{:32}{:>10}", "step", "seconds");
     for (name, time) in &rows {
         println!("{name:32}{:>10.1}", time.as_secs_f64());
     }
-    println!("{:32}{:>10.1}", "all", start.elapsed().as_secs_f64());
+    println!("{:32}{:>10.1}", "total", start.elapsed().as_secs_f64());
     if result.is_ok() {
         println!("\nAll {} steps passed.", steps.len());
-        toolbox.without.iter().for_each(|sentence| say(sentence));
+        toolbox.warnings.iter().for_each(|sentence| report(sentence));
     }
     result
 }
 
 fn run_step(toolbox: &mut Toolbox, step: &Step, rows: &mut Vec<(String, Duration)>) -> Result {
-    println!("\n== {}: {}", step.name, step.does);
+    println!("\n== {}: {}", step.name, step.description);
     let start = Instant::now();
     let installed = toolbox.need(step.tools);
     let install_time = start.elapsed();
@@ -213,9 +213,9 @@ fn run_step(toolbox: &mut Toolbox, step: &Step, rows: &mut Vec<(String, Duration
     let result = (step.run)(toolbox);
     let time = start.elapsed();
     let verdict = if result.is_ok() { "passed" } else { "FAILED" };
-    say(&format!("{} {verdict} in {:.1} s", step.name, time.as_secs_f64()));
+    report(&format!("{} {verdict} in {:.1} s", step.name, time.as_secs_f64()));
     rows.push((step.name.to_owned(), time));
-    result.map_err(|sentence| format!("step `{}` stopped the run: {sentence}", step.name))
+    result.map_err(|sentence| format!("step `{}` failed: {sentence}", step.name))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The tools a command needs: finding each one, and installing it when it is missing.
+//! Finds the tools that a command needs, and installs those that are missing.
 
 use std::env;
 use std::fs;
@@ -8,9 +8,10 @@ use crate::browser;
 use crate::program::Program;
 use crate::shell::{self, Result, Shell};
 
-/// The first that will do and the first that may not; Trunk.toml asks for the same.
+/// The accepted trunk versions: the minimum and the exclusive maximum. Trunk.toml has the same
+/// range.
 const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
-/// The oldest wasm-opt that will do, and the one trunk 0.21.14 itself would choose.
+/// The minimum wasm-opt version, which is also the default of trunk 0.21.14.
 const BINARYEN: u32 = 123;
 const GECKODRIVER: [&str; 2] = ["0.37.1", "0.38"];
 const AXE_CORE: &str = "4.14.1";
@@ -33,22 +34,22 @@ pub enum Tool {
     Eslint,
 }
 
-/// The shell in which the tools asked for so far can be found.
+/// A shell, and the tools that have been made available in it so far.
 pub struct Toolbox {
     pub shell: Shell,
-    /// False where npm is missing: the page works without wasm-opt and is merely larger.
+    /// Whether wasm-opt is available. Without it the page still works but is larger.
     pub has_wasm_opt: bool,
     /// Folder with ESLint and its packages, once they are installed.
     pub eslint_modules: Option<PathBuf>,
-    /// What could not be had and was done without, a sentence each.
-    pub without: Vec<&'static str>,
+    /// One warning for each optional tool that is unavailable.
+    pub warnings: Vec<&'static str>,
     cache: PathBuf,
     ready: Vec<Tool>,
 }
 
 impl Toolbox {
     pub fn open() -> Result<Self> {
-        // Asked at run time: a path compiled in would outlive the clone it was compiled in.
+        // Read at run time, because a compiled-in path could refer to another clone.
         let manifest = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
         let root = manifest
             .as_deref()
@@ -58,13 +59,13 @@ impl Toolbox {
             shell: Shell::new(root.to_owned()),
             has_wasm_opt: true,
             eslint_modules: None,
-            without: Vec::new(),
+            warnings: Vec::new(),
             cache: cache_folder()?,
             ready: Vec::new(),
         })
     }
 
-    /// Makes the tools usable and returns what had to be installed for that.
+    /// Makes the tools available, and returns those that had to be installed.
     pub fn need(&mut self, tools: &[Tool]) -> Result<Vec<Tool>> {
         let mut installed = Vec::new();
         for &tool in tools {
@@ -94,23 +95,23 @@ impl Toolbox {
         }
     }
 
-    /// How many seconds of one processor go into what `serve` has to compile first.
+    /// Returns the estimated CPU seconds to compile the missing tools that `serve` needs.
     pub fn seconds_to_serve(&mut self) -> Result<u32> {
         let programs = [trunk(), self.wasm_bindgen()?];
-        let missing = programs.iter().filter(|one| !one.is_there(&mut self.shell, &self.cache));
+        let missing = programs.iter().filter(|one| !one.is_available(&mut self.shell, &self.cache));
         Ok(missing.map(|program| program.seconds).sum())
     }
 
-    /// It must be of the same version as its library.
+    /// Describes the wasm-bindgen CLI, whose version must match the library's.
     fn wasm_bindgen(&self) -> Result<Program> {
         Ok(Program {
             package: "wasm-bindgen-cli",
             version: self.locked_version("wasm-bindgen")?,
             below: None,
             names: &["wasm-bindgen", "wasm-bindgen-test-runner"],
-            without_features: true,
-            // At each edit it reads and writes the whole program of the page.
-            busy: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
+            no_default_features: true,
+            // These crates process the page's whole wasm binary after every edit.
+            optimized_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
             seconds: 180,
         })
     }
@@ -123,25 +124,25 @@ impl Toolbox {
             version: GECKODRIVER[0].to_owned(),
             below: Some(GECKODRIVER[1]),
             names: &["geckodriver"],
-            without_features: false,
-            busy: &[],
+            no_default_features: false,
+            optimized_crates: &[],
             seconds: 60,
         };
         let installed = !named && self.program(&driver)?;
-        let program = browser::one(&self.shell, VARIABLE, driver.names)?;
+        let program = browser::find_program(&self.shell, VARIABLE, driver.names)?;
         self.shell.set(VARIABLE, program.unwrap_or_default());
         Ok(installed)
     }
 
     fn component(&self, subcommand: &str, component: &str) -> Result<bool> {
-        if self.shell.ask("cargo", &[subcommand, "--version"]).is_some() {
+        if self.shell.try_output("cargo", &[subcommand, "--version"]).is_some() {
             return Ok(false);
         }
         self.rustup(["component", "add", component])
     }
 
     fn wasm_target(&self) -> Result<bool> {
-        let sysroot = self.shell.ask("rustc", &["--print", "sysroot"]).unwrap_or_default();
+        let sysroot = self.shell.try_output("rustc", &["--print", "sysroot"]).unwrap_or_default();
         let library = PathBuf::from(sysroot.trim()).join("lib/rustlib").join(WASM).join("lib");
         if library.is_dir() {
             return Ok(false);
@@ -149,9 +150,9 @@ impl Toolbox {
         self.rustup(["target", "add", WASM])
     }
 
-    /// Tries twice: slow networks time out once more often than twice.
+    /// Runs rustup and retries once, because a timeout on a slow network rarely repeats.
     fn rustup(&self, args: [&str; 3]) -> Result<bool> {
-        say(&format!("{} is missing, so rustup adds it.", args[2]));
+        report(&format!("{} is missing. Adding it with rustup.", args[2]));
         let mut command = self.shell.command("rustup", args);
         shell::run(&mut command).or_else(|_| shell::run(&mut command)).map_err(|_| {
             format!("{} is missing: go online and run `rustup {}`.", args[2], args.join(" "))
@@ -160,7 +161,7 @@ impl Toolbox {
     }
 
     fn program(&mut self, program: &Program) -> Result<bool> {
-        let missing = !program.is_there(&mut self.shell, &self.cache);
+        let missing = !program.is_available(&mut self.shell, &self.cache);
         if missing {
             program.install(&self.shell, &self.cache)?;
         }
@@ -171,11 +172,14 @@ impl Toolbox {
         let lock = self.shell.root().join("Cargo.lock");
         let text = fs::read_to_string(&lock).unwrap_or_default();
         version_in_lock(&text, package).map(str::to_owned).ok_or_else(|| {
-            format!("Cargo.lock names no {package}: run `cargo generate-lockfile` and commit it.")
+            format!(
+                "Cargo.lock does not list {package}: run `cargo generate-lockfile` and commit it."
+            )
         })
     }
 
-    /// The npm package, because Binaryen is neither on crates.io nor recent enough in Debian.
+    /// Provides wasm-opt from npm, because Binaryen is not on crates.io and Debian's version is too
+    /// old.
     fn wasm_opt(&mut self) -> Result<bool> {
         if self.wasm_opt_is_recent() {
             return Ok(false);
@@ -186,29 +190,27 @@ impl Toolbox {
             return Ok(false);
         }
         let package = format!("binaryen@{BINARYEN}");
-        // Offline it is missed as little as where there is no npm.
+        // wasm-opt is optional, so treat a failed download like a missing npm.
         if self.npm_install(&folder, &[&package]).unwrap_or(false) && self.wasm_opt_is_recent() {
             return Ok(true);
         }
-        self.go_without(
-            "There is neither wasm-opt nor a way to get it by npm, so the page is larger.",
-        );
+        self.warn_skipped("wasm-opt could not be installed with npm, so the page will be larger.");
         self.has_wasm_opt = false;
         Ok(false)
     }
 
-    /// The rules of accessibility, a script that the end-to-end harness runs in the page.
+    /// Provides axe-core, the accessibility checker that the end-to-end harness runs in the page.
     fn axe_core(&mut self) -> Result<bool> {
         const VARIABLE: &str = "AXE";
         let folder = self.cache.join(format!("axe-core-{AXE_CORE}"));
         let script = folder.join("node_modules/axe-core/axe.min.js");
-        if let Some(named) = browser::one(&self.shell, VARIABLE, &[])? {
+        if let Some(named) = browser::find_program(&self.shell, VARIABLE, &[])? {
             self.shell.set(VARIABLE, named);
             return Ok(false);
         }
         let missing = !script.is_file();
         if missing && !self.npm_install(&folder, &[&format!("axe-core@{AXE_CORE}")])? {
-            self.go_without("There is no npm to get axe-core, so its rules are not checked.");
+            self.warn_skipped("npm is missing, so the axe-core checks are skipped.");
             self.shell.set(VARIABLE, "none");
             return Ok(false);
         }
@@ -222,20 +224,20 @@ impl Toolbox {
         // npm links the programs last, so an interrupted installation is repeated.
         let missing = !modules.join(".bin/eslint").is_file();
         if missing && !self.npm_install(&folder, &ESLINT)? {
-            self.go_without("There is no npm to get ESLint, so JavaScript is not linted.");
+            self.warn_skipped("npm is missing, so ESLint is skipped.");
             return Ok(false);
         }
         self.eslint_modules = Some(modules);
         Ok(missing)
     }
 
-    /// False where there is no npm.
+    /// Installs `packages` into `folder`. Returns `false` if npm is missing.
     fn npm_install(&self, folder: &Path, packages: &[&str]) -> Result<bool> {
         if self.shell.which("npm").is_none() {
             return Ok(false);
         }
         let package = packages.join(" ");
-        say(&format!("npm installs {package}."));
+        report(&format!("Installing {package} with npm."));
         let words = ["install", "--no-audit", "--no-fund", "--save-exact", "--prefix"];
         let mut command = self.shell.command("npm", words);
         shell::run(command.arg(folder).args(packages)).map_err(|_| {
@@ -244,13 +246,13 @@ impl Toolbox {
         Ok(true)
     }
 
-    fn go_without(&mut self, sentence: &'static str) {
-        say(sentence);
-        self.without.push(sentence);
+    fn warn_skipped(&mut self, sentence: &'static str) {
+        report(sentence);
+        self.warnings.push(sentence);
     }
 
     fn wasm_opt_is_recent(&self) -> bool {
-        let answer = self.shell.ask("wasm-opt", &["--version"]).unwrap_or_default();
+        let answer = self.shell.try_output("wasm-opt", &["--version"]).unwrap_or_default();
         let version = answer.split_whitespace().nth(2).and_then(|word| word.parse().ok());
         version.is_some_and(|version: u32| version >= BINARYEN)
     }
@@ -262,13 +264,13 @@ fn trunk() -> Program {
         version: TRUNK[0].to_owned(),
         below: Some(TRUNK[1]),
         names: &["trunk"],
-        without_features: true,
-        busy: &[],
+        no_default_features: true,
+        optimized_crates: &[],
         seconds: 300,
     }
 }
 
-pub fn say(sentence: &str) {
+pub fn report(sentence: &str) {
     println!("-- {sentence}");
 }
 
@@ -277,7 +279,7 @@ fn cache_folder() -> Result<PathBuf> {
         .map(PathBuf::from)
         .filter(|folder| folder.is_absolute())
         .or_else(|| env::home_dir().map(|home| home.join(".cache")))
-        .ok_or("There is no home folder to keep tools in: set XDG_CACHE_HOME.")?;
+        .ok_or("Cannot find a home folder for the tool cache: set XDG_CACHE_HOME.")?;
     Ok(cache.join("patternscope/tools"))
 }
 
@@ -309,7 +311,7 @@ version = \"9.9.9\"
     }
 
     #[test]
-    fn trunk_itself_asks_for_the_same_versions() {
+    fn trunk_toml_requires_the_same_versions() {
         let settings = include_str!("../../Trunk.toml");
         let [from, below] = TRUNK;
         let wanted = format!("trunk-version = \">={from}, <{below}\"");

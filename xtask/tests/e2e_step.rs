@@ -1,4 +1,4 @@
-//! Runs `cargo xtask test e2e` with a fake `cargo` to check that no failure is retried away.
+//! Runs `cargo xtask test e2e` with a fake `cargo` to check that failed tests are not retried.
 #![cfg(unix)]
 
 use std::fs;

@@ -1,14 +1,14 @@
-//! The ids of the lines that the engine runs, and the rules among them. `listing.rs` has the text.
+//! Ids of the pseudocode lines, and the rules that can be switched off. `listing.rs` has the text.
 //!
-//! Each detector has a listing of its own. Their lines have one enum, because links name them in
-//! one parameter.
+//! Each detector has its own listing. Both share one enum of lines, because links name the lines in
+//! a single parameter.
 
 use super::guarantees::{
     ACCURATE, AWAKE, COMPLETE, FOUNDED, LATEST, LEARNT, NEWER, RISES, SERVED, TIMERS,
 };
 use super::swim::guarantees::{FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT};
 use super::swim::{self, Order};
-use super::{FailureDetector, Mistake, SIGMA_LEAST, text};
+use super::{FailureDetector, Mistake, SIGMA_FLOOR_MIN, text};
 use crate::lesson::algorithm::words;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
@@ -42,7 +42,7 @@ lines! {
         ReadyFirst = "ready-first",
         MoveBack = "move-back",
         StartInstance = "start-instance",
-        // From here on those of members.
+        // The remaining lines belong to SWIM members.
         ProbePeriod = "probe-period",
         SuspectSilent = "suspect-silent",
         ShuffledRound = "shuffled-round",
@@ -67,7 +67,7 @@ lines! {
     }
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are disabled, whether by `off`, by `mistake` or by another setting.
 pub(super) fn switched_off(detector: &FailureDetector) -> Lines {
     let mistake = match detector.mistake {
         Mistake::None => Lines::NONE,
@@ -83,7 +83,7 @@ pub(super) fn switched_off(detector: &FailureDetector) -> Lines {
     };
     let config = &detector.swim;
     let settings = [
-        (detector.sigma_min <= SIGMA_LEAST, Line::SigmaFloor),
+        (detector.sigma_min <= SIGMA_FLOOR_MIN, Line::SigmaFloor),
         (config.probe == Order::Random, Line::ShuffledRound),
         (config.k == 0, Line::AskOthers),
         (config.suspicion == 0, Line::TimeToRefute),
@@ -93,15 +93,15 @@ pub(super) fn switched_off(detector: &FailureDetector) -> Lines {
     settings.fold(detector.off.with(mistake), Lines::with)
 }
 
-/// The words of `off` in links.
+/// The values that `off` accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
-const WHY: Rules = Rules(text::RULES);
-const OF_MEMBERS: Rules = Rules(swim::text::RULES);
+const MONITOR_RULES: Rules = Rules(text::RULES);
+const SWIM_RULES: Rules = Rules(swim::text::RULES);
 
-/// Every line that can be switched off, from top to bottom: of the monitor, and of members.
+/// The lines that can be switched off, in listing order: first the monitor's, then SWIM's.
 pub(super) static RULES: [Rule; 21] = [
-    WHY.rule("first-heartbeat", COMPLETE, "services=1&workload=empty&do=100ms.stop.S1"),
+    MONITOR_RULES.rule("first-heartbeat", COMPLETE, "services=1&workload=empty&do=100ms.stop.S1"),
     Rule {
         off: Some(("mistake", "counts-duplicates")),
         check: shortest(
@@ -111,7 +111,7 @@ pub(super) static RULES: [Rule; 21] = [
             NEWER,
             4,
         ),
-        ..WHY.rule("newer-only", NEWER, "dup=5%")
+        ..MONITOR_RULES.rule("newer-only", NEWER, "dup=5%")
     },
     Rule {
         off: Some(("mistake", "learns-outage")),
@@ -122,48 +122,56 @@ pub(super) static RULES: [Rule; 21] = [
             LEARNT,
             5,
         ),
-        ..WHY.rule("skip-outage", LEARNT, "")
+        ..MONITOR_RULES.rule("skip-outage", LEARNT, "")
     },
     Rule {
         off: Some(("sigma_min", "1ms")),
-        ..WHY.rule("sigma-floor", ACCURATE, "workload=empty&window=5&latency=exponential&seed=22")
+        ..MONITOR_RULES.rule(
+            "sigma-floor",
+            ACCURATE,
+            "workload=empty&window=5&latency=exponential&seed=22",
+        )
     },
     Rule {
         off: Some(("mistake", "naive-tail")),
         check: shortest("services=1&workload=empty&off=true-tail", &[], TIMERS, RISES, 2),
-        ..WHY.rule("true-tail", RISES, "")
+        ..MONITOR_RULES.rule("true-tail", RISES, "")
     },
     Rule {
         off: Some(("mistake", "no-pause-guard")),
-        ..WHY.rule("own-pause", AWAKE, "do=5s.freeze.M.5000")
+        ..MONITOR_RULES.rule("own-pause", AWAKE, "do=5s.freeze.M.5000")
     },
     Rule {
         off: Some(("mistake", "acts-on-alert")),
         check: shortest("services=1&workload=empty&off=two-thresholds", &[], TIMERS, FOUNDED, 3),
-        ..WHY.rule("two-thresholds", FOUNDED, "")
+        ..MONITOR_RULES.rule("two-thresholds", FOUNDED, "")
     },
-    WHY.rule("repeat-orders", SERVED, "do=0.drop.M-G.1~0.drop.M-O.1"),
-    WHY.rule("latest-order", LATEST, "do=0.delay.M-G.1.3s"),
-    WHY.rule("ready-first", SERVED, "services=2&workload=empty&do=1s.cut.G-B~3s.cut.S1-M"),
+    MONITOR_RULES.rule("repeat-orders", SERVED, "do=0.drop.M-G.1~0.drop.M-O.1"),
+    MONITOR_RULES.rule("latest-order", LATEST, "do=0.delay.M-G.1.3s"),
+    MONITOR_RULES.rule(
+        "ready-first",
+        SERVED,
+        "services=2&workload=empty&do=1s.cut.G-B~3s.cut.S1-M",
+    ),
     Rule {
         off: Some(("probe", "random")),
-        ..OF_MEMBERS.rule("shuffled-round", WAIT, "detector=swim")
+        ..SWIM_RULES.rule("shuffled-round", WAIT, "detector=swim")
     },
-    OF_MEMBERS.rule(
+    SWIM_RULES.rule(
         "look-again",
         REUNITED,
         "detector=swim&skip=all&do=2s.split.M1,M2,M3,M4.M5,M6,M7,M8~45s.heal~90s.heal",
     ),
     Rule {
         off: Some(("k", "0")),
-        ..OF_MEMBERS.rule(
+        ..SWIM_RULES.rule(
             "ask-others",
             LIVE,
             "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1",
         )
     },
-    Rule { off: Some(("gossip", "0")), ..OF_MEMBERS.rule("spread-news", SOON, "detector=swim") },
-    OF_MEMBERS.rule(
+    Rule { off: Some(("gossip", "0")), ..SWIM_RULES.rule("spread-news", SOON, "detector=swim") },
+    SWIM_RULES.rule(
         "tell-the-suspect",
         LIVE,
         "detector=swim&gossip=0&skip=all&do=2s.pause.M3~5s.resume.M3",
@@ -177,13 +185,13 @@ pub(super) static RULES: [Rule; 21] = [
             FORWARD,
             4,
         ),
-        ..OF_MEMBERS.rule("later-wins", FORWARD, "detector=swim")
+        ..SWIM_RULES.rule("later-wins", FORWARD, "detector=swim")
     },
     Rule {
         off: Some(("suspicion", "0")),
-        ..OF_MEMBERS.rule("time-to-refute", LIVE, "detector=swim")
+        ..SWIM_RULES.rule("time-to-refute", LIVE, "detector=swim")
     },
-    OF_MEMBERS.rule(
+    SWIM_RULES.rule(
         "blame-no-other",
         HASTY,
         "detector=swim&skip=all&do=0.drop.M5-M3.1~2380ms.pause.M3~5s.resume.M3",
@@ -197,7 +205,7 @@ pub(super) static RULES: [Rule; 21] = [
             OWNER,
             4,
         ),
-        ..OF_MEMBERS.rule("own-incarnation", OWNER, "detector=swim")
+        ..SWIM_RULES.rule("own-incarnation", OWNER, "detector=swim")
     },
     Rule {
         off: Some(("mistake", "no-refutation")),
@@ -208,11 +216,11 @@ pub(super) static RULES: [Rule; 21] = [
             REFUTES,
             4,
         ),
-        ..OF_MEMBERS.rule("refute", REFUTES, "detector=swim")
+        ..SWIM_RULES.rule("refute", REFUTES, "detector=swim")
     },
     Rule {
         off: Some(("mistake", "same-life")),
         check: shortest("detector=swim&members=3&periods=1&off=new-instance", &[], CRASH, LIVES, 2),
-        ..OF_MEMBERS.rule("new-instance", LIVES, "detector=swim")
+        ..SWIM_RULES.rule("new-instance", LIVES, "detector=swim")
     },
 ];

@@ -1,4 +1,4 @@
-//! What the stage and the inspector show of monitor, gateway, orchestrator, standby and services.
+//! Cards and badges for the monitor, gateway, orchestrator, standby and services.
 
 use super::dispatcher::{Gateway, Orchestrator};
 use super::message::{GATEWAY, Level, MONITOR, Since, Site, Weather, name};
@@ -13,10 +13,10 @@ use crate::sim::{NodeId, Span, Status, World};
 
 type Cluster = World<FailureDetector>;
 
-/// Gaps of a service that are shown one by one.
-const SHOWN: usize = 12;
+/// Number of recent gaps that a service's card lists.
+const GAPS_SHOWN: usize = 12;
 
-/// The level of a service when the monitor last did something.
+/// Returns a service's suspicion level as of the monitor's last step.
 fn level(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -> f64 {
     watch.silence(monitor.seen).map_or(0.0, |silence| detector.level(&watch.gaps, silence))
 }
@@ -38,26 +38,26 @@ fn process_tone(process: Process) -> Tone {
     }
 }
 
-/// What the monitor knows of `service`.
-fn seen(world: &Cluster, service: NodeId) -> Option<(&Monitor, &Watch)> {
+/// Returns the monitor and its detector state for `service`.
+fn watch_of(world: &Cluster, service: NodeId) -> Option<(&Monitor, &Watch)> {
     let monitor = world.node(MONITOR).monitor()?;
     Some((monitor, monitor.watches.get(&service)?))
 }
 
-/// How many services are sent to the standby.
+/// Returns the number of services whose traffic is routed to the standby.
 fn moved(gateway: &Gateway) -> usize {
     gateway.routes.values().filter(|route| route.0 == Site::Standby).count()
 }
 
-/// How many services the orchestrator still has to start.
+/// Returns the number of services that the orchestrator still has to start.
 fn unmet(orchestrator: &Orchestrator) -> usize {
     orchestrator.wanted.keys().filter(|who| !orchestrator.is_met(**who)).count()
 }
 
-/// A few characters that tell a node's state: of a service its φ.
+/// Returns a summary of a node's state in a few characters, such as a service's φ.
 pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
-        Node::Service(_) => match seen(world, id) {
+        Node::Service(_) => match watch_of(world, id) {
             None => (words::roughly(detector, 0.0, Level::Trusted), Tone::Plain),
             Some((monitor, watch)) => {
                 let level = level(detector, monitor, watch);
@@ -83,7 +83,8 @@ pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
     }
 }
 
-/// What lasts: alerts and suspicions at the monitor, outages at a service, detours at the gateway.
+/// Returns a node's ongoing states: alerts and suspicions at the monitor, outages at a service, and
+/// failovers at the gateway.
 pub(super) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Vec<Lasting> {
     if world.slot(id).status == Status::Down {
         return Vec::new();
@@ -120,7 +121,7 @@ pub(super) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -
     }
 }
 
-/// A node for the stage.
+/// Returns a node's compact card for the stage.
 pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
     let slot = world.slot(id);
     let (line, tone) = match &slot.node {
@@ -133,7 +134,7 @@ pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
             0 => (words::ALL_AS_DESIRED.to_string(), Tone::Plain),
             unmet => (words::to_start(unmet), Tone::Active),
         },
-        Node::Standby => match served(detector, world).len() {
+        Node::Standby => match served_by_standby(detector, world).len() {
             0 => (words::STANDS_BY.to_string(), Tone::Plain),
             some => (words::answers_for(some), Tone::Active),
         },
@@ -147,11 +148,11 @@ pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
     Card { line, tone, picture, ..Card::default() }
 }
 
-/// The pulse of a service, as the monitor knew it when it last did something.
+/// Returns a service's pulse picture as of the monitor's last step.
 fn pulse(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Picture {
     let percent = |level: f64| (100.0 * level / detector.threshold()).min(f64::from(u16::MAX));
     let alert = detector.alert_threshold().map(|alert| percent(alert) as u8);
-    let Some((monitor, watch)) = seen(world, id) else {
+    let Some((monitor, watch)) = watch_of(world, id) else {
         return Picture::Pulse { missed: 0, level: 0, alert };
     };
     let silence = watch.silence(monitor.seen).unwrap_or(Span(0));
@@ -159,7 +160,7 @@ fn pulse(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Picture {
     Picture::Pulse { missed, level: percent(level(detector, monitor, watch)) as u16, alert }
 }
 
-/// A node for the inspector.
+/// Returns a node's full card for the inspector.
 pub(super) fn card(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
     let slot = world.slot(id);
     let mut rows = match &slot.node {
@@ -174,7 +175,7 @@ pub(super) fn card(detector: &FailureDetector, world: &Cluster, id: NodeId) -> C
         Node::Member(_) => Vec::new(),
     };
     if slot.status == Status::Down {
-        // What a crash lost is gone; only the disk is left.
+        // Only durable state survives a crash.
         rows.retain(|row| row.keep == Durability::Durable);
     }
     Card { rows, ..glance(detector, world, id) }
@@ -227,7 +228,7 @@ fn service_rows(
         Row::volatile(words::SENT, beats),
         Row::durable(words::CONNECTION, words::connection(weather)),
     ];
-    match seen(world, id) {
+    match watch_of(world, id) {
         Some((monitor, watch)) if watch.is_heard() => {
             rows.extend(watched_rows(detector, monitor, watch));
         }
@@ -244,17 +245,17 @@ fn suspicion_row(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -
     Row::volatile(words::SUSPICION, reading).tone(level_tone(watch.level))
 }
 
-/// What the monitor knows of a service, shown with the service.
+/// Returns the monitor's statistics about a service, which appear on the service's card.
 fn watched_rows(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -> Vec<Row> {
     let span = |us: f64| Span(us as u64);
     let gaps: Vec<Span> = watch.gaps.iter().collect();
-    let skip = gaps.len().saturating_sub(SHOWN);
+    let skip = gaps.len().saturating_sub(GAPS_SHOWN);
     let cell = |(at, gap): (usize, &Span)| Cell::new(at + 1, format!("{:.2}", gap.0 as f64 / 1e6));
     let shown: Vec<Cell> = gaps.iter().enumerate().skip(skip).map(cell).collect();
     let text: Vec<String> = gaps[skip..].iter().map(Span::to_string).collect();
     let (measured, taken) = (watch.gaps.variance_us2().sqrt(), detector.sigma_us(&watch.gaps));
-    let by_shape = matches!(detector.model, Model::Normal | Model::Logistic);
-    let floor = (by_shape && measured < taken).then(|| span(taken));
+    let uses_sigma = matches!(detector.model, Model::Normal | Model::Logistic);
+    let floor = (uses_sigma && measured < taken).then(|| span(taken));
     let crossing = |level| detector.crossing(&watch.gaps, level).to_string();
     let mut rows = vec![
         suspicion_row(detector, monitor, watch),
@@ -297,15 +298,15 @@ fn orchestrator_row(orchestrator: &Orchestrator, service: NodeId) -> Row {
     Row::durable(&name(service), words::wanted(wanted, known)).tone(tone)
 }
 
-/// Whose traffic the standby serves.
-fn served(detector: &FailureDetector, world: &Cluster) -> Vec<String> {
+/// Returns the names of the services whose traffic the standby serves.
+fn served_by_standby(detector: &FailureDetector, world: &Cluster) -> Vec<String> {
     let Node::Gateway(gateway) = world.node(GATEWAY) else { return Vec::new() };
     let mine = detector.watched().filter(|service| gateway.site(*service) == Site::Standby);
     mine.map(name).collect()
 }
 
 fn standby_row(detector: &FailureDetector, world: &Cluster) -> Row {
-    let mine = served(detector, world);
+    let mine = served_by_standby(detector, world);
     match mine.is_empty() {
         true => Row::volatile(words::SERVES_FOR, words::NOBODY),
         false => Row::volatile(words::SERVES_FOR, mine.join(", ")).tone(Tone::Active),

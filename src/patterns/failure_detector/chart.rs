@@ -1,4 +1,4 @@
-//! φ over time, continuous between heartbeats, and the gaps that it is judged by.
+//! The chart of φ over time, and the distribution of the gaps from which φ is computed.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};
@@ -9,12 +9,11 @@ use crate::lesson::chart::{Level, Shade};
 use crate::lesson::{Chart, Distribution, Line, Tone};
 use crate::sim::{Event, NodeId, Span, Time, World};
 
-/// The chart's name.
 const PHI: &str = "phi";
-/// φ is drawn at most so high; thresholds go to 16.
-const TOP: f64 = 18.0;
-/// Places at which the density is drawn.
-const PLACES: u32 = 160;
+/// Upper limit of the φ axis. The highest possible threshold is 16.
+const PHI_AXIS_MAX: f64 = 18.0;
+/// Number of line segments in the density curve.
+const SEGMENTS: u32 = 160;
 
 type Cluster = World<FailureDetector>;
 
@@ -31,7 +30,7 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
             let alert = detector.alert_threshold().unwrap_or_default();
             let alert = level(words::ALERT, alert, Some("alert"), Tone::Warn);
             let failover = level(words::FAILOVER, most, Some("phi"), Tone::Bad);
-            (words::PHI, "", (most * 1.5).clamp(6.0, TOP), vec![alert, failover])
+            (words::PHI, "", (most * 1.5).clamp(6.0, PHI_AXIS_MAX), vec![alert, failover])
         }
         Model::Timeout => {
             let timeout = level(words::TIMEOUT, most, Some("timeout"), Tone::Bad);
@@ -46,8 +45,8 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
     vec![Chart { name: PHI, title, unit, top: Some(top), lines, levels }]
 }
 
-/// What a level is multiplied by on the chart: a timeout is drawn in seconds, one that differs from
-/// service to service in percent.
+/// Returns the factor from suspicion level to chart value. A fixed timeout is drawn in seconds. An
+/// adaptive timeout differs between services, so it is drawn in percent.
 fn scale(detector: &FailureDetector) -> f64 {
     match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => 1.0,
@@ -56,19 +55,20 @@ fn scale(detector: &FailureDetector) -> f64 {
     }
 }
 
-/// What the monitor knows of the service of this line, and its silence by the monitor's clock.
+/// Returns the service of chart line `line`, its detector state, and its silence on the monitor's
+/// clock.
 fn watched(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, Span)> {
     let service = NodeId(FIRST + u16::try_from(line).ok()?);
     let slot = world.slot(MONITOR);
     let monitor = slot.node.monitor()?;
     let watch = monitor.watches.get(&service)?;
-    // A monitor that is paused computes nothing: its suspicion stays where it was.
+    // A paused monitor computes nothing, so its suspicion level is frozen.
     let runs = world.is_up(MONITOR) && monitor.inbox.is_none();
     let local = if runs { slot.clock.local(now) } else { monitor.seen };
     Some((service, watch, watch.silence(local)?))
 }
 
-/// The level of a service at `now`. Before its first heartbeat it is 0.
+/// Returns a service's suspicion level at `now`, which is 0 before its first heartbeat.
 pub(super) fn sample(
     detector: &FailureDetector,
     line: usize,
@@ -83,7 +83,7 @@ pub(super) fn sample(
     Some(level).filter(|level| level.is_finite()).or(Some(f64::from(u16::MAX)))
 }
 
-/// A heartbeat that arrives is a tick on the line of its service.
+/// Returns the chart line that gets a tick mark if `event` is the arrival of a heartbeat.
 pub(super) fn tick(event: &Event<FailureDetector>) -> Option<usize> {
     match event {
         Event::Deliver { from, message: Message::Heartbeat { .. }, .. } => {
@@ -93,7 +93,7 @@ pub(super) fn tick(event: &Event<FailureDetector>) -> Option<usize> {
     }
 }
 
-/// Only what reaches the monitor moves its suspicion.
+/// Returns whether `event` can make a line jump. Only events that affect the monitor can.
 pub(super) fn jumps(line: usize, event: &Event<FailureDetector>) -> bool {
     match event {
         Event::Deliver { from, message: Message::Heartbeat { .. }, .. } => {
@@ -105,7 +105,7 @@ pub(super) fn jumps(line: usize, event: &Event<FailureDetector>) -> bool {
     }
 }
 
-/// The gaps learnt of a service, the density fitted to them, and the tail beyond its silence.
+/// Returns a service's recorded gaps, the fitted density, and the tail beyond the current silence.
 pub(super) fn distribution(
     detector: &FailureDetector,
     line: usize,
@@ -114,14 +114,14 @@ pub(super) fn distribution(
 ) -> Option<Distribution> {
     let (service, watch, silence) = watched(world, line, now)?;
     let seconds = |us: f64| us / 1e6;
-    let too_long = detector.crossing(&watch.gaps, detector.threshold());
-    let limit = seconds(too_long.0 as f64);
+    let limit_span = detector.crossing(&watch.gaps, detector.threshold());
+    let limit = seconds(limit_span.0 as f64);
     let longest = watch.gaps.iter().max().map_or(0.0, |gap| seconds(gap.0 as f64));
     let most = limit.max(longest).max(seconds(detector.heartbeat.0 as f64) * 2.0) * 1.1;
     let tail = seconds(silence.0 as f64);
     let level = detector.level(&watch.gaps, silence);
-    let says = match detector.model {
-        Model::Timeout | Model::Adaptive => words::of_timeout(silence, too_long),
+    let caption = match detector.model {
+        Model::Timeout | Model::Adaptive => words::of_timeout(silence, limit_span),
         _ => words::tail(tail, level),
     };
     Some(Distribution {
@@ -131,11 +131,11 @@ pub(super) fn distribution(
         samples: watch.gaps.iter().map(|gap| seconds(gap.0 as f64)).collect(),
         fit: fit(detector, &watch.gaps, most),
         tail: Some(tail),
-        words: says,
+        words: caption,
     })
 }
 
-/// The density that the model fits, per second; a timeout fits none.
+/// Samples the model's probability density, per second. Timeout models have no density.
 fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
     let (mean, sigma) = (detector.mean_us(gaps) / 1e6, detector.sigma_us(gaps) / 1e6);
     let density = |x: f64| match detector.model {
@@ -147,8 +147,8 @@ fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
     if matches!(detector.model, Model::Timeout | Model::Adaptive) {
         return Vec::new();
     }
-    let at = |place: u32| most * f64::from(place) / f64::from(PLACES);
-    (0..=PLACES).map(at).map(|x| (x, density(x))).collect()
+    let at = |place: u32| most * f64::from(place) / f64::from(SEGMENTS);
+    (0..=SEGMENTS).map(at).map(|x| (x, density(x))).collect()
 }
 
 #[cfg(test)]
@@ -156,7 +156,7 @@ mod tests {
     use super::words::chance;
 
     #[test]
-    fn chances_in_words() {
+    fn probabilities_are_formatted() {
         for (phi, words) in [
             (0.0, "100.0%"),
             (0.226_214, "59.4%"),

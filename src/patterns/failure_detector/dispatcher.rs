@@ -1,4 +1,4 @@
-//! The action dispatcher and those it acts through: gateway, standby, orchestrator.
+//! The action dispatcher and the nodes that it controls: gateway, standby and orchestrator.
 //!
 //! ```text
 //! monitor ──FAIL OVER──▶ gateway ──SERVE──▶ standby ──READY──▶ gateway      traffic moves
@@ -6,11 +6,12 @@
 //!         ◀─────♥────── the new instance              ──FAIL BACK──▶ gateway
 //! ```
 //!
-//! Everything is said as a desired state and again until it is so, and older orders lose: loss,
-//! duplicates and delays of these messages change when things happen and not what happens.
+//! Every order states a desired state and is retried until that state is reached, and stale orders
+//! are ignored. Message loss, duplication and delay therefore change the timing but not the
+//! outcome.
 //!
-//! Cases, routes and what is wanted survive a crash. The forced writes that this takes are left
-//! out: they take no time, and the costs do not count them.
+//! Cases, routes and the desired state survive a crash. The fsyncs that this requires are not
+//! modeled: they take no time and do not count as costs.
 
 use super::algorithm::Line;
 use super::message::{
@@ -21,31 +22,33 @@ use super::{Action, FailureDetector};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, Span};
 
-/// Where the clients' traffic goes. Durable.
+/// The gateway's routing table for client traffic. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gateway {
-    /// For each service that was ever moved: where to, and the number of that order.
+    /// The current site of each service that was ever rerouted, and the number of the order that
+    /// set it.
     pub routes: SortedMap<NodeId, (Site, u32)>,
 }
 
 impl Gateway {
-    /// Who serves the traffic of `service`.
+    /// Returns the site that serves the traffic of `service`.
     pub fn site(&self, service: NodeId) -> Site {
         self.routes.get(&service).map_or(Site::Own, |route| route.0)
     }
 }
 
-/// What the orchestrator wants to be so. Durable.
+/// The orchestrator's desired and observed state. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Orchestrator {
-    /// The instance after which the next shall run, for each service that was ever replaced.
+    /// For each service that was ever replaced, the instance number that a new instance must
+    /// exceed.
     pub wanted: SortedMap<NodeId, u32>,
-    /// The instance that was last reported.
+    /// The highest instance number that each service has reported.
     pub reported: SortedMap<NodeId, u32>,
 }
 
 impl Orchestrator {
-    /// Whether an instance of `service` was reported that is as late as desired.
+    /// Returns whether `service` has reported an instance that satisfies the desired state.
     pub fn is_met(&self, service: NodeId) -> bool {
         let reported = self.reported.get(&service).copied().unwrap_or(1);
         self.wanted.get(&service).is_none_or(|after| reported > *after)
@@ -53,12 +56,12 @@ impl Orchestrator {
 }
 
 impl FailureDetector {
-    /// How long to wait before something is said again.
+    /// Returns the interval at which unconfirmed orders are resent.
     pub fn retry(&self) -> Span {
         Span(self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 
-    /// A service is suspected: what is done about it.
+    /// Opens a case for a suspected service and sends the orders for the configured action.
     pub(super) fn on_suspicion(
         &self,
         monitor: &mut Monitor,
@@ -72,15 +75,16 @@ impl FailureDetector {
         }
         io.line(Line::TwoThresholds);
         let order = match self.action {
-            Action::Failover => Some(order(monitor, service, (Site::Standby, life), io)),
+            Action::Failover => Some(issue_order(monitor, service, (Site::Standby, life), io)),
             Action::Restart | Action::Alert => None,
         };
         monitor.cases.insert(service, Case { life, order, back: Back::No });
         self.send_orders(monitor, service, io);
     }
 
-    /// A heartbeat: if its instance is later than the one that was suspected, traffic comes back.
-    pub(super) fn on_instance(
+    /// Handles a heartbeat from instance `life`. Fails back if that instance is newer than the
+    /// suspected instance.
+    pub(super) fn fail_back_if_replaced(
         &self,
         monitor: &mut Monitor,
         service: NodeId,
@@ -92,15 +96,15 @@ impl FailureDetector {
             return;
         }
         if case.order.is_none() {
-            return self.close(monitor, service, io);
+            return self.close_case(monitor, service, io);
         }
-        let order = Some(order(monitor, service, (Site::Own, case.life), io));
+        let order = Some(issue_order(monitor, service, (Site::Own, case.life), io));
         monitor.cases.insert(service, Case { life, order, back: Back::Yes });
         self.send_orders(monitor, service, io);
     }
 
-    /// The gateway has done what it was told.
-    pub(super) fn confirm(
+    /// Handles the gateway's confirmation of order `number`.
+    pub(super) fn on_routed(
         &self,
         monitor: &mut Monitor,
         service: NodeId,
@@ -114,16 +118,16 @@ impl FailureDetector {
         io.line(Line::RepeatOrders);
         order.confirmed = Confirmed::Yes;
         if case.back == Back::Yes {
-            self.close(monitor, service, io);
+            self.close_case(monitor, service, io);
         }
     }
 
-    fn close(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
+    fn close_case(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
         monitor.cases.remove(&service);
         io.disarm(Timer::Retell(service));
     }
 
-    /// Orders what is not done yet.
+    /// Sends the orders that are still outstanding for `service`.
     fn send_orders(&self, monitor: &Monitor, service: NodeId, io: &mut Context<'_, Self>) {
         let case = &monitor.cases[&service];
         let order = case.order.as_ref().filter(|order| order.confirmed == Confirmed::No);
@@ -135,10 +139,10 @@ impl FailureDetector {
             io.line(Line::Replace);
             io.send(ORCHESTRATOR, Message::Replace { service, life: case.life });
         }
-        self.set_repeat(service, io);
+        self.arm_retry(service, io);
     }
 
-    fn set_repeat(&self, service: NodeId, io: &mut Context<'_, Self>) {
+    fn arm_retry(&self, service: NodeId, io: &mut Context<'_, Self>) {
         if self.keeps(Line::RepeatOrders) {
             io.arm(Timer::Retell(service), self.retry());
         }
@@ -156,15 +160,15 @@ impl FailureDetector {
         }
     }
 
-    /// Running again after a pause or a crash, it goes on with what was under way.
+    /// Restarts the retry timers of the open cases after a pause or a crash.
     pub(super) fn resume_cases(&self, monitor: &Monitor, io: &mut Context<'_, Self>) {
         for service in monitor.cases.keys() {
-            self.set_repeat(*service, io);
+            self.arm_retry(*service, io);
         }
     }
 
-    /// Everything that reaches the gateway.
-    pub(super) fn gateway(
+    /// Handles an input to the gateway.
+    pub(super) fn step_gateway(
         &self,
         gateway: &mut Gateway,
         input: Input<Self>,
@@ -188,23 +192,23 @@ impl FailureDetector {
                 io.send(STANDBY, Message::Serve { service, order });
                 if !self.keeps(Line::ReadyFirst) {
                     io.line(Line::ReadyFirst);
-                    turn(gateway, service, Site::Standby, order, io);
+                    reroute(gateway, service, Site::Standby, order, io);
                 }
             }
             Message::Route { to: Site::Own, .. } => {
                 io.line(Line::MoveBack);
-                turn(gateway, service, Site::Own, order, io);
+                reroute(gateway, service, Site::Own, order, io);
             }
             Message::Ready { .. } if order != known => {
                 io.line(Line::ReadyFirst);
-                turn(gateway, service, Site::Standby, order, io);
+                reroute(gateway, service, Site::Standby, order, io);
             }
             _ => {}
         }
     }
 
-    /// Everything that reaches the standby, which is always warm.
-    pub(super) fn standby(&self, input: Input<Self>, io: &mut Context<'_, Self>) {
+    /// Handles an input to the standby, which is always warm.
+    pub(super) fn step_standby(&self, input: Input<Self>, io: &mut Context<'_, Self>) {
         if let Input::Message { from, message: Message::Serve { service, order } } = input {
             io.line(Line::AskStandby);
             io.note(Note::Ready { service });
@@ -212,8 +216,8 @@ impl FailureDetector {
         }
     }
 
-    /// Everything that reaches the orchestrator.
-    pub(super) fn orchestrator(
+    /// Handles an input to the orchestrator.
+    pub(super) fn step_orchestrator(
         &self,
         orchestrator: &mut Orchestrator,
         input: Input<Self>,
@@ -249,7 +253,7 @@ impl FailureDetector {
         }
     }
 
-    /// Asks the machine for what is desired.
+    /// Asks the service's machine to start the desired instance, and schedules a retry.
     fn reconcile(&self, orchestrator: &Orchestrator, service: NodeId, io: &mut Context<'_, Self>) {
         io.line(Line::StartInstance);
         io.send(service, Message::Start { after: orchestrator.wanted[&service] });
@@ -257,7 +261,7 @@ impl FailureDetector {
     }
 }
 
-fn order(
+fn issue_order(
     monitor: &mut Monitor,
     service: NodeId,
     (to, after): (Site, u32),
@@ -268,8 +272,8 @@ fn order(
     Order { number: monitor.orders, to, confirmed: Confirmed::No }
 }
 
-/// Sends the traffic of `service` there.
-fn turn(
+/// Routes the traffic of `service` to the site `to`, and confirms the order to the monitor.
+fn reroute(
     gateway: &mut Gateway,
     service: NodeId,
     to: Site,
@@ -283,7 +287,8 @@ fn turn(
     io.send(MONITOR, Message::Routed { service, to, order });
 }
 
-/// The connections between the machines in the middle are always calm.
+/// Returns the network leg that a message takes. Only messages from services can be slow or
+/// jittery.
 pub(super) fn leg(message: &Message) -> usize {
     match message {
         Message::Heartbeat { weather, .. } | Message::Started { weather, .. } => weather.leg(),

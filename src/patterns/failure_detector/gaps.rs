@@ -1,10 +1,10 @@
-//! The recent gaps between heartbeats of one service: a ring, and exact sums over it.
+//! A sliding window of the inter-arrival times (gaps) of one service's heartbeats.
 
 use crate::sim::Span;
 use std::collections::VecDeque;
 
-/// The last gaps, at most a window of them, in whole microseconds. Sums are kept as integers, so
-/// that the variance is the population variance of exactly these gaps, however long the run is.
+/// The sampling window: the most recent gaps, in whole microseconds. The running sums are integers,
+/// so the population variance stays exact however long the run is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gaps {
     kept: VecDeque<u64>,
@@ -13,8 +13,8 @@ pub struct Gaps {
 }
 
 impl Gaps {
-    /// Two invented gaps around a first estimate, a quarter of it below and above, as in Akka and
-    /// Pekko: something to judge by before anything has been measured.
+    /// Bootstraps the window with two gaps, 25% below and 25% above `estimate`, as Akka and Pekko
+    /// do. This allows φ to be computed before any gap has been measured.
     pub fn around(estimate: Span) -> Gaps {
         let quarter = estimate.0 / 4;
         let mut gaps = Gaps::default();
@@ -23,36 +23,37 @@ impl Gaps {
         gaps
     }
 
-    /// Adds a gap; beyond `window` gaps the oldest is forgotten.
+    /// Adds a gap, and evicts the oldest gaps if there are more than `window`.
     pub fn push(&mut self, gap: Span, window: u32) {
         let square = |gap: u64| u128::from(gap) * u128::from(gap);
         self.kept.push_back(gap.0);
         self.sum += u128::from(gap.0);
         self.squares += square(gap.0);
         while self.kept.len() > window.max(1) as usize {
-            let old = self.kept.pop_front().expect("more than none");
+            let old = self.kept.pop_front().expect("the window is not empty");
             self.sum -= u128::from(old);
             self.squares -= square(old);
         }
     }
 
-    /// The gaps, oldest first.
+    /// Returns the gaps, oldest first.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = Span> {
         self.kept.iter().map(|gap| Span(*gap))
     }
 
-    /// Their mean in microseconds; 0 of none.
+    /// Returns the mean in microseconds, or 0 if there are no gaps.
     pub fn mean_us(&self) -> f64 {
         self.sum as f64 / self.kept.len().max(1) as f64
     }
 
-    /// Their population variance in µs²: (n Σx² − (Σx)²) / n², exact before the division.
+    /// Returns the population variance in µs²: (n Σx² − (Σx)²) / n². It is exact up to the
+    /// division.
     pub fn variance_us2(&self) -> f64 {
         let n = self.kept.len().max(1) as u128;
         (n * self.squares - self.sum * self.sum) as f64 / (n * n) as f64
     }
 
-    /// The gap that `percent` of all do not exceed (nearest rank); zero of none.
+    /// Returns the given percentile by the nearest-rank method, or zero if there are no gaps.
     pub fn quantile(&self, percent: u32) -> Span {
         let mut gaps: Vec<u64> = self.kept.iter().copied().collect();
         let rank = (gaps.len() * percent as usize).div_ceil(100).saturating_sub(1);
@@ -78,14 +79,14 @@ mod tests {
     fn mean_and_population_variance() {
         let gaps = of(&[100, 200, 125, 340, 130], 10);
         assert_eq!((gaps.mean_us(), gaps.variance_us2()), (179.0, 7584.0));
-        let invented = Gaps::around(Span(1000));
-        assert_eq!((invented.mean_us(), invented.variance_us2()), (1000.0, 62_500.0));
+        let bootstrap = Gaps::around(Span(1000));
+        assert_eq!((bootstrap.mean_us(), bootstrap.variance_us2()), (1000.0, 62_500.0));
         assert_eq!(Gaps::default().variance_us2(), 0.0);
     }
 
-    /// The sums of a ring that went round thousands of times are those of what is in it.
+    /// After thousands of evictions, the running sums still match the window's contents.
     #[test]
-    fn a_ring_is_what_is_in_it() {
+    fn running_sums_match_the_window() {
         let mut rng = Random::stream(5, Tag::Test, [0; 3]);
         let all: Vec<u64> = (0..5_000).map(|_| below(&mut rng, 600_000_000)).collect();
         let (ring, last) = (of(&all, 37), of(&all[all.len() - 37..], 37));
@@ -93,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn quantiles_are_gaps() {
+    fn quantiles_use_the_nearest_rank() {
         let gaps = of(&[5, 1, 4, 2, 3], 10);
         for (percent, expected) in [(1, 1), (20, 1), (21, 2), (50, 3), (99, 5), (100, 5)] {
             assert_eq!(gaps.quantile(percent), Span(expected), "{percent}");

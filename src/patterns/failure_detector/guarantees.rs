@@ -1,15 +1,15 @@
-//! What a monitor and its dispatcher guarantee, what none can, and what the checker finds.
+//! Properties of the monitor and its dispatcher, and the model checks for them.
 //!
-//! The checker tries every order of messages, timers and crashes, and knows no time: the silence
-//! after which a timer goes off is any silence. What depends on lengths of time, such as when
-//! suspicion begins, is judged in runs and by tests. Nothing is proved here for ever, because
-//! heartbeats are numbered without end and so are the states; `tests/runs/checker` looks at many of
-//! them and finds nothing broken.
+//! The model checker tries every interleaving of messages, timers and crashes. It does not model
+//! time, so a timer may fire after any silence. Properties that depend on durations, such as when
+//! suspicion begins, are checked in runs and by tests. No check here is exhaustive, because
+//! heartbeat numbers, and therefore states, are unbounded. `tests/runs/checker` explores many
+//! states and finds no violation.
 
 use super::algorithm::Line;
 use super::history::{Account, Breach, Truth, Verdict};
 use super::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
-use super::monitor::{Case, Confirmed, LATE, Monitor};
+use super::monitor::{Case, Confirmed, Monitor, TIMER_TOLERANCE};
 use super::protocol::Node;
 use super::service::Process;
 use super::text::{broken, check, unless};
@@ -21,32 +21,32 @@ use crate::patterns::kit::tables::breaks;
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, Span, World};
 
-/// φ as a function of silence.
+/// φ is finite and never decreases as the silence grows.
 pub const RISES: &str = "rises";
-/// What a heartbeat means.
+/// A heartbeat brings φ below both thresholds.
 pub const RESET: &str = "reset";
-/// When suspicion begins.
+/// A service is suspected exactly while φ is at or above the threshold.
 pub const EXACTLY: &str = "exactly";
-/// A paused monitor blames nobody.
+/// No service is suspected because the monitor itself was paused.
 pub const AWAKE: &str = "awake";
-/// What statistics are made of.
+/// Gaps that contain an outage are excluded from the statistics.
 pub const LEARNT: &str = "learnt";
-/// What counts as a heartbeat.
+/// Duplicate and outdated heartbeats are ignored.
 pub const NEWER: &str = "newer";
-/// The dispatcher's threshold.
+/// No failover is ordered below the failover threshold.
 pub const FOUNDED: &str = "founded";
-/// Which order counts.
+/// Traffic follows the latest order.
 pub const LATEST: &str = "latest";
-/// Completeness.
+/// Completeness: every crashed service is eventually suspected.
 pub const COMPLETE: &str = "complete";
-/// What failover is for.
+/// All clients are eventually served if a server for them is up.
 pub const SERVED: &str = "served";
-/// Accuracy, which nobody can guarantee.
+/// Accuracy: no live service is suspected. No detector can guarantee this.
 pub const ACCURATE: &str = "accurate";
-/// Something good happens.
+/// At least one crash is detected.
 pub const PROGRESS: &str = "progress";
 
-type Held = Result<(), String>;
+type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;
 
 pub(super) fn all() -> Vec<Property<FailureDetector>> {
@@ -68,8 +68,8 @@ pub(super) fn all() -> Vec<Property<FailureDetector>> {
         })
         .of_history(),
         guarantee(LATEST, Always, latest),
-        guarantee(COMPLETE, Finally, complete).within(to_the_end),
-        guarantee(SERVED, Finally, served).given(fails_over).within(moved_to_the_end),
+        guarantee(COMPLETE, Finally, complete).within(had_time_to_detect),
+        guarantee(SERVED, Finally, served).given(fails_over).within(had_time_to_fail_over),
         guarantee(ACCURATE, Always, accurate)
             .of_history()
             .given(|_| Err(unless::SLOW_OR_CRASHED.to_string())),
@@ -79,7 +79,7 @@ pub(super) fn all() -> Vec<Property<FailureDetector>> {
     ]
 }
 
-fn fails_over(detector: &FailureDetector) -> Held {
+fn fails_over(detector: &FailureDetector) -> CheckResult {
     match detector.action {
         Action::Failover => Ok(()),
         Action::Restart => Err(unless::NO_FAILOVER.to_string()),
@@ -87,8 +87,8 @@ fn fails_over(detector: &FailureDetector) -> Held {
     }
 }
 
-/// A clock that is set back by less than has passed since the monitor last looked at it shows no
-/// sign of that, and the silences that it measures are too short.
+/// Waives `EXACTLY` if the monitor's clock was set back. A backward jump smaller than the time
+/// since the last clock reading is undetectable, and it makes the measured silences too short.
 pub(super) fn excuse(world: &Cluster, guarantee: &str) -> Option<String> {
     let is_excused = guarantee == EXACTLY && world.history().set_back;
     is_excused.then(|| unless::CLOCK_SET_BACK.to_string())
@@ -98,26 +98,26 @@ fn monitor(world: &Cluster) -> Option<&Monitor> {
     world.node(MONITOR).monitor()
 }
 
-/// The same detector, with a tail that is computed as one.
+/// Returns a copy of `detector` that computes the tail directly instead of as 1 − cdf.
 fn with_true_tail(detector: &FailureDetector) -> FailureDetector {
     let off = detector.off.without(Line::TrueTail.into());
     FailureDetector { mistake: Mistake::None, off, ..detector.clone() }
 }
 
-/// The service that was heard last, if the monitor still knows it.
+/// Returns the service that was heard most recently, if the monitor still has state for it.
 fn last_heard(world: &Cluster) -> Option<(NodeId, &Watch)> {
     let service = world.history().heard?;
     Some((service, monitor(world)?.watches.get(&service)?))
 }
 
-fn rises(detector: &FailureDetector, world: &Cluster) -> Held {
-    const LOOKS: u64 = 12;
+fn rises(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+    const SAMPLES: u64 = 12;
     let Some((service, watch)) = last_heard(world) else { return Ok(()) };
     let fit = detector.fit(&watch.gaps);
     let far = fit.mean_us + 12.0 * fit.sigma_us;
     let mut last = 0.0;
-    for look in 0..=LOOKS {
-        let silence = Span((far * look as f64 / LOOKS as f64) as u64);
+    for sample in 0..=SAMPLES {
+        let silence = Span((far * sample as f64 / SAMPLES as f64) as u64);
         let level = detector.level_of(&fit, silence);
         if !(level.is_finite() && level >= last) {
             return Err(broken::rises(service, silence, level, last));
@@ -127,7 +127,7 @@ fn rises(detector: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-fn resets(detector: &FailureDetector, world: &Cluster) -> Held {
+fn resets(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((service, watch)) = last_heard(world) else { return Ok(()) };
     let level = detector.level(&watch.gaps, Span(0));
     let fresh = world.history().verdicts.is_empty() && watch.level == Level::Trusted;
@@ -137,18 +137,18 @@ fn resets(detector: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-fn exactly(detector: &FailureDetector, world: &Cluster) -> Held {
+fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let right = with_true_tail(detector);
     for Verdict { service, silence, gaps } in &world.history().verdicts {
         let needed = right.crossing(gaps, right.threshold());
-        if silence.0.abs_diff(needed.0) > LATE.0 {
+        if silence.0.abs_diff(needed.0) > TIMER_TOLERANCE.0 {
             return Err(broken::exactly(*service, *silence, needed));
         }
     }
     let Some(monitor) = monitor(world) else { return Ok(()) };
     for (service, watch) in monitor.watches.iter() {
         let Some(silence) = watch.silence(monitor.seen) else { continue };
-        let before = Span(silence.0.saturating_sub(LATE.0));
+        let before = Span(silence.0.saturating_sub(TIMER_TOLERANCE.0));
         let trusted = watch.level != Level::Suspected;
         if trusted && right.level(&watch.gaps, before) >= right.threshold() {
             return Err(broken::not_suspected(*service, silence));
@@ -157,24 +157,24 @@ fn exactly(detector: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-fn awake(detector: &FailureDetector, world: &Cluster) -> Held {
+fn awake(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     for Verdict { service, silence, gaps } in &world.history().verdicts {
         let needed = detector.crossing(gaps, detector.threshold());
-        if silence.0 > needed.0 + LATE.0 {
+        if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
             return Err(broken::awake(*service, *silence, needed));
         }
     }
     Ok(())
 }
 
-fn breach(world: &Cluster, which: fn(&Breach) -> bool) -> Held {
+fn breach(world: &Cluster, which: fn(&Breach) -> bool) -> CheckResult {
     let breach = world.history().breaches.iter().find(|breach| which(breach));
     breach.map_or(Ok(()), |breach| Err(broken::breach(breach)))
 }
 
-/// Once the gateway has confirmed the last order, traffic goes where that said; and where it is
-/// when nothing is under way.
-fn latest(_: &FailureDetector, world: &Cluster) -> Held {
+/// Checks that each route matches the last order once the gateway has confirmed it, and that a
+/// service without an open case serves its own traffic.
+fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());
     };
@@ -191,9 +191,9 @@ fn latest(_: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-/// Whether the monitor had the time to notice: it works, and nobody that is out has been silent
-/// for less than it takes.
-fn to_the_end(detector: &FailureDetector, world: &Cluster) -> Held {
+/// Checks that the monitor had time to detect every failure: it is running, and each failed service
+/// is suspected or has been silent long enough to reach the threshold.
+fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let history = world.history();
     let Some(monitor) = monitor(world).filter(|_| !history.is_halted(MONITOR)) else {
         return Err(unless::MONITOR_IS_DOWN.to_string());
@@ -214,9 +214,9 @@ fn to_the_end(detector: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-/// And whether the gateway has done what it was told, if it is told again until it has.
-fn moved_to_the_end(detector: &FailureDetector, world: &Cluster) -> Held {
-    to_the_end(detector, world)?;
+/// Like `had_time_to_detect`, but if orders are retried, the gateway must also have confirmed them.
+fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+    had_time_to_detect(detector, world)?;
     let Some(monitor) = monitor(world) else { return Ok(()) };
     let waits =
         |case: &Case| case.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No);
@@ -226,8 +226,9 @@ fn moved_to_the_end(detector: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn complete(detector: &FailureDetector, world: &Cluster) -> Held {
-    let Some(monitor) = monitor(world).filter(|_| to_the_end(detector, world).is_ok()) else {
+fn complete(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+    let Some(monitor) = monitor(world).filter(|_| had_time_to_detect(detector, world).is_ok())
+    else {
         return Ok(());
     };
     let suspects = |service: &NodeId| {
@@ -240,8 +241,8 @@ fn complete(detector: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn served(detector: &FailureDetector, world: &Cluster) -> Held {
-    if moved_to_the_end(detector, world).is_err() {
+fn served(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+    if had_time_to_fail_over(detector, world).is_err() {
         return Ok(());
     }
     let history = world.history();
@@ -260,7 +261,7 @@ fn served(detector: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn accurate(_: &FailureDetector, world: &Cluster) -> Held {
+fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let history = world.history();
     for Verdict { service, silence, .. } in &history.verdicts {
         let last = history.accounts.get(service).and_then(|account| account.suspicions.last());
@@ -271,7 +272,7 @@ fn accurate(_: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-fn found(_: &FailureDetector, world: &Cluster) -> Held {
+fn found(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let found = |account: &Account| account.failures.iter().any(|failure| failure.found.is_some());
     match world.history().accounts.values().any(found) {
         true => Ok(()),
@@ -279,10 +280,10 @@ fn found(_: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-/// Whatever order messages and timers come in.
+/// Bounds that allow messages and timers to interleave in any order.
 pub(super) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
 
-/// The shortest runs that break what a monitor guarantees when a rule is broken.
+/// Checks that find the shortest counterexample when a rule of the monitor is switched off.
 pub(super) const CHECKS: &[Check] = &[
     breaks(
         check("skip-outage"),

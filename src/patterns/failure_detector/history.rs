@@ -1,7 +1,7 @@
-//! What truly happened, in order: the material of the guarantees and of the figures.
+//! The ground truth of a run, from which guarantees and metrics are evaluated.
 //!
-//! A monitor cannot know whether it is right. This can: it is told what processes do, what befalls
-//! machines, where traffic goes, and what the monitor makes of it.
+//! A monitor cannot know whether it is right, but the history can. It records process states,
+//! machine faults, routes and the monitor's decisions.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, GATEWAY, Learning, Level, MONITOR, Note, STANDBY, Site};
@@ -10,110 +10,110 @@ use super::swim;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
-/// A process or its machine stopped.
+/// A crash of a service's process or machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Failure {
-    /// When.
+    /// Time of the crash.
     pub at: Time,
-    /// When the monitor suspected the service, if it did so before it was back.
+    /// Time at which the monitor suspected the service, if that happened before it recovered.
     pub found: Option<Time>,
-    /// When a process ran again.
+    /// Time at which a process was running again.
     pub ended: Option<Time>,
 }
 
-/// A time in which the monitor suspected a service.
+/// An interval during which the monitor suspected a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspicion {
-    /// When it began.
+    /// Start of the interval.
     pub at: Time,
-    /// When the service was heard again, or, if it was alive, when it failed.
+    /// Time at which the service was heard again or, if it was alive, at which it failed.
     pub ended: Option<Time>,
-    /// Whether the service was alive when it began.
+    /// Whether the service had really failed when the suspicion began.
     pub truth: Truth,
 }
 
-/// What a suspicion was.
+/// Whether a suspicion was correct.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Truth {
     /// The service had failed.
     Right,
-    /// It was alive.
+    /// The service was alive (a false positive).
     Wrong,
 }
 
-/// One service.
+/// The history of one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Account {
-    /// How its process is.
+    /// The state of its process.
     pub process: Process,
-    /// Where its traffic goes.
+    /// The site to which its traffic is routed.
     pub site: Site,
-    /// Since when its traffic is not served.
+    /// Start of the current downtime, if its traffic is not being served.
     pub down: Option<Time>,
-    /// How long it was not served, up to then.
+    /// Total downtime, excluding the current one.
     pub downtime: Span,
     /// Its failures.
     pub failures: Vec<Failure>,
-    /// The monitor's suspicions.
+    /// The monitor's suspicions of this service.
     pub suspicions: Vec<Suspicion>,
-    /// How often people were alerted.
+    /// Number of alerts sent to the on-call team.
     pub alerts: u32,
-    /// How often a process that ran was stopped to start a new one.
+    /// Number of unnecessary restarts, in which a running process was replaced.
     pub needless: u32,
-    /// The newest heartbeat that counted: its instance, and its number in it.
+    /// The instance number and sequence number of the newest accepted heartbeat.
     pub newest: (u32, u32),
-    /// The silence at which it was last suspected, since its newest instance was heard first.
+    /// The latest suspicion since the first heartbeat of the newest instance.
     pub convicted: Option<Verdict>,
 }
 
-/// What the monitor knew when it suspected a service.
+/// The monitor's evidence at the moment it suspected a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Verdict {
-    /// Which service.
+    /// The suspected service.
     pub service: NodeId,
-    /// How long it had been silent.
+    /// Time for which the service had been silent.
     pub silence: Span,
-    /// The gaps it was judged by.
+    /// The sampling window at that moment.
     pub gaps: Gaps,
 }
 
-/// Something that a rule forbids.
+/// A violation of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Breach {
-    /// The gap of an outage was learnt.
+    /// A gap that contained an outage was added to the statistics.
     Learnt { service: NodeId, gap: Span },
-    /// A heartbeat counted that was not newer than another one.
+    /// A duplicate or outdated heartbeat was accepted.
     Stale { service: NodeId, number: u32 },
-    /// Traffic was ordered away from a service that was not suspected.
+    /// A failover was ordered for a service that was not suspected.
     Unfounded { service: NodeId },
 }
 
-/// Everything that is remembered.
+/// The ground truth of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// Each service.
+    /// The history of each service.
     pub accounts: SortedMap<NodeId, Account>,
-    /// When something was last announced or befell somebody.
+    /// Time of the latest note or fault.
     pub now: Time,
-    /// The suspicions that began then.
+    /// The suspicions that began at `now`.
     pub verdicts: Vec<Verdict>,
-    /// What forbidden thing happened then.
+    /// The rule violations that occurred at `now`.
     pub breaches: Vec<Breach>,
-    /// Who was heard last.
+    /// The service that was heard most recently.
     pub heard: Option<NodeId>,
-    /// How often the monitor found that it had been paused.
+    /// Number of times the monitor detected its own pause.
     pub slept: u32,
     /// Whether the monitor's clock was ever set back.
     pub set_back: bool,
-    /// How the monitor's clock is set, in microseconds.
+    /// The offset of the monitor's clock, in microseconds.
     offset_us: i64,
-    /// The services that the standby is ready to serve for.
+    /// The services whose traffic the standby is ready to serve.
     ready: SortedSet<NodeId>,
-    /// Who is crashed or paused.
+    /// The nodes that are crashed or paused.
     halted: SortedSet<NodeId>,
-    /// Who is crashed.
+    /// The nodes that are crashed.
     crashed: SortedSet<NodeId>,
-    /// What members of SWIM did.
+    /// The history of the SWIM members.
     pub swim: swim::History,
 }
 
@@ -126,18 +126,18 @@ impl History {
                     self.account(NodeId(service));
                 }
             }
-            Note::Started { .. } => self.process(who, Process::Running),
-            Note::Starting { .. } => self.process(who, Process::Starting),
-            Note::Stopped => self.process(who, Process::Stopped),
-            Note::Collecting { .. } if who != MONITOR => self.process(who, Process::Collecting),
-            Note::Awake if who != MONITOR => self.process(who, Process::Running),
+            Note::Started { .. } => self.set_process(who, Process::Running),
+            Note::Starting { .. } => self.set_process(who, Process::Starting),
+            Note::Stopped => self.set_process(who, Process::Stopped),
+            Note::Collecting { .. } if who != MONITOR => self.set_process(who, Process::Collecting),
+            Note::Awake if who != MONITOR => self.set_process(who, Process::Running),
             Note::Heard { service, gap, learning, newest, was } => {
-                self.heard(*service, *gap, *learning, *newest, *was);
+                self.record_heartbeat(*service, *gap, *learning, *newest, *was);
             }
             Note::Alerted { service, .. } => self.account(*service).alerts += 1,
             Note::Suspected { service, silence, gaps, .. } => {
                 let (service, silence, gaps) = (*service, *silence, gaps.clone());
-                self.suspected(Verdict { service, silence, gaps });
+                self.record_suspicion(Verdict { service, silence, gaps });
             }
             Note::Slept { .. } => self.slept += 1,
             Note::Orders { service, to: Site::Standby, .. } if !self.is_convicted(*service) => {
@@ -150,18 +150,18 @@ impl History {
             Note::Swim(note) => return self.swim.record(now, who, note),
             _ => {}
         }
-        self.count();
+        self.update_downtime();
     }
 
-    pub(super) fn befalls(&mut self, now: Time, fault: &Fault) {
+    pub(super) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.advance(now);
         match fault {
             Fault::Crash(node) => {
                 self.halted.insert(*node);
                 self.crashed.insert(*node);
-                self.fails(*node);
+                self.record_failure(*node);
                 if *node == MONITOR {
-                    // It has forgotten whom it heard, and may hear an old heartbeat first.
+                    // The monitor has lost its sequence numbers, so it may accept an old heartbeat.
                     self.accounts.values_mut().for_each(|account| account.newest = (0, 0));
                 }
             }
@@ -182,8 +182,8 @@ impl History {
             | Fault::Clock(..)
             | Fault::Disk(..) => {}
         }
-        self.count();
-        self.swim.befalls(now, fault);
+        self.update_downtime();
+        self.swim.record_fault(now, fault);
     }
 
     fn advance(&mut self, now: Time) {
@@ -198,7 +198,7 @@ impl History {
         self.accounts.entry(service).or_default()
     }
 
-    fn process(&mut self, who: NodeId, process: Process) {
+    fn set_process(&mut self, who: NodeId, process: Process) {
         let now = self.now;
         let account = self.account(who);
         let was = std::mem::replace(&mut account.process, process);
@@ -212,13 +212,13 @@ impl History {
                 let failing = account.failures.last().is_some_and(|last| last.ended.is_none());
                 account.needless += u32::from(!failing);
             }
-            Process::Stopped => self.fails(who),
+            Process::Stopped => self.record_failure(who),
             Process::Starting | Process::Collecting => {}
         }
     }
 
-    /// Its process has stopped, or its machine has.
-    fn fails(&mut self, service: NodeId) {
+    /// Records a crash of a service's process or machine.
+    fn record_failure(&mut self, service: NodeId) {
         let now = self.now;
         let Some(account) = self.accounts.get_mut(&service) else { return };
         if account.failures.last().is_some_and(|last| last.ended.is_none()) {
@@ -232,7 +232,7 @@ impl History {
         account.failures.push(Failure { at: now, found, ended: None });
     }
 
-    fn heard(
+    fn record_heartbeat(
         &mut self,
         service: NodeId,
         gap: Span,
@@ -258,7 +258,7 @@ impl History {
         }
     }
 
-    fn suspected(&mut self, verdict: Verdict) {
+    fn record_suspicion(&mut self, verdict: Verdict) {
         let (now, service) = (self.now, verdict.service);
         let crashed = self.crashed.contains(&service);
         let account = self.accounts.entry(service).or_default();
@@ -275,7 +275,7 @@ impl History {
         self.verdicts.push(verdict);
     }
 
-    /// Whether the traffic of this account is served now.
+    /// Returns whether the traffic of `service` is currently served.
     pub fn serves(&self, service: NodeId, account: &Account) -> bool {
         let site = match account.site {
             Site::Own => !self.halted.contains(&service) && account.process == Process::Running,
@@ -284,24 +284,24 @@ impl History {
         site && !self.halted.contains(&GATEWAY)
     }
 
-    /// Whether the monitor has suspected a service since its newest instance was first heard.
+    /// Returns whether `service` has been suspected since its newest instance was first heard.
     fn is_convicted(&self, service: NodeId) -> bool {
         self.accounts.get(&service).is_some_and(|account| account.convicted.is_some())
     }
 
-    /// Whether somebody is crashed or paused.
+    /// Returns whether `node` is crashed or paused.
     pub fn is_halted(&self, node: NodeId) -> bool {
         self.halted.contains(&node)
     }
 
-    /// Whether a service is dead: its machine is down or its process has stopped.
+    /// Returns whether a service's machine is down or its process has stopped.
     pub fn is_dead(&self, service: NodeId) -> bool {
         let stopped = |account: &Account| account.process == Process::Stopped;
         self.crashed.contains(&service) || self.accounts.get(&service).is_some_and(stopped)
     }
 
-    /// Brings the account of what is not served up to date.
-    fn count(&mut self) {
+    /// Starts or ends each service's current downtime.
+    fn update_downtime(&mut self) {
         let now = self.now;
         let mut accounts = std::mem::take(&mut self.accounts);
         for (service, account) in accounts.iter_mut() {
@@ -319,7 +319,7 @@ impl History {
 }
 
 impl Account {
-    /// How long its traffic was not served until `end`.
+    /// Returns the service's total downtime up to `end`.
     pub fn unserved(&self, end: Time) -> Span {
         let open = self.down.map_or(Span(0), |since| end.since(since));
         Span(self.downtime.0 + open.0)

@@ -1,7 +1,7 @@
-//! What is measured: the figures of a run, what theory expects of them, and both over many seeds.
+//! Metrics of a run, their theoretical values, and the parameter sweeps.
 //!
-//! The figures say what a detector is good for (Chen, Toueg, Aguilera 2002), and what the clients
-//! notice of it.
+//! The metrics cover the detector's quality of service (Chen, Toueg, Aguilera 2002) and its effect
+//! on clients.
 
 use super::gaps::Gaps;
 use super::history::{Account, Failure, Suspicion, Truth};
@@ -11,11 +11,11 @@ use crate::lesson::phrase::said_of;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::{Span, Time};
 
-/// Requests of clients to each service, a second. They are not sent one by one: what is not
-/// served is counted by its time.
+/// Client requests per second to each service. Requests are not simulated individually: the number
+/// of failed requests is derived from the downtime.
 pub const REQUESTS_PER_S: f64 = 100.0;
 
-/// Figures of a run.
+/// Computes the metrics of a run.
 pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
     let end = run.times.last().copied().unwrap_or(Time(0));
     let accounts: Vec<&Account> = run.world.history().accounts.values().collect();
@@ -65,20 +65,21 @@ fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-/// Availability in nines: 99.9 % are three.
+/// Converts availability to nines: 99.9% is three nines.
 #[cfg(test)]
 pub fn nines(availability: f64) -> f64 {
     -libm::log10((1.0 - availability).max(1e-12))
 }
 
-/// With heartbeats that all take the same time, a crash at any moment of a period is found after
-/// what is left of the longest accepted silence: half a period less, on average.
+/// Returns the expected detection time under constant latency. A crash occurs half a period after
+/// the last heartbeat on average, so detection takes half a period less than the longest accepted
+/// silence.
 pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     let probe = detector.workload == Workload::Probe && detector.latency == Latency::Constant;
     if !probe || detector.mistake != Mistake::None || !detector.off.is_empty() {
         return Vec::new();
     }
-    // The first heartbeat makes no gap, and the one before the crash is the last.
+    // The first heartbeat yields no gap, and the last heartbeat is the one before the crash.
     let mut gaps = Gaps::around(detector.heartbeat);
     let beats = detector.after.0 / detector.heartbeat.0;
     for _ in 1..beats.min(2_000) {
@@ -90,7 +91,7 @@ pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     vec![Theory { metric: "detection_ms", mean, source: text::EXPECTED }]
 }
 
-/// What is measured over many seeds, of both detectors.
+/// The parameter sweeps of both detectors.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "threshold",

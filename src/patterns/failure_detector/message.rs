@@ -1,25 +1,25 @@
-//! What monitor, dispatcher and services say to each other, are told to do, and announce; `text.rs`
-//! has the words.
+//! Messages, timers, commands and notes of the monitor, the dispatcher and the services. Their
+//! wording is in `text/`.
 
 use super::gaps::Gaps;
 use super::swim;
 use crate::sim::{NodeId, Span};
 
-/// What the connection of a service is like. It is written on what the service sends only so that
-/// the simulated network knows how long that takes; nobody reads it.
+/// The condition of a service's network connection. Messages carry it only so that the simulated
+/// network can choose their delay. No node reads it.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Weather {
-    /// As usual.
+    /// Normal delay.
     #[default]
     Calm,
-    /// Everything takes longer.
+    /// Every message is delayed by a fixed extra amount.
     Slow,
-    /// Some of it takes much longer.
+    /// Messages get a random extra delay, which is sometimes long.
     Jittery,
 }
 
 impl Weather {
-    /// Its leg of the network.
+    /// Returns the index of the network leg with this condition.
     pub fn leg(self) -> usize {
         match self {
             Weather::Calm => 0,
@@ -29,7 +29,7 @@ impl Weather {
     }
 }
 
-/// Who serves the traffic of a service.
+/// The server that handles a service's traffic.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Site {
     /// The service itself.
@@ -39,30 +39,30 @@ pub enum Site {
     Standby,
 }
 
-/// A message.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// I am alive: my heartbeat of this number, of this instance.
+    /// Service to monitor: a heartbeat, with its sequence number and instance number (`life`).
     Heartbeat { number: u32, life: u32, weather: Weather },
     /// Monitor to gateway: move the traffic of this service.
     Route { service: NodeId, to: Site, order: u32 },
-    /// Gateway to monitor: it is moved.
+    /// Gateway to monitor: the traffic has been moved.
     Routed { service: NodeId, to: Site, order: u32 },
-    /// Gateway to standby: serve for this service.
+    /// Gateway to standby: take over for this service.
     Serve { service: NodeId, order: u32 },
     /// Standby to gateway: ready.
     Ready { service: NodeId, order: u32 },
     /// Monitor to orchestrator: this instance of the service is suspected.
     Replace { service: NodeId, life: u32 },
-    /// Orchestrator to machine: run a later instance than this one.
+    /// Orchestrator to machine: run an instance newer than `after`.
     Start { after: u32 },
-    /// Machine to orchestrator: this instance runs.
+    /// Machine to orchestrator: this instance is running.
     Started { life: u32, weather: Weather },
-    /// What members of SWIM say.
+    /// A message between SWIM members.
     Swim(swim::Message),
 }
 
-/// A timer.
+/// A node's timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Service: the next heartbeat is due.
@@ -71,133 +71,134 @@ pub enum Timer {
     Started,
     /// Service or monitor: garbage collection ends.
     Awake,
-    /// Probe: it crashes.
+    /// Service: the crash of the `probe` workload is due.
     Fail,
-    /// Monitor: the suspicion of this service reaches the alert threshold.
+    /// Monitor: this service's suspicion level reaches the alert threshold.
     Alert(NodeId),
-    /// Monitor: it reaches the failover threshold.
+    /// Monitor: this service's suspicion level reaches the failover threshold.
     Convict(NodeId),
-    /// Monitor: what is not done yet is said again.
+    /// Monitor: resend the outstanding orders for this service.
     Retell(NodeId),
-    /// Orchestrator: what is desired is compared with what is.
+    /// Orchestrator: compare this service's desired state with its reported state.
     Reconcile(NodeId),
-    /// What members of SWIM wait for.
+    /// A SWIM member's timer.
     Swim(swim::Timer),
 }
 
-/// What a person does to a service or to the monitor.
+/// A user's command to a service, the monitor or a SWIM member.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Stop its process; the machine stays up.
+    /// Stop the service's process. The machine stays up.
     Stop,
-    /// Start its process again.
+    /// Restart the service's process.
     Restore,
-    /// From now on its connection is like this.
+    /// Change the condition of the service's connection.
     Link(Weather),
-    /// Collect garbage: its process pauses for so long.
+    /// Pause the process for a garbage collection of this duration.
     Collect(Span),
     /// SWIM: leave the group.
     Leave,
-    /// SWIM: join it again.
+    /// SWIM: rejoin the group.
     Join,
 }
 
-/// What the monitor makes of a service.
+/// The monitor's classification of a service.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
     /// Suspicion is below both thresholds.
     #[default]
     Trusted,
-    /// It has reached the alert threshold.
+    /// Suspicion has reached the alert threshold.
     Alerted,
-    /// It has reached the failover threshold.
+    /// Suspicion has reached the failover threshold.
     Suspected,
 }
 
-/// What a silence is counted from.
+/// The moment from which a silence is measured.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Since {
     /// The last heartbeat.
     Heard,
-    /// The moment at which a first heartbeat was due: none has come since the monitor started.
+    /// The time at which the first heartbeat was due, if none has arrived since the monitor
+    /// started.
     Due,
 }
 
-/// Whether the monitor learns from a gap.
+/// The effect of a heartbeat on the sampling window.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Learning {
-    /// It is the first heartbeat: two gaps are invented.
+    /// The first heartbeat bootstraps the window with two estimated gaps.
     Invents,
-    /// The gap is learnt.
+    /// The gap is added to the window.
     Learns,
-    /// Not: the service was suspected or has been started again, so the gap contained an outage.
+    /// The gap is skipped because it contains an outage: the service was suspected or restarted.
     Outage,
-    /// Not: the monitor itself was paused, or its clock was set.
+    /// The gap is skipped because the monitor was paused or its clock jumped.
     Asleep,
 }
 
-/// An announcement.
+/// An event that a node reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// The orchestrator wants so many services to run; at the start all of them do.
+    /// The orchestrator wants this number of services to run. All of them are running at the start.
     Wanted { services: u16 },
-    /// A process runs, in a later instance than the first.
+    /// A restarted process is running, as instance `life`.
     Started { life: u32 },
     /// A process is being started.
     Starting { life: u32 },
     /// A process has stopped.
     Stopped,
-    /// A process pauses for so long.
+    /// A process pauses for `span` to collect garbage.
     Collecting { span: Span },
-    /// It resumes.
+    /// A process resumes after garbage collection.
     Awake,
-    /// The connection of the service changes.
+    /// The condition of the service's connection changes.
     Link { weather: Weather },
-    /// A command changes nothing.
+    /// A command has no effect.
     Idle,
-    /// The monitor hears from a service: after this gap, of this instance and with this number;
-    /// until then the service was this to it.
+    /// The monitor accepts a heartbeat. `newest` holds its instance and sequence numbers, and `was`
+    /// is the service's previous classification.
     Heard { service: NodeId, gap: Span, learning: Learning, newest: (u32, u32), was: Level },
     /// The alert threshold is reached after this silence.
     Alerted { service: NodeId, silence: Span, since: Since },
-    /// The failover threshold is reached after this silence, judged by these gaps.
+    /// The failover threshold is reached after this silence. `gaps` is the sampling window.
     Suspected { service: NodeId, silence: Span, since: Since, gaps: Gaps },
-    /// The monitor finds that it was paused itself for so long.
+    /// The monitor detects that it was paused for `span`.
     Slept { span: Span },
-    /// The monitor's clock was set back by so much.
+    /// The monitor's clock was set back by `span`.
     SetBack { span: Span },
-    /// The monitor's clock was set forward by so much.
+    /// The monitor's clock was set forward by `span`.
     SetForward { span: Span },
-    /// The dispatcher orders a failover or a failback, after this instance was suspected; 0 when
-    /// none had been heard.
+    /// The dispatcher orders a failover or a failback. `after` is the suspected instance, or 0 if
+    /// the service had never been heard.
     Orders { service: NodeId, to: Site, after: u32 },
-    /// The standby is ready to serve for this service.
+    /// The standby is ready to take over for this service.
     Ready { service: NodeId },
-    /// Traffic of a service moves.
+    /// The gateway reroutes a service's traffic.
     Moved { service: NodeId, to: Site },
-    /// The orchestrator wants a later instance of the service to run.
+    /// The orchestrator wants an instance newer than `after` to run.
     Wants { service: NodeId, after: u32 },
-    /// What members of SWIM announce.
+    /// An event that a SWIM member reports.
     Swim(swim::Note),
 }
 
 /// The monitor, with its action dispatcher.
 pub const MONITOR: NodeId = NodeId(0);
-/// The gateway that the clients' traffic comes through.
+/// The gateway that routes client traffic.
 pub const GATEWAY: NodeId = NodeId(1);
 /// The orchestrator.
 pub const ORCHESTRATOR: NodeId = NodeId(2);
-/// The standby, which can serve for every service.
+/// The standby, which can take over for any service.
 pub const STANDBY: NodeId = NodeId(3);
-/// The first service's place in the cast.
+/// The node id of the first service.
 pub const FIRST: u16 = 4;
 
-/// What links call a service: "S1".
+/// Returns a service's code in links, such as "S1".
 pub fn code(service: NodeId) -> String {
     format!("S{}", service.0 + 1 - FIRST)
 }
 
-/// What people call it: "Service 1".
+/// Returns a service's display name, such as "Service 1".
 pub fn name(service: NodeId) -> String {
     format!("Service {}", service.0 + 1 - FIRST)
 }

@@ -1,29 +1,30 @@
-//! Failure detectors, on the services of a cloud: φ accrual by heartbeats, and SWIM by probes.
+//! Failure detectors for cloud services: φ accrual, which uses heartbeats, and SWIM, which uses
+//! probes.
 //!
 //! ```text
-//! service ──♥──▶ monitor      φ = −log10 P(gap > silence): φ = 3, 1 gap in 1,000 is so long
+//! service ──♥──▶ monitor      φ = −log10 P(gap > silence): φ = 3, 1 gap in 1,000 is longer
 //!                   │ φ reaches 3: alert the on-call team       φ reaches 8: suspect a crash
 //!                   ├──FAIL OVER──▶ gateway ──SERVE──▶ standby ──READY──▶ gateway
 //!                   └──REPLACE────▶ orchestrator ──START──▶ service ──♥──▶ monitor
 //! ```
 //!
-//! A monitor cannot see a crash, only silence. The accrual detector says how unlikely the silence
-//! is for a live service, and each action has a threshold of its own (Hayashibara and others 2004).
+//! A monitor cannot see a crash, only silence. The accrual detector computes how unlikely the
+//! silence is for a live service, and each action has its own threshold (Hayashibara et al. 2004).
 //! With `detector=swim` there is no monitor: members probe each other ([`swim`]).
 //!
-//! What the page runs can be called by itself:
+//! These parts can also be used as a library:
 //!
-//! - [`watch`]: one accrual detector that is fed with heartbeats and asked for its suspicion;
-//! - [`phi`]: φ of a silence by each model, and the silence for a φ; [`gaps::Gaps`]: the history
-//!   that both are judged by;
-//! - [`swim::standing`]: which of two pieces of news about a member wins;
-//!   [`swim::suspicion`]: how long it may refute; [`swim::gossip::tellings`]: how often news is
-//!   told; [`swim::round`]: whom to probe next;
-//! - [`swim::theory`]: when a crash is probed first, and how often a live member seems dead.
+//! - [`watch`]: a standalone accrual detector that takes heartbeats and returns a suspicion level.
+//! - [`phi`]: φ as a function of silence for each model, and its inverse. [`gaps::Gaps`] is the
+//!   sampling window of inter-arrival times.
+//! - [`swim::standing`]: the precedence of membership updates. [`swim::suspicion`]: the suspicion
+//!   timeout. [`swim::gossip::tellings`]: the retransmit limit. [`swim::round`]: round-robin probe
+//!   target selection.
+//! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
+//!   positive rate.
 //!
-//! Left out: a second monitor that watches the first, the single requests of clients, the state
-//! that a standby would need, and the forced writes of the dispatcher, whose memory survives a
-//! crash all the same.
+//! Not modeled: a second monitor that watches the first, individual client requests, the state that
+//! a standby would need, and the dispatcher's fsyncs (its state still survives a crash).
 
 pub mod algorithm;
 mod cards;
@@ -69,81 +70,82 @@ use message::{Command, Learning, Level, Message, Note, Site, Weather};
 use text::{ACTION, DETECTOR, LATENCY, MISTAKE, MODEL, PHRASES, SETTINGS, WORKLOAD, both};
 
 settings! {
-    /// The pattern with its settings.
+    /// The failure detector pattern and its settings.
     pub struct FailureDetector with SETTINGS {
-        /// Who watches whom.
+        /// The detection protocol.
         detector: Detector;
-        /// What turns silence into suspicion.
-        model: Model, when(by_heartbeats);
+        /// The model that maps silence to a suspicion level.
+        model: Model, when(uses_heartbeats);
         /// The failover threshold, in tenths.
-        phi: u32, tenths(), range(|_| (5, 160)), default(|_| Value::Number(80)), when(by_phi);
+        phi: u32, tenths(), range(|_| (5, 160)), default(|_| Value::Number(80)), when(uses_phi);
         /// The alert threshold, in tenths.
         alert: u32, tenths(), range(|it| (5, it.number("phi"))),
-            default(|it| Value::Number(it.number("phi").min(30))), when(by_phi);
-        /// How often a service sends a heartbeat.
+            default(|it| Value::Number(it.number("phi").min(30))), when(uses_phi);
+        /// The heartbeat interval.
         heartbeat: Span, range(|_| (50_000, 5_000_000)),
-            default(|_| Value::Span(Span::seconds(1))), when(by_heartbeats);
-        /// How many services there are.
-        services: u16, range(|_| (1, 16)), default(|_| Value::Number(4)), when(by_heartbeats);
-        /// What is done about a service that is suspected.
-        action: Action, when(by_heartbeats);
-        /// Silence that is accepted beyond the mean gap.
-        pause: Span, range(|_| (0, 10_000_000)), default(|_| Value::Span(Span(0))), when(by_shape);
-        /// How many gaps are remembered.
+            default(|_| Value::Span(Span::seconds(1))), when(uses_heartbeats);
+        /// Number of services.
+        services: u16, range(|_| (1, 16)), default(|_| Value::Number(4)), when(uses_heartbeats);
+        /// The response to a suspected service.
+        action: Action, when(uses_heartbeats);
+        /// The acceptable heartbeat pause, which is added to the mean gap.
+        pause: Span, range(|_| (0, 10_000_000)), default(|_| Value::Span(Span(0))),
+            when(uses_sigma);
+        /// Size of the sampling window, in gaps.
         window: u32, group(Group::More), range(|_| (5, 1_000)), default(|_| Value::Number(100)),
-            when(by_heartbeats);
-        /// The least standard deviation.
-        sigma_min: Span, group(Group::More), range(|_| (SIGMA_LEAST.0 as i64, 5_000_000)),
-            default(|_| Value::Span(Span::ms(100))), when(by_shape);
+            when(uses_heartbeats);
+        /// The minimum standard deviation.
+        sigma_min: Span, group(Group::More), range(|_| (SIGMA_FLOOR_MIN.0 as i64, 5_000_000)),
+            default(|_| Value::Span(Span::ms(100))), when(uses_sigma);
         /// The fixed timeout.
         timeout: Span, range(|_| (10_000, 600_000_000)),
-            default(|_| Value::Span(Span::seconds(5))), when(|it| by_model(it, Model::Timeout));
-        /// What the adaptive timeout adds to its quantile, in percent.
+            default(|_| Value::Span(Span::seconds(5))), when(|it| uses_model(it, Model::Timeout));
+        /// The margin that the adaptive timeout adds to its quantile, in percent.
         margin: u32, percent(), range(|_| (0, 2_000)), default(|_| Value::Number(50)),
-            when(|it| by_model(it, Model::Adaptive));
-        /// How long a service needs to start.
+            when(|it| uses_model(it, Model::Adaptive));
+        /// The startup time of a service.
         start: Span, group(Group::More), range(|_| (1_000, 600_000_000)),
-            default(|_| Value::Span(Span::ms(1_200))), when(by_heartbeats);
-        /// How delays are spread.
+            default(|_| Value::Span(Span::ms(1_200))), when(uses_heartbeats);
+        /// The distribution of message delays.
         latency: Latency, group(Group::Network),
             default(|_| Value::Choice(Latency::Uniform.word()));
         /// The mean one-way delay.
         delay: Span, group(Group::Network), range(|_| (100, 5_000_000)),
             default(|_| Value::Span(Span::ms(20)));
-        /// How much longer messages take on a slow connection.
+        /// The extra delay on a slow connection.
         slow: Span, group(Group::Network), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span::ms(600))), when(by_heartbeats);
-        /// How much longer, on average, on a jittery connection.
+            default(|_| Value::Span(Span::ms(600))), when(uses_heartbeats);
+        /// The mean extra delay on a jittery connection.
         jitter: Span, group(Group::Network), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span::ms(300))), when(by_heartbeats);
-        /// What happens by itself.
+            default(|_| Value::Span(Span::ms(300))), when(uses_heartbeats);
+        /// The scripted events of the run.
         workload: Workload, group(Group::More);
-        /// Probe: when the service crashes, about.
+        /// The approximate time of the crash in the `probe` workload.
         after: Span, group(Group::More), range(|_| (0, 3_600_000_000)),
-            default(|_| Value::Span(Span::seconds(60))), when(probes);
-        /// A rule left out on purpose, by the words of the first version.
+            default(|_| Value::Span(Span::seconds(60))), when(is_probe_workload);
+        /// A deliberately broken rule, under the name that the first release gave it.
         mistake: Mistake, group(Group::Mistake),
-            offering(breaks_a_rule_of);
+            offering(is_applicable_mistake);
     }
     and {
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// SWIM, configured.
+        /// The SWIM settings.
         swim: swim::Config = swim::read;
     }
 }
 
-/// Numbers with decimals or a unit.
-trait Counted {
-    /// In tenths.
+/// Number formats for a setting.
+trait NumberFormat {
+    /// Counts in tenths and shows one decimal place.
     fn tenths(self) -> Param;
-    /// In percent.
+    /// Shows the value as a percentage.
     fn percent(self) -> Param;
 }
 
-impl Counted for Param {
+impl NumberFormat for Param {
     fn tenths(mut self) -> Param {
         self.kind = Kind::Number { decimals: 1, unit: "" };
         self
@@ -155,32 +157,32 @@ impl Counted for Param {
     }
 }
 
-/// The least standard deviation that can be set; without the rule about it no other is left.
-const SIGMA_LEAST: Span = Span::ms(1);
+/// The lowest value of `sigma_min`. It is also the floor when `sigma-floor` is switched off.
+const SIGMA_FLOOR_MIN: Span = Span::ms(1);
 
-fn by_heartbeats(values: &Values) -> bool {
+fn uses_heartbeats(values: &Values) -> bool {
     values.choice::<Detector>("detector") == Detector::Phi
 }
 
-fn by_model(values: &Values, model: Model) -> bool {
-    by_heartbeats(values) && values.choice::<Model>("model") == model
+fn uses_model(values: &Values, model: Model) -> bool {
+    uses_heartbeats(values) && values.choice::<Model>("model") == model
 }
 
-fn by_phi(values: &Values) -> bool {
-    by_heartbeats(values) && values.choice::<Model>("model").is_graded()
+fn uses_phi(values: &Values) -> bool {
+    uses_heartbeats(values) && values.choice::<Model>("model").is_graded()
 }
 
-/// The models that look at mean and standard deviation.
-fn by_shape(values: &Values) -> bool {
-    by_model(values, Model::Normal) || by_model(values, Model::Logistic)
+/// Returns whether the model uses both the mean and the standard deviation.
+fn uses_sigma(values: &Values) -> bool {
+    uses_model(values, Model::Normal) || uses_model(values, Model::Logistic)
 }
 
-fn probes(values: &Values) -> bool {
-    by_heartbeats(values) && values.choice::<Workload>("workload") == Workload::Probe
+fn is_probe_workload(values: &Values) -> bool {
+    uses_heartbeats(values) && values.choice::<Workload>("workload") == Workload::Probe
 }
 
 choice! {
-    /// Who watches whom.
+    /// The detection protocol.
     pub enum Detector with DETECTOR {
         Phi = "phi";
         Swim = "swim";
@@ -188,7 +190,7 @@ choice! {
 }
 
 choice! {
-    /// What turns silence into suspicion.
+    /// The model that maps silence to a suspicion level.
     pub enum Model with MODEL {
         Normal = "normal";
         Logistic = "logistic";
@@ -199,14 +201,15 @@ choice! {
 }
 
 impl Model {
-    /// Whether it knows more than trusted and suspected: levels of suspicion between them.
+    /// Returns whether the model is an accrual model, with a continuous suspicion level instead of
+    /// a binary verdict.
     pub fn is_graded(self) -> bool {
         matches!(self, Model::Normal | Model::Logistic | Model::Exponential)
     }
 }
 
 choice! {
-    /// What is done about a service that is suspected.
+    /// The response to a suspected service.
     pub enum Action with ACTION {
         Failover = "failover";
         Restart = "restart";
@@ -215,7 +218,7 @@ choice! {
 }
 
 choice! {
-    /// The one-way delays of the network.
+    /// The distribution of one-way message delays.
     pub enum Latency with LATENCY {
         Constant = "constant";
         Uniform = "uniform";
@@ -225,7 +228,7 @@ choice! {
 }
 
 choice! {
-    /// What happens by itself.
+    /// The scripted events of a run.
     pub enum Workload with WORKLOAD {
         Scenario = "scenario";
         Probe = "probe";
@@ -234,7 +237,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately broken rule. The `off` setting generalizes this to every rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         LearnsOutage = "learns-outage";
@@ -249,32 +252,32 @@ choice! {
     }
 }
 
-/// Whether this word leaves out a rule of the detector that these values are of.
-fn breaks_a_rule_of(values: &Values, word: &str) -> bool {
-    Mistake::read(word).is_some_and(|mistake| mistake.matters(values))
+/// Returns whether `word` names a mistake that applies to the detector selected in `values`.
+fn is_applicable_mistake(values: &Values, word: &str) -> bool {
+    Mistake::read(word).is_some_and(|mistake| mistake.applies_to(values))
 }
 
 impl Mistake {
-    /// Whether the rule that it leaves out is one of the detector that these values are of.
-    fn matters(self, values: &Values) -> bool {
+    /// Returns whether this mistake applies to the detector selected in `values`.
+    fn applies_to(self, values: &Values) -> bool {
         match self {
             Mistake::None => true,
-            Mistake::NaiveTail => by_model(values, Model::Normal),
-            Mistake::ActsOnAlert => by_phi(values),
+            Mistake::NaiveTail => uses_model(values, Model::Normal),
+            Mistake::ActsOnAlert => uses_phi(values),
             Mistake::LearnsOutage | Mistake::NoPauseGuard | Mistake::CountsDuplicates => {
-                by_heartbeats(values)
+                uses_heartbeats(values)
             }
             Mistake::RaiseOthers
             | Mistake::NoRefutation
             | Mistake::AliveAgain
-            | Mistake::SameLife => !by_heartbeats(values),
+            | Mistake::SameLife => !uses_heartbeats(values),
         }
     }
 }
 
 const WORDS: Experiments = Experiments(PHRASES.experiments);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments for the claims, in claim order, followed by those for the broken rules.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "crash-found", "services=1&latency=constant&workload=empty&do=20s.crash.S1"),
     WORDS.claim(
@@ -394,10 +397,10 @@ const PRESETS: &[Preset] = &[
     ),
 ];
 
-/// What is tried in every order.
+/// The model checks of both detectors.
 const CHECKS: &[Check] = both!(guarantees::CHECKS, swim::guarantees::CHECKS);
 
-/// Runs in which questions have other answers.
+/// Runs in which the story's questions have different answers.
 const ELSEWHERE: &[Elsewhere] = both!(story::ELSEWHERE, swim::ELSEWHERE);
 
 const ABOUT: About = About {
@@ -431,7 +434,7 @@ const ABOUT: About = About {
     ],
 };
 
-/// As the page begins: everything by default.
+/// The default settings, with which the page opens.
 impl Default for FailureDetector {
     fn default() -> FailureDetector {
         FailureDetector::new(&FailureDetector::params().resolve(&[]).0)
@@ -445,7 +448,7 @@ impl Lesson for FailureDetector {
 
     /// The settings of both detectors.
     fn params() -> Params {
-        // What every pattern has comes once, at the end.
+        // Each list ends with the common parameters, which must appear only once.
         let common = Params::new(Vec::new());
         let (monitor, members) = (FailureDetector::settings(), swim::params());
         let all = monitor.iter().chain(members.iter());
@@ -518,12 +521,12 @@ impl Lesson for FailureDetector {
 
     fn settle(&self) -> Span {
         match self.detector {
-            Detector::Phi => self.patience(),
+            Detector::Phi => self.settling_time(),
             Detector::Swim => swim::settle(self),
         }
     }
 
-    /// Services talk to monitor and orchestrator, which act for them; members to each other.
+    /// Services talk to the monitor and the orchestrator. SWIM members all talk to each other.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let (first, second) = (a.min(b), a.max(b));
         match (self.detector, first) {
@@ -587,7 +590,7 @@ impl Lesson for FailureDetector {
         }
     }
 
-    /// The story begins with the services and their monitor.
+    /// The story begins with only the services and their monitor.
     fn joins_later(&self, node: NodeId) -> bool {
         self.detector == Detector::Phi && node > message::MONITOR && node.0 < message::FIRST
     }
@@ -606,7 +609,7 @@ impl Lesson for FailureDetector {
         }
     }
 
-    /// A header of 24 bytes (from, to, kind, service), and 4 for every number.
+    /// Counts a 24-byte header (from, to, kind, service) and 4 bytes per number.
     fn bytes(message: &Message) -> u64 {
         match message {
             Message::Heartbeat { .. } => 24 + 8,
@@ -748,7 +751,7 @@ impl Lesson for FailureDetector {
 }
 
 impl FailureDetector {
-    /// How long messages take on a connection that is calm, slow or jittery, in the order of
+    /// Returns the delay distributions of calm, slow and jittery connections, in the order of
     /// [`Weather::leg`].
     fn legs(&self) -> Vec<Delay> {
         let FailureDetector { latency, delay, slow, jitter, .. } = *self;
@@ -756,25 +759,25 @@ impl FailureDetector {
             Latency::Constant => Delay::Constant(delay),
             Latency::Uniform => Delay::Uniform(Span(delay.0 / 2), Span(delay.0 * 3 / 2)),
             Latency::Exponential => Delay::Exponential(delay),
-            // The mean of a Pareto distribution is α / (α − 1) times its least value: three times.
+            // The mean of a Pareto distribution is α / (α − 1) times its minimum, here 3 times.
             Latency::Pareto => Delay::Pareto { least: Span(delay.0 / 3), alpha: 1.5 },
         };
-        // Exponential on top of the usual delay; of a sum of two draws there is no need.
+        // Exponential jitter is added to the mean delay. A sum of two random draws is not needed.
         let jittery = Delay::Plus(delay, Box::new(Delay::Exponential(jitter)));
         vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
     }
 
-    /// Long enough to suspect a service by what is known at first, and half as much again; to start
-    /// it again, and to hear it.
-    fn patience(&self) -> Span {
-        let invented = gaps::Gaps::around(self.heartbeat);
-        let needed = self.crossing(&invented, self.threshold()).0;
+    /// Returns the settling time: 1.5 times the detection time with the bootstrap gaps, plus the
+    /// time to restart the service and receive its heartbeat.
+    fn settling_time(&self) -> Span {
+        let bootstrap = gaps::Gaps::around(self.heartbeat);
+        let needed = self.crossing(&bootstrap, self.threshold()).0;
         let probe = if self.workload == Workload::Probe { self.after.0 } else { 0 };
         Span(probe + needed * 3 / 2 + self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 }
 
-/// The modules of the first version, under their old names.
+/// The first release's name for `guarantees`.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -782,18 +785,18 @@ pub mod properties {
     };
 }
 
-/// What is in `failure_detector` itself now.
+/// Re-exports of types that have moved to `failure_detector`.
 #[deprecated(note = "now in `failure_detector` itself")]
 pub mod params {
     pub use super::{Action, Detector, Latency, Mistake, Model, Workload};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::{Lesson, Preset};
 
-    /// All of them.
+    /// Returns all experiments.
     pub fn all() -> &'static [Preset] {
         super::FailureDetector::presets()
     }

@@ -1,7 +1,8 @@
-//! The monitor: it turns the silence of each service into suspicion, by the gaps it has measured.
+//! The monitor, which converts each service's silence into a suspicion level based on the measured
+//! gaps.
 //!
-//! Between heartbeats nothing is polled. At every heartbeat the monitor works out when suspicion
-//! will reach each threshold, and sets a timer for that microsecond.
+//! The monitor does not poll. On every heartbeat it computes when suspicion will reach each
+//! threshold, and sets a timer for that microsecond.
 
 use super::algorithm::Line;
 use super::message::{Command, Level, Message, Note, Site, Timer};
@@ -10,77 +11,77 @@ use super::{FailureDetector, Model};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 
-/// What an action dispatcher has under way for one service. Durable.
+/// The action dispatcher's open incident for one service. Durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Case {
     /// The instance that was suspected.
     pub life: u32,
-    /// What the gateway was told last, and whether it has confirmed that.
+    /// The last order to the gateway, and whether it has been confirmed.
     pub order: Option<Order>,
-    /// Whether a later instance has been heard since.
+    /// Whether a newer instance has been heard since the suspicion.
     pub back: Back,
 }
 
-/// Whether a service that was suspected is back.
+/// Whether a suspected service has recovered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Back {
-    /// Not yet.
+    /// No newer instance has been heard.
     No,
-    /// In a later instance.
+    /// A newer instance has been heard.
     Yes,
 }
 
-/// What the gateway shall do.
+/// A routing order to the gateway.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Order {
-    /// Its number.
+    /// The order's sequence number.
     pub number: u32,
-    /// Where the traffic shall go.
+    /// The site that should get the traffic.
     pub to: Site,
-    /// Whether the gateway has said that it does.
+    /// Whether the gateway has confirmed the order.
     pub confirmed: Confirmed,
 }
 
-/// Whether an order was carried out.
+/// Whether the gateway has confirmed an order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Confirmed {
-    /// Not that the monitor knew.
+    /// The monitor has not received a confirmation.
     No,
-    /// Yes.
+    /// The monitor has received a confirmation.
     Yes,
 }
 
 /// The monitor, and its action dispatcher.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Monitor {
-    /// What it knows of each service. In memory.
+    /// The detector state of each service. Volatile.
     pub watches: SortedMap<NodeId, Watch>,
-    /// What its dispatcher has under way. Durable.
+    /// The dispatcher's open incidents. Durable.
     pub cases: SortedMap<NodeId, Case>,
-    /// How many orders it has given. Durable.
+    /// Number of orders issued. Durable.
     pub orders: u32,
-    /// When it last did something, on its own clock.
+    /// The wall clock reading at the monitor's last step.
     pub seen: LocalTime,
-    /// How long its clock had run by itself then: setting it to another time does not move that.
+    /// The monotonic clock reading at the monitor's last step. Clock jumps do not affect it.
     pub ran: LocalTime,
-    /// What has arrived since it began to collect garbage; `None` when it does not.
+    /// Messages queued during a garbage collection, or `None` if none is in progress.
     pub inbox: Option<Vec<(NodeId, Message)>>,
 }
 
-/// A timer that is more than this late proves that the monitor was paused: a clock at ten times the
-/// true rate moves by less in a microsecond.
-pub(super) const LATE: Span = Span(20);
+/// A timer that is later than this proves that the monitor was paused. Even a clock at ten times
+/// the true rate advances by less in one microsecond.
+pub(super) const TIMER_TOLERANCE: Span = Span(20);
 
 impl Monitor {
-    /// It runs and looks at its clock.
-    fn look(&mut self, io: &Context<'_, FailureDetector>) {
+    /// Records the wall clock and the monotonic clock.
+    fn read_clocks(&mut self, io: &Context<'_, FailureDetector>) {
         (self.seen, self.ran) = (io.now(), io.stopwatch());
     }
 }
 
 impl FailureDetector {
-    /// Everything that reaches the monitor.
-    pub(super) fn monitor(
+    /// Handles an input to the monitor.
+    pub(super) fn step_monitor(
         &self,
         monitor: &mut Monitor,
         input: Input<Self>,
@@ -96,11 +97,11 @@ impl FailureDetector {
             return;
         }
         if input == Input::Boot {
-            monitor.look(io);
+            monitor.read_clocks(io);
         }
-        let was_paused = self.notice_a_pause(monitor, io);
+        let was_paused = self.correct_for_pause(monitor, io);
         match input {
-            // A late timer was set again just now.
+            // The overdue timer has just been rearmed.
             Input::Timer(Timer::Alert(_) | Timer::Convict(_)) if was_paused => {}
             Input::Boot => {
                 if io.line(Line::FirstHeartbeat) {
@@ -120,12 +121,12 @@ impl FailureDetector {
             Input::Command(_) => io.note(Note::Idle),
             Input::Timer(_) | Input::Forced(_) => {}
         }
-        monitor.look(io);
+        monitor.read_clocks(io);
     }
 
-    /// Every service is wanted, so a heartbeat of each is due: after a period, and the way that it
-    /// takes. Akka's RemoteWatcher pretends for the same reason that a first heartbeat came when it
-    /// was due.
+    /// Expects a first heartbeat from every service after one period plus the network delay, so
+    /// that a service that never sends one is detected. For the same reason, Akka's RemoteWatcher
+    /// pretends that a first heartbeat arrived when it was due.
     fn expect_heartbeats(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let wait = self.heartbeat.0 + self.delay.0;
         let due = LocalTime(io.now().0.saturating_add_unsigned(wait));
@@ -145,14 +146,14 @@ impl FailureDetector {
     ) {
         match message {
             Message::Heartbeat { number, life, .. } => {
-                self.hear(monitor, from, (life, number), io);
+                self.on_heartbeat(monitor, from, (life, number), io);
             }
-            Message::Routed { service, order, .. } => self.confirm(monitor, service, order, io),
+            Message::Routed { service, order, .. } => self.on_routed(monitor, service, order, io),
             _ => {}
         }
     }
 
-    fn hear(
+    fn on_heartbeat(
         &self,
         monitor: &mut Monitor,
         service: NodeId,
@@ -161,19 +162,21 @@ impl FailureDetector {
     ) {
         io.line(Line::OnHeartbeat);
         let (watch, now) = (monitor.watches.entry(service).or_default(), io.now());
-        let Some(heard) = self.listen(watch, newest, now, |line| io.line(line)) else { return };
+        let Some(heard) = self.process_heartbeat(watch, newest, now, |line| io.line(line)) else {
+            return;
+        };
         self.set_timers(watch, service, io);
         io.line(Line::TrustAgain);
         let Heard { gap, learning, was } = heard;
         io.note(Note::Heard { service, gap, learning, newest, was });
-        self.on_instance(monitor, service, newest.0, io);
+        self.fail_back_if_replaced(monitor, service, newest.0, io);
     }
 
     /// Sets the timers for the moments at which suspicion reaches each threshold.
     fn set_timers(&self, watch: &mut Watch, service: NodeId, io: &mut Context<'_, Self>) {
         let Some(last) = watch.last else { return };
         let now = io.now();
-        // A silence that has not begun makes the wait longer.
+        // If the first heartbeat is not due yet, add the time until it is.
         let (passed, ahead) = match watch.silence(now) {
             Some(silence) => (silence.0, 0),
             None => (0, last.since(now).0),
@@ -195,8 +198,8 @@ impl FailureDetector {
         };
     }
 
-    /// Runs the lines by which a silence is judged.
-    fn judges_silence(&self, io: &mut Context<'_, Self>) {
+    /// Marks the pseudocode lines that evaluate a silence as executed.
+    fn mark_silence_lines(&self, io: &mut Context<'_, Self>) {
         io.line(Line::WhileSilent);
         if matches!(self.model, Model::Normal | Model::Logistic) {
             io.line(Line::SigmaFloor);
@@ -204,14 +207,14 @@ impl FailureDetector {
         io.line(if self.model.is_graded() { Line::TrueTail } else { Line::Limit });
     }
 
-    /// Suspicion has reached the alert threshold.
+    /// Raises an alert for a service that has reached the alert threshold.
     fn alert(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
         let Some(watch) = monitor.watches.get_mut(&service) else { return };
         let Some(silence) = watch.silence(io.now()) else { return };
         if watch.level != Level::Trusted {
             return;
         }
-        self.judges_silence(io);
+        self.mark_silence_lines(io);
         io.line(Line::Alert);
         watch.level = Level::Alerted;
         let (life, since) = (watch.newest.0, watch.since());
@@ -222,14 +225,14 @@ impl FailureDetector {
         }
     }
 
-    /// Suspicion has reached the failover threshold.
+    /// Suspects a service that has reached the failover threshold.
     fn suspect(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
         let Some(watch) = monitor.watches.get_mut(&service) else { return };
         let Some(silence) = watch.silence(io.now()) else { return };
         if watch.level == Level::Suspected {
             return;
         }
-        self.judges_silence(io);
+        self.mark_silence_lines(io);
         io.line(Line::Suspect);
         watch.level = Level::Suspected;
         watch.due = None;
@@ -238,32 +241,32 @@ impl FailureDetector {
         self.on_suspicion(monitor, service, life, io);
     }
 
-    /// A monitor that finds a timer of its own late was paused, and takes the time since it last
-    /// did something out of every silence. Whether that was so.
+    /// Detects a pause of the monitor (an overdue timer) or a clock jump, and excludes the time
+    /// since the last step from every silence. Returns whether it made that correction.
     ///
-    /// A monitor that was paused finds its timers overdue and its messages waiting. Nothing orders
-    /// the thread that looks at the clock and the thread that reads the messages; here the clock
-    /// comes first, which is the dangerous order: without the rule it suspects everybody.
-    fn notice_a_pause(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) -> bool {
+    /// After a pause, timers are overdue and messages are waiting. In a real system the timer
+    /// thread races with the receiving thread. Here the timers go first, which is the dangerous
+    /// order: without this guard, the monitor suspects every service.
+    fn correct_for_pause(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) -> bool {
         let (now, seen) = (io.now(), monitor.seen);
-        let late = |due: LocalTime| now.since(due) > LATE;
+        let late = |due: LocalTime| now.since(due) > TIMER_TOLERANCE;
         let overdue = monitor.watches.values().filter_map(|watch| watch.due).any(late);
-        // A jump forward must be handled at once: it moves deadlines toward the past, and after the
-        // next look at the clock an overdue timer could not be told from a pause.
+        // A forward jump must be handled at once. It moves deadlines toward the past, and after the
+        // next clock reading an overdue timer would be indistinguishable from a pause.
         let passed = now.since(seen);
-        let set = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
-        if !(overdue || now < seen || set > LATE) {
+        let jump = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
+        if !(overdue || now < seen || jump > TIMER_TOLERANCE) {
             return false;
         }
         if !io.line(Line::OwnPause) {
             if overdue {
-                self.judge_all(monitor, io);
+                self.check_thresholds(monitor, io);
             }
             return false;
         }
         io.note(match now < seen {
             true => Note::SetBack { span: seen.since(now) },
-            false if set > LATE => Note::SetForward { span: set },
+            false if jump > TIMER_TOLERANCE => Note::SetForward { span: jump },
             false => Note::Slept { span: passed },
         });
         let moved = now.0.saturating_sub(seen.0);
@@ -276,21 +279,22 @@ impl FailureDetector {
         true
     }
 
-    /// Back after garbage was collected: first the clock, then the messages.
+    /// Resumes after a garbage collection: checks the clock first, then handles the queued
+    /// messages.
     fn resume(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let waiting = monitor.inbox.take().unwrap_or_default();
         io.note(Note::Awake);
-        self.notice_a_pause(monitor, io);
-        self.judge_all(monitor, io);
+        self.correct_for_pause(monitor, io);
+        self.check_thresholds(monitor, io);
         for (from, message) in waiting {
             self.receive(monitor, from, message, io);
         }
         self.resume_cases(monitor, io);
-        monitor.look(io);
+        monitor.read_clocks(io);
     }
 
-    /// Looks at the clock and judges every silence by it.
-    fn judge_all(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
+    /// Checks every service's current silence against both thresholds.
+    fn check_thresholds(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let watched: Vec<NodeId> = monitor.watches.keys().copied().collect();
         for service in watched {
             let watch = &monitor.watches[&service];

@@ -1,32 +1,33 @@
-//! φ: how unlikely so long a silence is, if the one who is silent is alive.
+//! The suspicion level φ, which measures how unlikely a silence is for a live process.
 //!
 //! ```text
 //! φ = −log10 P(gap > silence)         φ = 1: one gap in ten is longer; φ = 8: one in 10⁸
 //!
 //!     density of gaps    ╭─╮
 //!                       ╱   ╲          y = (silence − mean) / σ
-//!                  ────╯     ╰──▒▒▒    P is the tail beyond it
+//!                  ────╯     ╰──▒▒▒    P is the tail beyond y
 //! ```
 //!
-//! The tail is computed as a tail, by `erfc` and logarithms of it, never as 1 − cdf: that has lost
-//! every digit at φ = 16. All functions are finite for every finite argument and rise with it; over
-//! y = −10 … 37 they differ from a reference of 40 digits by less than 10⁻¹³ of the value.
+//! The tail is computed directly, with `erfc` and its logarithm. It is never computed as 1 − cdf,
+//! which loses all precision at φ = 16. Every φ function is finite for finite arguments and
+//! nondecreasing. For y = −10 … 37, the relative error against a 40-digit reference is below 10⁻¹³.
 
 use super::params::Model;
 use std::f64::consts::{LN_10, SQRT_2};
 
 /// ln √(2π).
 const LN_SQRT_TAU: f64 = 0.918_938_533_204_672_8;
-/// The slope and the cubic term of the logistic curve that is closest to a normal one.
+/// The linear and cubic coefficients of the logistic approximation to the normal CDF.
 const SLOPE: f64 = 1.5976;
 const CUBIC: f64 = 0.070_566;
-/// Beyond so many standard deviations nothing is told apart any more, and squares would overflow.
-const FARTHEST: f64 = 1e100;
+/// Arguments are clamped to this magnitude, so that squaring them does not overflow.
+const ARGUMENT_MAX: f64 = 1e100;
 
-/// φ of a silence by a model that has one; `None` by a timeout, fixed or adaptive. `silence`,
-/// `mean` and `sigma` are in one unit, whatever it is; an acceptable pause is a part of the mean.
-/// Gaps that are all alike have a σ of 0: then φ leaps at the mean, and stays a number. Before the
-/// first heartbeat there is no silence, and φ is 0.
+/// Returns φ for a silence, or `None` for the fixed and adaptive timeout models.
+///
+/// `silence`, `mean` and `sigma` must share one unit, and `mean` includes any acceptable pause. If
+/// σ is 0, φ jumps at the mean but stays finite. Before the first heartbeat there is no silence,
+/// and φ is 0.
 pub fn level(model: Model, silence: f64, mean: f64, sigma: f64) -> Option<f64> {
     let y = (silence - mean) / sigma.max(f64::MIN_POSITIVE);
     match model {
@@ -37,59 +38,59 @@ pub fn level(model: Model, silence: f64, mean: f64, sigma: f64) -> Option<f64> {
     }
 }
 
-/// φ of a silence that exceeds the mean by `y` standard deviations, for normal gaps
-/// (Hayashibara, Défago, Yared, Katayama 2004): −log10(½ erfc(y / √2)).
+/// Returns φ for a silence `y` standard deviations above the mean, assuming normally distributed
+/// gaps (Hayashibara, Défago, Yared, Katayama 2004): −log10(½ erfc(y / √2)).
 pub fn normal(y: f64) -> f64 {
-    let y = y.clamp(-FARTHEST, FARTHEST);
+    let y = y.clamp(-ARGUMENT_MAX, ARGUMENT_MAX);
     if y < 0.0 {
-        // The tail is nearly all there is: its little complement is what can be computed.
+        // The tail is close to 1 here, so compute it from its small complement.
         return -libm::log1p(-0.5 * libm::erfc(-y / SQRT_2)) / LN_10;
     }
     if y < 30.0 {
         return -libm::log10(0.5 * libm::erfc(y / SQRT_2));
     }
-    // Where erfc runs out of numbers (y = 38) its asymptotic series has long been exact.
+    // erfc underflows at y = 38, but its asymptotic series is already exact well before that.
     let x = 1.0 / (y * y);
     let series = -x * (1.0 - x * (3.0 - x * (15.0 - x * (105.0 - x * 945.0))));
     (0.5 * y * y + LN_SQRT_TAU + libm::log(y) - libm::log1p(series)) / LN_10
 }
 
-/// φ by the logistic curve of Akka and Pekko, 1 / (1 + e) with e = exp(−y (1.5976 + .070566 y²)).
-/// Their two branches, e / (1 + e) beyond the mean and 1 − 1 / (1 + e) before it, are one function;
-/// written as ln(1 + eᶻ) it neither cancels nor overflows.
+/// Returns φ by the logistic approximation of Akka and Pekko, whose CDF is 1 / (1 + e) with e =
+/// exp(−y (1.5976 + .070566 y²)). Their two branches, e / (1 + e) above the mean and 1 − 1 / (1 +
+/// e) below it, are the same function. The form ln(1 + eᶻ) avoids both cancellation and overflow.
 pub fn logistic(y: f64) -> f64 {
-    let y = y.clamp(-FARTHEST, FARTHEST);
+    let y = y.clamp(-ARGUMENT_MAX, ARGUMENT_MAX);
     let z = y * (SLOPE + CUBIC * y * y);
     (z.max(0.0) + libm::log1p(libm::exp(-z.abs()))) / LN_10
 }
 
-/// φ of a silence that is `x` times the mean, for exponential gaps: x / ln 10. Cassandra calls that
-/// `PHI_FACTOR` times x.
+/// Returns φ for a silence of `x` times the mean, assuming exponentially distributed gaps: x /
+/// ln 10. Cassandra writes this as `PHI_FACTOR` times x.
 pub fn exponential(x: f64) -> f64 {
-    x.clamp(0.0, FARTHEST) / LN_10
+    x.clamp(0.0, ARGUMENT_MAX) / LN_10
 }
 
-/// φ as [`normal`] would be if the tail were computed as 1 − cdf: infinite from y = 8.3 on. One of
-/// the mistakes; nothing else uses it.
+/// Like [`normal`], but computes the tail as 1 − cdf, which makes φ infinite from y = 8.3 on. Only
+/// the `naive-tail` mistake uses it.
 pub fn one_minus_cdf(y: f64) -> f64 {
     let cdf = 0.5 * libm::erfc(-y / SQRT_2);
     -libm::log10(1.0 - cdf)
 }
 
-/// The density of a normal distribution with mean 0 and σ 1.
+/// Returns the density of the standard normal distribution.
 pub fn normal_density(y: f64) -> f64 {
     libm::exp(-0.5 * y * y - LN_SQRT_TAU)
 }
 
-/// The density whose tail is that of [`logistic`].
+/// Returns the density of the distribution that [`logistic`] assumes.
 pub fn logistic_density(y: f64) -> f64 {
     let e = libm::exp(-(y * (SLOPE + CUBIC * y * y)).abs());
     (SLOPE + 3.0 * CUBIC * y * y) * e / ((1.0 + e) * (1.0 + e))
 }
 
-/// The y at which [`normal`] is `phi`, which must be positive.
+/// The inverse of [`normal`]. `phi` must be positive.
 pub fn normal_at(phi: f64) -> f64 {
-    // φ is convex in y, and here not below what is sought: Newton's steps never overshoot.
+    // φ is convex in y and this guess is not below the root, so Newton's method never overshoots.
     let mut y = libm::sqrt(2.0 * LN_10 * phi);
     for _ in 0..200 {
         let now = normal(y);
@@ -103,29 +104,29 @@ pub fn normal_at(phi: f64) -> f64 {
     y
 }
 
-/// The y at which [`logistic`] is `phi`, which must be positive.
+/// The inverse of [`logistic`]. `phi` must be positive.
 pub fn logistic_at(phi: f64) -> f64 {
     let u = phi * LN_10;
     let z = if u > 1.0 { u + libm::log1p(-libm::exp(-u)) } else { libm::log(libm::expm1(u)) };
-    // The one real root of CUBIC y³ + SLOPE y = z.
+    // The only real root of CUBIC y³ + SLOPE y = z.
     let scale = libm::sqrt(SLOPE / (3.0 * CUBIC));
     2.0 * scale * libm::sinh(libm::asinh(1.5 * z / (SLOPE * scale)) / 3.0)
 }
 
-/// The multiple of the mean at which [`exponential`] is `phi`.
+/// The inverse of [`exponential`]. Returns a multiple of the mean.
 pub fn exponential_at(phi: f64) -> f64 {
     phi * LN_10
 }
 
-/// All bits of φ at every tenth of a standard deviation from −10 to 37, and of the way back from
-/// every tenth up to 16, in one number: the same natively and in every browser.
+/// Hashes the bits of φ for y = −10 … 37 and of its inverses for φ up to 16, both in steps of 0.1.
+/// The hash is identical natively and in every browser.
 pub fn fingerprint() -> u64 {
     let levels = (-100..=370).map(|tenth| f64::from(tenth) / 10.0);
-    let forth = levels.flat_map(|y| [normal(y), logistic(y)]);
+    let forward = levels.flat_map(|y| [normal(y), logistic(y)]);
     let back = (1..=160).map(|tenth| f64::from(tenth) / 10.0);
     let back = back.flat_map(|phi| [normal_at(phi), logistic_at(phi), exponential_at(phi)]);
     // FNV-1a, a word at a time.
-    forth.chain(back).fold(0xcbf2_9ce4_8422_2325, |sum: u64, value| {
+    forward.chain(back).fold(0xcbf2_9ce4_8422_2325, |sum: u64, value| {
         (sum ^ value.to_bits()).wrapping_mul(0x0100_0000_01b3)
     })
 }
@@ -134,7 +135,7 @@ pub fn fingerprint() -> u64 {
 mod tests {
     use super::*;
 
-    /// y, normal and logistic φ; made by another program, see the file.
+    /// Returns rows of y, normal φ and logistic φ. The file says which program generated them.
     fn reference() -> impl Iterator<Item = [f64; 3]> {
         let lines = include_str!("phi_reference.tsv").lines().filter(|line| !line.starts_with('#'));
         lines.map(|line| {
@@ -150,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn both_curves_are_those_of_the_reference() {
+    fn both_models_match_the_reference() {
         let mut rows = 0;
         for [y, one, other] in reference() {
             near(normal(y), one, 1e-13);
@@ -194,9 +195,9 @@ mod tests {
         }
     }
 
-    /// Pekko's formula as Pekko writes it, where its floats still carry it.
+    /// Compares with Pekko's literal formula, over the range in which that formula is accurate.
     #[test]
-    fn the_logistic_curve_is_pekkos() {
+    fn the_logistic_model_matches_pekko() {
         for step in -60..=60 {
             let y = f64::from(step) / 10.0;
             let e = libm::exp(-y * (SLOPE + CUBIC * y * y));
@@ -209,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn every_curve_rises_and_stays_a_number() {
+    fn every_model_is_monotonic_and_finite() {
         for curve in [normal, logistic, exponential] {
             let mut last = curve(-1e300);
             assert!(last >= 0.0);
@@ -226,9 +227,9 @@ mod tests {
         }
     }
 
-    /// Gaps that are all alike, or of no length: no division by nothing comes out.
+    /// Identical or zero-length gaps must not cause a division by zero.
     #[test]
-    fn without_any_spread_it_is_a_number_all_the_same() {
+    fn phi_is_finite_when_sigma_is_zero() {
         for model in [Model::Normal, Model::Logistic, Model::Exponential] {
             for mean in [0.0, 1_000.0] {
                 let phi = |silence| level(model, silence, mean, 0.0).expect("a φ");
@@ -240,14 +241,14 @@ mod tests {
     }
 
     #[test]
-    fn far_beyond_the_last_erfc() {
+    fn normal_is_accurate_where_erfc_underflows() {
         near(normal(50.0), 544.966_335_861_996_7, 1e-14);
         near(normal(100.0), 2_173.871_542_869_034_4, 1e-14);
         near(normal(1_000.0), 217_150.640_041_994_4, 1e-14);
     }
 
     #[test]
-    fn inverses_lead_back() {
+    fn inverses_round_trip() {
         for tenths in 1..=400 {
             let phi = f64::from(tenths) / 10.0;
             near(normal(normal_at(phi)), phi, 1e-13);
@@ -256,9 +257,9 @@ mod tests {
         }
     }
 
-    /// What the rule is about: the naive tail agrees while it can, and then is lost.
+    /// The reason for the `true-tail` rule: 1 − cdf is accurate at first, then loses all precision.
     #[test]
-    fn one_minus_cdf_loses_everything() {
+    fn one_minus_cdf_loses_all_precision() {
         near(one_minus_cdf(3.0), normal(3.0), 1e-12);
         assert!((one_minus_cdf(8.0) - normal(8.0)).abs() > 0.01);
         assert_eq!(one_minus_cdf(8.3), f64::INFINITY);

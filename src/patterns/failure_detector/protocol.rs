@@ -1,5 +1,4 @@
-//! Who is on stage, and what reaches whom: a monitor, what acts on its suspicions, and the services
-//! it watches; or members of SWIM.
+//! The `Protocol` implementation: creates the nodes of either detector and dispatches their inputs.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};
@@ -16,12 +15,12 @@ use crate::sim::{
 
 pub use super::FailureDetector;
 
-/// Somebody on stage.
+/// The state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The monitor, with its action dispatcher.
     Monitor(Monitor),
-    /// The gateway that the clients' traffic comes through.
+    /// The gateway that routes client traffic.
     Gateway(Gateway),
     /// The orchestrator.
     Orchestrator(Orchestrator),
@@ -29,7 +28,7 @@ pub enum Node {
     Standby,
     /// A service.
     Service(Service),
-    /// A member of SWIM.
+    /// A SWIM member.
     Member(swim::Member),
 }
 
@@ -67,7 +66,7 @@ impl Protocol for FailureDetector {
                 Node::Member(swim::boot(self, me, Some(before)))
             }
             (Detector::Swim, ..) => Node::Member(swim::boot(self, me, None)),
-            // What the dispatcher has under way is durable, and what is known of the services not.
+            // The dispatcher's cases and order counter are durable. The detector state is not.
             (_, _, Some(Node::Monitor(Monitor { cases, orders, .. }))) => Node::Monitor(Monitor {
                 cases: cases.clone(),
                 orders: *orders,
@@ -89,11 +88,11 @@ impl Protocol for FailureDetector {
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
-            Node::Monitor(monitor) => self.monitor(monitor, input, io),
-            Node::Gateway(gateway) => self.gateway(gateway, input, io),
-            Node::Orchestrator(orchestrator) => self.orchestrator(orchestrator, input, io),
-            Node::Standby => self.standby(input, io),
-            Node::Service(service) => self.service(service, input, io),
+            Node::Monitor(monitor) => self.step_monitor(monitor, input, io),
+            Node::Gateway(gateway) => self.step_gateway(gateway, input, io),
+            Node::Orchestrator(orchestrator) => self.step_orchestrator(orchestrator, input, io),
+            Node::Standby => self.step_standby(input, io),
+            Node::Service(service) => self.step_service(service, input, io),
             Node::Member(member) => {
                 let input = match input {
                     Input::Boot => swim::Input::Boot,
@@ -115,7 +114,7 @@ impl Protocol for FailureDetector {
     }
 
     fn befalls(history: &mut History, now: Time, fault: &Fault) {
-        history.befalls(now, fault);
+        history.record_fault(now, fault);
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
@@ -133,7 +132,7 @@ impl Protocol for FailureDetector {
         dispatcher::leg(message)
     }
 
-    /// What is said for ever: heartbeats, and what is repeated until it is so.
+    /// Identifies events that can recur forever: heartbeats, probes and retries.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail),
@@ -143,19 +142,19 @@ impl Protocol for FailureDetector {
 }
 
 impl FailureDetector {
-    /// Whether this line of the algorithm is on.
+    /// Returns whether a line of the algorithm is switched on.
     pub(super) fn keeps(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// The services.
+    /// Returns the node ids of the services.
     pub fn watched(&self) -> impl Iterator<Item = NodeId> + use<> {
         (FIRST..FIRST + self.services).map(NodeId)
     }
 }
 
 impl Node {
-    /// The monitor, if it is that.
+    /// Returns the monitor's state if this node is the monitor.
     pub fn monitor(&self) -> Option<&Monitor> {
         match self {
             Node::Monitor(monitor) => Some(monitor),
@@ -163,7 +162,7 @@ impl Node {
         }
     }
 
-    /// The service, if it is one.
+    /// Returns the service's state if this node is a service.
     pub fn service(&self) -> Option<&Service> {
         match self {
             Node::Service(service) => Some(service),

@@ -1,42 +1,42 @@
-//! A service: a machine, and a process on it that says at regular intervals that it is alive.
+//! A monitored service: a machine with a process that sends periodic heartbeats.
 //!
-//! Stopping the process leaves the machine up, so that the orchestrator can start it again; when
-//! the machine itself crashes, there is nobody to be told. Every start is a new instance.
+//! Stopping the process leaves the machine up, so the orchestrator can restart it. A crashed
+//! machine cannot receive that request. Every start creates a new instance.
 
 use super::algorithm::Line;
 use super::message::{Command, FIRST, MONITOR, Message, Note, ORCHESTRATOR, Timer, Weather};
 use super::{FailureDetector, Workload};
 use crate::sim::{Context, Input, NodeId, Span};
 
-/// How a process is.
+/// The state of a service's process.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Process {
-    /// It runs.
+    /// The process is running.
     #[default]
     Running,
-    /// It is being started.
+    /// The process is starting up.
     Starting,
-    /// It pauses to collect garbage.
+    /// The process is paused for garbage collection.
     Collecting,
-    /// It has stopped.
+    /// The process has stopped.
     Stopped,
 }
 
-/// A service.
+/// The state of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Service {
-    /// Its process.
+    /// The state of its process.
     pub process: Process,
-    /// Its instance: how often its process was started. Durable.
+    /// The instance number, which counts the starts of the process. Durable.
     pub life: u32,
-    /// Heartbeats sent by this instance.
+    /// Number of heartbeats sent by this instance.
     pub beats: u32,
-    /// What its connection is like; that is the network's, and no crash changes it.
+    /// The condition of its connection. This is network state, so it survives a crash.
     pub weather: Weather,
 }
 
 impl Service {
-    /// At first boot, or when its machine comes up again.
+    /// Returns the state at first boot or after a restart of the machine.
     pub(super) fn boot(before: Option<&Service>) -> Service {
         match before {
             None => {
@@ -50,8 +50,8 @@ impl Service {
 }
 
 impl FailureDetector {
-    /// Everything that reaches a service.
-    pub(super) fn service(
+    /// Handles an input to a service.
+    pub(super) fn step_service(
         &self,
         service: &mut Service,
         input: Input<Self>,
@@ -59,27 +59,27 @@ impl FailureDetector {
     ) {
         let running = service.process == Process::Running;
         match input {
-            Input::Boot if running => self.open(io),
-            Input::Boot => self.begin(service, io),
-            Input::Timer(Timer::Beat) if running => self.beat(service, io),
+            Input::Boot if running => self.arm_initial_timers(io),
+            Input::Boot => self.start_process(service, io),
+            Input::Timer(Timer::Beat) if running => self.send_heartbeat(service, io),
             Input::Timer(Timer::Started) => {
                 service.process = Process::Running;
                 io.note(Note::Started { life: service.life });
-                self.report(service, io);
-                self.beat(service, io);
+                self.report_started(service, io);
+                self.send_heartbeat(service, io);
             }
             Input::Timer(Timer::Awake) if service.process == Process::Collecting => {
                 service.process = Process::Running;
                 io.note(Note::Awake);
-                self.beat(service, io);
+                self.send_heartbeat(service, io);
             }
             Input::Timer(Timer::Fail) | Input::Command(Command::Stop) => stop(service, io),
             Input::Message { message: Message::Start { after }, .. } => {
-                self.obey(service, after, io);
+                self.ensure_instance(service, after, io);
             }
             Input::Command(Command::Restore) if service.process == Process::Stopped => {
                 service.life += 1;
-                self.begin(service, io);
+                self.start_process(service, io);
             }
             Input::Command(Command::Link(weather)) if service.weather != weather => {
                 service.weather = weather;
@@ -96,22 +96,23 @@ impl FailureDetector {
         }
     }
 
-    /// When a service sends its first heartbeat: services take turns within a period.
-    fn phase(&self, me: NodeId) -> Span {
+    /// Returns the delay before a service's first heartbeat. Services are staggered over one
+    /// period.
+    fn first_heartbeat_delay(&self, me: NodeId) -> Span {
         let place = u64::from(me.0 - FIRST);
         Span(self.heartbeat.0 * (2 * place + 1) / (2 * u64::from(self.services)))
     }
 
-    fn open(&self, io: &mut Context<'_, Self>) {
-        io.arm(Timer::Beat, self.phase(io.me()));
+    fn arm_initial_timers(&self, io: &mut Context<'_, Self>) {
+        io.arm(Timer::Beat, self.first_heartbeat_delay(io.me()));
         if self.workload == Workload::Probe && io.me() == NodeId(FIRST) {
             let latest = Span(self.after.0 + self.heartbeat.0 - 1);
             io.arm_between(Timer::Fail, self.after, latest);
         }
     }
 
-    /// Starts the process, which takes a while.
-    fn begin(&self, service: &mut Service, io: &mut Context<'_, Self>) {
+    /// Begins the startup of the process, which completes when `Timer::Started` fires.
+    fn start_process(&self, service: &mut Service, io: &mut Context<'_, Self>) {
         service.process = Process::Starting;
         service.beats = 0;
         io.disarm(Timer::Beat);
@@ -120,7 +121,7 @@ impl FailureDetector {
         io.note(Note::Starting { life: service.life });
     }
 
-    fn beat(&self, service: &mut Service, io: &mut Context<'_, Self>) {
+    fn send_heartbeat(&self, service: &mut Service, io: &mut Context<'_, Self>) {
         io.line(Line::EveryPeriod);
         io.line(Line::SendHeartbeat);
         service.beats += 1;
@@ -129,20 +130,20 @@ impl FailureDetector {
         io.arm(Timer::Beat, self.heartbeat);
     }
 
-    fn report(&self, service: &Service, io: &mut Context<'_, Self>) {
+    fn report_started(&self, service: &Service, io: &mut Context<'_, Self>) {
         let Service { life, weather, .. } = *service;
         io.send(ORCHESTRATOR, Message::Started { life, weather });
     }
 
-    /// Makes sure that an instance after `after` runs; one that is older is stopped for it.
-    fn obey(&self, service: &mut Service, after: u32, io: &mut Context<'_, Self>) {
+    /// Ensures that an instance newer than `after` runs, replacing an older instance if necessary.
+    fn ensure_instance(&self, service: &mut Service, after: u32, io: &mut Context<'_, Self>) {
         io.line(Line::StartInstance);
         match service.process {
-            Process::Running if service.life > after => self.report(service, io),
+            Process::Running if service.life > after => self.report_started(service, io),
             Process::Starting | Process::Collecting if service.life > after => {}
             _ => {
                 service.life += 1;
-                self.begin(service, io);
+                self.start_process(service, io);
             }
         }
     }

@@ -1,8 +1,8 @@
-//! The story of a slow connection and a crash: what happens by itself, when each part is told, and
-//! its questions.
+//! The monitor's story, with a slow connection and a crash: its script, the trigger of each part,
+//! and its questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
-//! `text.rs`.
+//! Each part depends only on observed events, so it can narrate any run. The wording is in
+//! `text/story.rs`.
 
 use super::history::{Account, Truth};
 use super::message::{Command, FIRST, Learning, Level, MONITOR, Message, Note, Site, Weather};
@@ -18,7 +18,8 @@ use crate::sim::{Event, Intervention, NodeId, Outcome, Span, Time};
 
 type Now<'m> = Moment<'m, FailureDetector>;
 
-/// What happens by default. Times are in heartbeats, so that the story is the same at any pace.
+/// Returns the default script. Times are in heartbeat intervals, so the story is the same for any
+/// interval.
 pub(super) fn script(detector: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     if detector.workload != Workload::Scenario {
         return Vec::new();
@@ -34,7 +35,7 @@ pub(super) fn script(detector: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     ]
 }
 
-/// The parts.
+/// Returns the parts of the story.
 pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("services", services),
@@ -52,7 +53,8 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     ]
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which a question has a different answer than in the story, opened at the event that asks
+/// it.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("slows", 0, "slow=100ms&at=33"),
     when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
@@ -61,9 +63,9 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("suspected", 2, "action=alert&skip=3&do=8700ms.gc.S3.3000&at=86"),
 ];
 
-// What has just happened.
+// Helpers that inspect the current step.
 
-/// What the monitor knows of a service that it has heard.
+/// Returns the monitor's detector state for a service from which it has had a heartbeat.
 fn watch<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Watch> {
     let watch = now.world.node(MONITOR).monitor()?.watches.get(&service)?;
     watch.is_heard().then_some(watch)
@@ -73,7 +75,7 @@ fn account<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Account> {
     now.world.history().accounts.get(&service)
 }
 
-/// The service whose process or machine stopped in this step.
+/// Returns the service whose process or machine stopped in this step.
 fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
     let is_service = |node: &NodeId| account(now, *node).is_some();
@@ -81,8 +83,8 @@ fn stopped(now: &Now) -> Option<NodeId> {
     all.filter(|node| now.world.history().is_dead(*node))
 }
 
-/// Whether the next heartbeat of this service is to be expected.
-fn beats_on(now: &Now, service: NodeId) -> bool {
+/// Returns whether the service is running and will send another heartbeat.
+fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
     let runs = account(now, service).is_some_and(|one| one.process == Process::Running);
     now.world.is_up(service) && runs
 }
@@ -103,13 +105,13 @@ fn first_heartbeat(now: &Now) -> Option<String> {
     })
 }
 
-// A connection gets slow.
+// A connection slows down.
 
 fn slows(now: &Now) -> Option<String> {
     let FailureDetector { slow, jitter, .. } = *now.protocol;
     now.notes().find_map(|(service, note)| match note {
         Note::Link { weather: Weather::Slow } if slow > Span(0) => {
-            Some(text::slows(service, slow, beats_on(now, service)))
+            Some(text::slows(service, slow, is_sending_heartbeats(now, service)))
         }
         Note::Link { weather: Weather::Jittery } if jitter > Span(0) => {
             Some(text::jitters(service, jitter))
@@ -185,7 +187,7 @@ fn instance(now: &Now) -> Option<String> {
     })
 }
 
-/// A service that was suspected is heard, and it is still the instance that is being replaced.
+/// Narrates a heartbeat from a suspected instance that is already being replaced.
 fn stays(now: &Now) -> Option<String> {
     let monitor = now.world.node(MONITOR).monitor()?;
     now.notes().find_map(|(_, note)| match note {
@@ -197,8 +199,8 @@ fn stays(now: &Now) -> Option<String> {
     })
 }
 
-/// A service had crashed or been suspected, and all of them work now and are trusted, and none is
-/// about to be replaced.
+/// Narrates the recovery after a crash or a suspicion: every service is serving and trusted, and no
+/// replacement is pending.
 fn restored(now: &Now) -> Option<String> {
     let history = now.world.history();
     let troubled =
@@ -222,12 +224,13 @@ fn restored(now: &Now) -> Option<String> {
     })
 }
 
-// What questions take for granted, and which answer is right: by its place in `text.rs`.
+// Preconditions and answers of the questions. An answer is an index into the options in
+// `text/story.rs`.
 
 fn next_will_be_late(now: &Now) -> bool {
     now.notes().any(|(service, note)| {
         let slow = matches!(note, Note::Link { weather: Weather::Slow });
-        slow && beats_on(now, service) && watch(now, service).is_some()
+        slow && is_sending_heartbeats(now, service) && watch(now, service).is_some()
     })
 }
 
@@ -285,9 +288,8 @@ fn what_helped(now: &Now) -> Option<usize> {
     })
 }
 
-/// What is said of a step where the general sentence would not do: a command that changes
-/// something, what a monitor that collects garbage does not notice yet, and a heartbeat that does
-/// not count.
+/// Returns a specific description for steps that the generic one does not fit: a command that has
+/// an effect, an input during the monitor's garbage collection, and an ignored heartbeat.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));

@@ -1,41 +1,41 @@
-//! From silence to suspicion: the level that a silence means, and the silence that a level needs.
+//! Converts a silence to a suspicion level, and a suspicion level back to a silence.
 //!
-//! A model is a function of the recent gaps. The two that know no φ, a fixed timeout and an
-//! adaptive one, know only trusted and suspected: their level is the share of their time that is
-//! up, and there is nothing to alert anybody of before it is.
+//! Each model is a function of the recent gaps. The fixed and adaptive timeouts have no φ and give
+//! a binary verdict. Their level is the fraction of the timeout that has elapsed, and they have no
+//! alert threshold.
 
 use super::algorithm::Line;
 use super::gaps::Gaps;
-use super::{FailureDetector, Model, SIGMA_LEAST, phi};
+use super::{FailureDetector, Model, SIGMA_FLOOR_MIN, phi};
 use crate::sim::Span;
 
-/// What a model makes of the recent gaps: enough to judge any silence by.
+/// A model's parameters, estimated from the recent gaps. They determine the level of any silence.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Fit {
     /// See [`FailureDetector::mean_us`].
     pub mean_us: f64,
     /// See [`FailureDetector::sigma_us`].
     pub sigma_us: f64,
-    /// The silence that is too long by the models that are timeouts.
+    /// The timeout, if the model is a fixed or adaptive timeout.
     pub limit: Option<Span>,
 }
 
-/// The adaptive timeout is this quantile of the recent gaps, in percent, and a margin.
+/// The percentile of the recent gaps to which the adaptive timeout adds its margin.
 const QUANTILE: u32 = 99;
 
 impl FailureDetector {
-    /// The level from which on a service is suspected.
+    /// Returns the level at or above which a service is suspected.
     pub fn threshold(&self) -> f64 {
         if self.model.is_graded() { f64::from(self.phi) / 10.0 } else { 1.0 }
     }
 
-    /// The level at which the on-call team is alerted, below the other one; a timeout has none.
+    /// Returns the lower level at which the on-call team is alerted. Timeout models have none.
     pub fn alert_threshold(&self) -> Option<f64> {
         self.model.is_graded().then(|| f64::from(self.alert) / 10.0)
     }
 
-    /// The mean that silence is measured from, the acceptable pause included, in microseconds.
-    /// Cassandra's exponential model knows no pause.
+    /// Returns the mean gap plus the acceptable pause, in microseconds. Cassandra's exponential
+    /// model has no acceptable pause.
     pub fn mean_us(&self, gaps: &Gaps) -> f64 {
         match self.model {
             Model::Exponential => gaps.mean_us().max(1.0),
@@ -43,13 +43,13 @@ impl FailureDetector {
         }
     }
 
-    /// The standard deviation, not below its floor, in microseconds.
+    /// Returns the standard deviation, raised to its minimum if necessary, in microseconds.
     pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
-        let floor = if self.keeps(Line::SigmaFloor) { self.sigma_min } else { SIGMA_LEAST };
+        let floor = if self.keeps(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
         gaps.variance_us2().sqrt().max(floor.0.max(1) as f64)
     }
 
-    /// The silence that is too long by the models that are timeouts.
+    /// Returns the timeout, if the model is a fixed or adaptive timeout.
     fn limit(&self, gaps: &Gaps) -> Option<Span> {
         match self.model {
             Model::Timeout => Some(self.timeout),
@@ -61,18 +61,18 @@ impl FailureDetector {
         }
     }
 
-    /// What the model makes of these gaps.
+    /// Estimates the model's parameters from `gaps`.
     pub fn fit(&self, gaps: &Gaps) -> Fit {
         let (mean_us, sigma_us) = (self.mean_us(gaps), self.sigma_us(gaps));
         Fit { mean_us, sigma_us, limit: self.limit(gaps) }
     }
 
-    /// How suspicious `silence` is after these gaps. Never negative, and never falls with silence.
+    /// Returns the suspicion level of `silence`. It is nonnegative and nondecreasing in `silence`.
     pub fn level(&self, gaps: &Gaps, silence: Span) -> f64 {
         self.level_of(&self.fit(gaps), silence)
     }
 
-    /// The same of gaps that have been looked at already.
+    /// Like `level`, but takes parameters that have already been estimated.
     pub fn level_of(&self, fit: &Fit, silence: Span) -> f64 {
         let us = silence.0 as f64;
         if self.model == Model::Normal && !self.keeps(Line::TrueTail) {
@@ -82,8 +82,8 @@ impl FailureDetector {
         phi::level(self.model, us, fit.mean_us, fit.sigma_us).unwrap_or_else(scaled)
     }
 
-    /// The silence, to the microsecond, after which the level has reached `level` (> 0): the mean
-    /// and so many standard deviations in closed form, rounded up.
+    /// Returns the shortest silence at which suspicion reaches `level`, which must be positive.
+    /// This is the closed-form inverse, rounded up to the microsecond.
     pub fn crossing(&self, gaps: &Gaps, level: f64) -> Span {
         let fit = self.fit(gaps);
         let at = |y: f64| fit.mean_us + y * fit.sigma_us;
@@ -93,12 +93,12 @@ impl FailureDetector {
             (Model::Logistic, _) => at(phi::logistic_at(level)),
             _ => at(phi::normal_at(level)),
         };
-        self.settled(&fit, level, us.max(0.0) as u64)
+        self.search_crossing(&fit, level, us.max(0.0) as u64)
     }
 
-    /// The first microsecond at which the level is reached, which is next to `guess` unless levels
-    /// are not those of the closed form because a rule is broken.
-    fn settled(&self, fit: &Fit, level: f64, guess: u64) -> Span {
+    /// Searches from `guess` for the first microsecond at which `level` is reached. The result is
+    /// next to `guess` unless a broken rule makes the level deviate from the closed form.
+    fn search_crossing(&self, fit: &Fit, level: f64, guess: u64) -> Span {
         let reached = |us: u64| self.level_of(fit, Span(us)) >= level;
         let (mut below, mut above, mut step) = (guess, guess, 1);
         while below > 0 && reached(below) {
@@ -141,7 +141,8 @@ mod tests {
         gaps
     }
 
-    /// Mean 1000 ms, σ at its floor of 100 ms, φ = 8. Seconds, exact to the microsecond.
+    /// The mean is 1 s, σ is at its floor of 100 ms, and φ = 8. Results are exact to the
+    /// microsecond.
     #[test]
     fn conviction_in_closed_form() {
         let gaps = constant(Span::seconds(1));
@@ -178,7 +179,7 @@ mod tests {
         }
     }
 
-    /// The mean plus y standard deviations, before and after the floor of σ.
+    /// The floor raises σ, and the acceptable pause shifts the mean.
     #[test]
     fn the_floor_and_the_pause() {
         let mut gaps = Gaps::default();
@@ -192,9 +193,9 @@ mod tests {
         assert_eq!(patient.level(&gaps, Span::ms(1_500)), wide.level(&gaps, Span::ms(500)));
     }
 
-    /// 1 − cdf convicts too late at φ = 16: below it, it has run out of digits.
+    /// With 1 − cdf, φ = 16 is reached at the wrong time, because the tail has lost its precision.
     #[test]
-    fn the_naive_tail_misses_its_time() {
+    fn the_naive_tail_crosses_at_the_wrong_time() {
         let gaps = constant(Span::seconds(1));
         let at = |query| detector(query).crossing(&gaps, 16.0);
         assert_eq!(at("phi=16"), Span(1_822_209));

@@ -1,12 +1,12 @@
-//! One accrual failure detector by itself: what is known of one service, and what that amounts to.
+//! A standalone φ accrual failure detector for one service.
 //!
 //! ```text
-//!      ♥        ♥        ♥                  a heartbeat: the gap joins the history
+//!      ♥        ♥        ♥                  each heartbeat adds a gap to the window
 //!      ├── gap ─┼── gap ─┼── silence ──▶    φ = −log10 P(gap > silence)
 //! ```
 //!
-//! The monitor has one for each service and adds to it what only a simulation needs: timers, orders
-//! to others, and the guard against pauses of its own. Without all that it is two calls:
+//! The monitor keeps one detector per service, and adds timers, orders and the guard against its
+//! own pauses. Standalone use takes only two calls:
 //!
 //! ```
 //! use patternscope::patterns::failure_detector::watch::Watch;
@@ -28,85 +28,86 @@ use super::gaps::Gaps;
 use super::message::{Learning, Level, Since};
 use crate::sim::{LocalTime, Span};
 
-/// What a monitor knows of one service. In memory.
+/// The detector state for one service. Volatile.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watch {
-    /// When it was heard last, on the monitor's clock. Before the first heartbeat: when that is
-    /// due, and `None` if nobody expects one.
+    /// Arrival time of the last heartbeat, on the monitor's clock. Before the first heartbeat, the
+    /// time at which it is due, or `None` if none is expected.
     pub last: Option<LocalTime>,
-    /// The instance and the number of the last heartbeat; zeros before the first.
+    /// The instance and sequence numbers of the newest heartbeat, or zeros before the first.
     pub newest: (u32, u32),
-    /// The gaps that the monitor has learnt.
+    /// The sampling window of inter-arrival times.
     pub gaps: Gaps,
-    /// What the monitor makes of it.
+    /// The monitor's classification of the service.
     pub level: Level,
-    /// When suspicion reaches the next threshold.
+    /// The time at which suspicion reaches the next threshold.
     pub due: Option<LocalTime>,
-    /// Whether time in which the monitor was paused was taken out of this silence.
+    /// Whether the current silence was corrected for a pause or clock jump of the monitor.
     pub mended: Mended,
 }
 
-/// Whether a silence is as it was measured.
+/// Whether a silence was corrected for a pause or clock jump of the monitor.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mended {
-    /// As measured.
+    /// The silence is as measured.
     #[default]
     No,
-    /// Some time was taken out of it.
+    /// The silence was corrected.
     Yes,
 }
 
-/// What a heartbeat changed.
+/// The result of processing a heartbeat.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Heard {
-    /// How long the service had been silent; nothing before the first heartbeat.
+    /// The inter-arrival time, or zero for the first heartbeat.
     pub gap: Span,
-    /// Whether that joins the history.
+    /// The heartbeat's effect on the sampling window.
     pub learning: Learning,
-    /// What the service was taken for until then.
+    /// The service's previous classification.
     pub was: Level,
 }
 
 impl Watch {
-    /// A service that shall run and has not been heard: its first heartbeat is due at `due`. Until
-    /// there are gaps, its silence is judged by two invented ones, as after that heartbeat.
+    /// Creates the state for a service whose first heartbeat is due at `due`. Until gaps are
+    /// measured, its silence is evaluated against two bootstrap gaps.
     pub fn expected(due: LocalTime, heartbeat: Span) -> Watch {
         Watch { last: Some(due), gaps: Gaps::around(heartbeat), ..Watch::default() }
     }
 
-    /// Whether a heartbeat has come.
+    /// Returns whether a heartbeat has arrived.
     pub fn is_heard(&self) -> bool {
         self.newest != (0, 0)
     }
 
-    /// How long the service has been silent at `now`; `None` before a first heartbeat is due.
+    /// Returns the length of the silence at `now`, or `None` before the first heartbeat is due.
     pub fn silence(&self, now: LocalTime) -> Option<Span> {
         let last = self.last.filter(|last| self.is_heard() || *last <= now)?;
         Some(now.since(last))
     }
 
-    /// What that silence is counted from.
+    /// Returns the moment from which the silence is measured.
     pub fn since(&self) -> Since {
         if self.is_heard() { Since::Heard } else { Since::Due }
     }
 }
 
 impl FailureDetector {
-    /// A heartbeat that arrives at `now`, later than all before it. The gap is learnt unless the
-    /// service was suspected in it: then it contained an outage.
+    /// Processes a heartbeat that arrives at `now`, after all previous ones. The gap is recorded
+    /// unless the service became suspected during it, which marks it as an outage.
     pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> Heard {
         watch.level = self.judge(watch, now).max(watch.level);
         let newest = (1, watch.newest.1 + 1);
-        self.listen(watch, newest, now, |line| self.keeps(line)).expect("its number is the highest")
+        self.process_heartbeat(watch, newest, now, |line| self.keeps(line))
+            .expect("the heartbeat is the newest")
     }
 
-    /// How suspicious the service is at `now`: φ, or by a timeout how much of it is up. 0 before a
-    /// first heartbeat is due.
+    /// Returns the suspicion level at `now`: φ, or the elapsed fraction of a timeout. It is 0
+    /// before the first heartbeat is due.
     pub fn suspicion(&self, watch: &Watch, now: LocalTime) -> f64 {
         watch.silence(now).map_or(0.0, |silence| self.level(&watch.gaps, silence))
     }
 
-    /// What the service is taken for at `now`.
+    /// Classifies the service at `now`.
     pub fn judge(&self, watch: &Watch, now: LocalTime) -> Level {
         let suspicion = self.suspicion(watch, now);
         match self.alert_threshold() {
@@ -116,10 +117,11 @@ impl FailureDetector {
         }
     }
 
-    /// A heartbeat of this instance and number: suspicion is over, and the gap is learnt if it
-    /// contained no outage. What was overtaken by a newer heartbeat, or comes a second time, says
-    /// nothing new and changes nothing. `rule` runs a line, and says whether it is on.
-    pub(super) fn listen(
+    /// Processes a heartbeat with the instance and sequence numbers in `newest`: clears the
+    /// suspicion, and records the gap unless it contains an outage. Returns `None` for a duplicate
+    /// or outdated heartbeat. `rule` marks a pseudocode line as executed and returns whether it is
+    /// switched on.
+    pub(super) fn process_heartbeat(
         &self,
         watch: &mut Watch,
         newest: (u32, u32),

@@ -1,17 +1,17 @@
-//! `split <program.wasm> <folder>`: takes a program apart at its split points.
+//! `split <program.wasm> <folder>`: splits a wasm binary into lazily loaded modules.
 //!
 //! ```text
-//! program.wasm ─▶ main.wasm           what runs from the beginning; wasm-bindgen comes next
-//!                 common.wasm         what patterns have in common
-//!                 search.wasm         what works out orders, and what all but patterns have in common
-//!                 <name>.wasm         what only the split point of this name needs
-//!                 <name>_checks.wasm  what only its checks need; the one above comes before it
+//! program.wasm ─▶ main.wasm           code needed at startup; the input for wasm-bindgen
+//!                 common.wasm         code shared by patterns
+//!                 search.wasm         background computations, and shared non-pattern code
+//!                 <name>.wasm         code that only this split point needs
+//!                 <name>_checks.wasm  code that only its checks need; loaded after <name>.wasm
 //! ```
 //!
 //! A split point is a function that is imported and exported under names that
-//! `wasm_split_cli_support` knows (src/patterns/mod.rs makes them). Which functions and data each
-//! needs is told by the relocations that the linker leaves in the program with `--emit-relocs`.
-//! All parts share the memory and the table of functions, through which they call each other.
+//! `wasm_split_cli_support` recognizes (src/patterns/mod.rs declares them). The functions and data
+//! that each one needs are found from the relocations that the linker keeps with `--emit-relocs`.
+//! All modules share the memory and the function table, through which they call each other.
 
 mod merge;
 
@@ -53,10 +53,10 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     let SplitWasm { split_modules: mut files, prefetch_map: needs, .. } = transform(options)?;
     files.sort();
     let patterns: Vec<&str> = needs.keys().filter_map(|name| name.strip_suffix(CHECKS)).collect();
-    // The linker puts constants first, and what can change after them.
-    let constants_end = data(&program)?.get(1).map_or(0, |changing| changing.start);
-    // There is a piece for every set of split points that have something in common: dozens, most
-    // of them smaller than what it takes to ask for one.
+    // The linker places read-only data first, followed by mutable data.
+    let constants_end = data(&program)?.get(1).map_or(0, |mutable| mutable.start);
+    // The splitter emits one piece for every set of split points that share code. There are dozens,
+    // most of them smaller than the overhead of a request, so they are merged.
     let mut parts: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
     for file in files {
         let piece = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
@@ -76,7 +76,7 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Where in memory a module puts data.
+/// Returns the memory ranges of a module's active data segments.
 fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
     let mut places = Vec::new();
     for payload in Parser::new(0).parse_all(module) {
@@ -85,7 +85,7 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
             let segment = segment?;
             let DataKind::Active { offset_expr, .. } = segment.kind else { continue };
             let Operator::I32Const { value } = offset_expr.get_operators_reader().read()? else {
-                return Err("data has no fixed place".into());
+                return Err("a data segment has no constant offset".into());
             };
             let start = usize::try_from(value)?;
             places.push(start..start + segment.data.len());
@@ -95,9 +95,9 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
     Ok(places)
 }
 
-/// The parts in which a piece comes that several split points need. What only one pattern shares
-/// with others comes twice, so that no other pattern waits for it; but not what holds a variable,
-/// which the second would set back.
+/// Returns the modules that get a piece shared by several split points. A piece that only one
+/// pattern shares with other code is duplicated, so that no other pattern has to load it. A piece
+/// with mutable data is never duplicated, because loading the second copy would reset that data.
 fn parts_of<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<&'n str> {
     let (own, others): (Vec<&str>, Vec<&str>) = users.iter().partition(|it| patterns.contains(it));
     match own[..] {
@@ -108,18 +108,19 @@ fn parts_of<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<
     }
 }
 
-/// The part that comes before all others but the first.
+/// The module that is loaded after the main module and before all others.
 const COMMON: &str = "common";
 
-/// How the names of split points end that lead to checks.
+/// The name suffix of split points that lead to model checks.
 const CHECKS: &str = "_checks";
-/// The split point that leads to what works out orders. It comes with all that is no pattern.
+/// The split point for background computations. Its module also holds the code shared outside the
+/// patterns.
 const SEARCH: &str = "search";
 
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_piece_comes_with_the_smallest_part_that_all_who_need_it_have_loaded() {
+    fn a_shared_piece_goes_to_the_smallest_module_that_all_its_users_load() {
         for (users, is_constant, parts) in [
             (["later", "your_log"], true, "search"),
             (["lease_checks", "lease"], false, "lease"),

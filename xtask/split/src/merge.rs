@@ -1,4 +1,4 @@
-//! One module of many that were split off the same program.
+//! Merges wasm modules that were split off the same binary.
 
 use std::convert::Infallible;
 
@@ -9,8 +9,8 @@ use wasm_encoder::{
 };
 use wasmparser::{DataKind, Parser, Payload};
 
-/// What split modules have: they define functions and data and import the rest. They all have the
-/// types of the program they are from, and import no functions.
+/// The sections of the merged module. Split modules define functions and data, and import
+/// everything else. They all have the type section of the original binary and import no functions.
 #[derive(Default)]
 struct Merged {
     types: Option<TypeSection>,
@@ -20,9 +20,9 @@ struct Merged {
     elements: ElementSection,
     code: CodeSection,
     data: DataSection,
-    /// What a browser must be capable of; wasm-opt asks for it.
+    /// The `target_features` section, which wasm-opt needs.
     features: Option<CustomSection<'static>>,
-    /// The number that the first function of the module at hand has now.
+    /// The index in the merged module of the current input's first function.
     first: u32,
 }
 
@@ -34,7 +34,7 @@ impl Reencode for Merged {
     }
 }
 
-/// The module that does what all of these do, without the names of what is in it.
+/// Merges `modules` into one equivalent module without a name section.
 pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>, Error> {
     let mut merged = Merged::default();
     for module in modules {
@@ -65,7 +65,7 @@ impl Merged {
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         let import = import?;
-                        // In the order of the program, so that the one global is the first.
+                        // Keep the original order of imports, so that the only global has index 0.
                         if !self.imported.iter().any(|name| name == import.name) {
                             self.imported.push(import.name.to_owned());
                             let ty = self.entity_type(import.ty)?;
@@ -91,7 +91,8 @@ impl Merged {
                 Payload::DataSection(section) => {
                     for data in section {
                         let data = data?;
-                        // A module has a place for every segment of the program, mostly empty.
+                        // Each module lists every data segment of the original binary, but most are
+                        // empty.
                         if !matches!(data.kind, DataKind::Active { .. }) || !data.data.is_empty() {
                             let mut all = std::mem::take(&mut self.data);
                             utils::parse_data(self, &mut all, data)?;

@@ -18,7 +18,7 @@ const DOTS: usize = 24;
 /// From this φ on, the tail is too thin to see without the lens.
 const LENS_PHI: f64 = 2.0;
 const LENS_RADIUS: f64 = 25.0;
-/// A higher curve would be a spike.
+/// Maximum height of the curve. A taller curve would look like a spike.
 const PEAK_MAX: f64 = 150.0;
 
 /// The curve of one service within a box, whose bottom edge is the axis.
@@ -47,7 +47,7 @@ impl Plot {
         self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
     }
 
-    /// Returns the height of the curve at a gap of `us`, as a share of the highest peak.
+    /// Returns the height of the curve at a gap of `us`, as a fraction of the highest peak.
     fn height(&self, us: f64) -> f64 {
         let y = (us - self.fit.mean_us) / self.fit.sigma_us;
         let peak = (0.06 * self.end / self.fit.sigma_us).clamp(0.3, 1.0);
@@ -166,7 +166,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
         .children(has_lens.then(|| lens(space, cut, color)))
 }
 
-/// Returns a label for the newest gap, where the story is about it.
+/// Returns a label for the newest gap if a cue asks for it.
 fn newest_gap(fleet: &Fleet<'_>, view: &View<'_>, plot: &Plot) -> Option<Item> {
     let gap = view.gap?;
     let at = plot.on_axis(gap.0 as f64);

@@ -2,7 +2,9 @@
 
 use super::layout::Layout;
 use super::row::{Row, monitor_status};
-use super::{Take, cargo, cue, inset, latest_outage, machines, monitor, remark, seconds, traffic};
+use super::{
+    DetectorShot, cargo, cue, inset, latest_outage, machines, monitor, remark, seconds, traffic,
+};
 use crate::draw::{Color, Room, Scene, things};
 use crate::patterns::failure_detector::message::{
     FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
@@ -13,12 +15,16 @@ use crate::sim::NodeId;
 /// A moment of the run, with its layout.
 pub(super) struct Fleet<'s> {
     pub(super) detector: &'s FailureDetector,
-    pub(super) shot: &'s Take<'s>,
+    pub(super) shot: &'s DetectorShot<'s>,
     pub(super) layout: Layout,
     pub(super) rows: Vec<Row<'s>>,
 }
 
-pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+pub(super) fn draw(
+    detector: &FailureDetector,
+    shot: &DetectorShot<'_>,
+    room: Room,
+) -> Option<Scene> {
     let layout = Layout::new(detector.services, room)?;
     let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
     let fleet = Fleet { detector, shot, layout, rows };
@@ -48,7 +54,7 @@ pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> O
     Some(scene)
 }
 
-/// Returns the service that a note singles out. Routine heartbeats single out none.
+/// Returns the service that a note is about, or `None` for a routine heartbeat.
 fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
     match note {
         Note::Heard { was: Level::Trusted, .. } => None,
@@ -62,8 +68,8 @@ fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
 }
 
 impl<'s> Fleet<'s> {
-    /// Returns the service in the inset: the one to which something happened last, or else the
-    /// one that was heard first.
+    /// Returns the service in the inset: the one with the latest notable event, or else the one
+    /// that was heard first.
     fn subject(&self) -> &Row<'s> {
         let notes = self.shot.notes();
         let noted =
@@ -80,7 +86,7 @@ impl<'s> Fleet<'s> {
         self.rows.iter().find(|row| Some(row.id) == id).unwrap_or(&self.rows[0])
     }
 
-    /// Returns the name of what happens at the upper threshold.
+    /// Returns the name of the action at the upper threshold.
     pub(super) fn action(&self) -> &'static str {
         match self.detector.action {
             Action::Failover => "failover",

@@ -13,13 +13,13 @@ use crate::sim::Span;
 
 /// The failover thresholds that are compared with the run's own.
 pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
-/// Larger odds than these are not written out.
+/// Above this φ, the odds are too large to write out.
 const ODDS_PHI_MAX: f64 = 9.5;
 
 /// The conclusion at the bottom of the inset: wordings from long to short, and their color.
 type Conclusion = (Vec<String>, Color);
 
-/// Returns the inset. In the narrow room, a `brief` remark takes its place.
+/// Returns the inset. In the narrow layout, a `brief` remark replaces it.
 pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
@@ -167,8 +167,8 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>, plot: Rec
         .child(Item::new("limit", plot).shapes([line, words]).backdrop())
 }
 
-/// Returns the silence after which a paused service would be heard if it were left alone, where
-/// the story asks for that comparison.
+/// Returns the total silence of a paused service if it were allowed to resume. Returns `None`
+/// unless a cue asks for the comparison of thresholds.
 fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
     let Fleet { shot, detector, .. } = fleet;
     if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
@@ -184,7 +184,8 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option
     Some(Span(view.silence.0 + left + detector.delay.0))
 }
 
-/// Returns one bar for each of three thresholds, against the line at which the service is `back`.
+/// Returns one bar for each of three thresholds, and a line at `back`, the silence after which the
+/// service would be heard again.
 fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Item {
     let own = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);

@@ -1,7 +1,7 @@
 //! Positions and tracks of the services and their monitor, by room and number of services.
 //!
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
-//! room they move downward, with one column for each service.
+//! layout they move downward, with one column for each service.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::failure_detector::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
@@ -28,14 +28,14 @@ pub(super) struct Layout {
     first_service: Rect,
 }
 
-/// The measures of a room in which services are rows.
+/// The dimensions of a layout in which services are rows.
 struct Rows {
     /// The top of the monitor, and the margin of the room.
     top: f64,
     first_y: f64,
-    /// The lowest row that leaves room for a full inset, and the most rows for it.
+    /// The y of the lowest row and the maximum number of rows that leave room for a full inset.
     full: (f64, u16),
-    /// The same for a brief inset.
+    /// Like `full`, but for a brief inset.
     brief: (f64, u16),
     widest_pitch: f64,
     /// The left edge and the width.

@@ -21,7 +21,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         let frame = layout.service(row.id);
         let service = blade(&row.key("service"), frame, &name(row.id), row.color(), row.outage);
         scene.add(service.node(row.id));
-        scene.items.extend(weather(fleet, row));
+        scene.items.extend(connection_marks(fleet, row));
     }
     let is_serving = rows.iter().any(|row| row.site == Site::Standby);
     let is_replacing = matches!(shot.world.node(ORCHESTRATOR),
@@ -115,7 +115,7 @@ fn gateway(fleet: &Fleet<'_>) -> Item {
 }
 
 /// Returns the wavy line and the label of a slow or jittery connection.
-fn weather(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
+fn connection_marks(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
     if row.weather == Weather::Calm {
         return Vec::new();
     }

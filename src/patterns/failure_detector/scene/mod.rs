@@ -53,13 +53,17 @@ pub(super) mod cue {
 /// The key of the inset, whatever it shows.
 const INSET: &str = "inset";
 
-type Take<'s> = Shot<'s, FailureDetector>;
+type DetectorShot<'s> = Shot<'s, FailureDetector>;
 
 /// The word, color and sign of a node that is not working.
 type Outage = (&'static str, Color, Sign);
 
-/// Draws a moment, or returns `None` if the room is too small for the cast.
-pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+/// Draws the scene, or returns `None` if the nodes do not fit into `room`.
+pub(super) fn draw(
+    detector: &FailureDetector,
+    shot: &DetectorShot<'_>,
+    room: Room,
+) -> Option<Scene> {
     match detector.detector {
         Detector::Phi => fleet::draw(detector, shot, room),
         Detector::Swim => group::draw(detector, shot, room),
@@ -71,7 +75,7 @@ fn label(center: Point, words: impl Into<String>, color: Color) -> Shape {
     Shape::label(center, words, MIN_SIZE).fill(color)
 }
 
-/// Returns small, quiet, left-aligned text that is vertically centered on `at`.
+/// Returns small, muted, left-aligned text that is vertically centered on `at`.
 fn caption(at: Point, words: impl Into<String>) -> Shape {
     Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).fill(Color::Soft)
 }
@@ -91,8 +95,8 @@ fn seconds(span: Span) -> String {
     }
 }
 
-/// Returns the latest crash or pause so far of a node from `first` on, with its event.
-fn latest_outage(shot: &Take<'_>, first: u16) -> Option<(u32, NodeId)> {
+/// Returns the event and node of the latest crash or pause among nodes with ids from `first` up.
+fn latest_outage(shot: &DetectorShot<'_>, first: u16) -> Option<(u32, NodeId)> {
     let begun = shot.trace.stretches.iter().filter(|stretch| stretch.from <= shot.event);
     let outages = begun.filter_map(|stretch| match stretch.kind {
         StretchKind::Down(node) | StretchKind::Paused(node) => Some((stretch.from, node)),

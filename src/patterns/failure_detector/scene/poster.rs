@@ -1,12 +1,12 @@
 //! The picture on the home page: a service whose pulse has stopped.
 
-use super::{Take, seconds};
+use super::{DetectorShot, seconds};
 use crate::draw::things::{self, Tail};
 use crate::draw::{Color, Dash, Item, Rect, Shape};
 use crate::patterns::failure_detector::message::Note;
 use crate::sim::Status;
 
-pub(in crate::patterns::failure_detector) fn poster(shot: &Take<'_>) -> Vec<Item> {
+pub(in crate::patterns::failure_detector) fn poster(shot: &DetectorShot<'_>) -> Vec<Item> {
     let frame = Rect::new(20.0, 22.0, 136.0, 92.0);
     let silence = shot.notes().iter().find_map(|(.., note)| match note {
         Note::Suspected { silence, .. } => Some(format!("silent for {}", seconds(*silence))),

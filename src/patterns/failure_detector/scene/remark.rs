@@ -18,7 +18,7 @@ const LONG_TIMEOUT: Span = Span(5_000_000);
 pub(super) struct Remark {
     title: String,
     body: Body,
-    /// The single line that replaces the inset in the narrow room.
+    /// The single line that replaces the inset in the narrow layout.
     pub(super) brief: Option<String>,
 }
 

@@ -1,6 +1,6 @@
-//! The facts that a scene shows of one service: what is true, and what the monitor knows.
+//! The data that a scene shows for one service: its true state and the monitor's view of it.
 
-use super::{Outage, Take};
+use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::{
@@ -19,7 +19,7 @@ pub(super) struct Row<'s> {
     pub(super) weather: Weather,
     /// The destination of its clients' requests.
     pub(super) site: Site,
-    /// How long its clients have been without answers, if they are now.
+    /// The current downtime, if its clients are getting no answers.
     pub(super) waiting: Option<Span>,
     /// The total of their earlier waits.
     pub(super) waited: Span,
@@ -42,7 +42,7 @@ pub(super) struct View<'s> {
 }
 
 /// Returns the monitor's status, in which a garbage collection counts as a pause.
-pub(super) fn monitor_status(shot: &Take<'_>) -> Status {
+pub(super) fn monitor_status(shot: &DetectorShot<'_>) -> Status {
     let collects = shot.world.node(MONITOR).monitor().is_some_and(|it| it.inbox.is_some());
     match shot.status(MONITOR) {
         Status::Up if collects => Status::Paused,
@@ -51,7 +51,11 @@ pub(super) fn monitor_status(shot: &Take<'_>) -> Status {
 }
 
 impl<'s> Row<'s> {
-    pub(super) fn new(detector: &FailureDetector, shot: &Take<'s>, id: NodeId) -> Option<Row<'s>> {
+    pub(super) fn new(
+        detector: &FailureDetector,
+        shot: &DetectorShot<'s>,
+        id: NodeId,
+    ) -> Option<Row<'s>> {
         let service = shot.world.node(id).service()?;
         let account = shot.world.history().accounts.get(&id);
         let of_process = match service.process {
@@ -80,14 +84,14 @@ impl<'s> Row<'s> {
         Color::Id((self.id.0 - FIRST) % 5)
     }
 
-    /// Returns the color of the monitor's alarm about it, if there is one.
+    /// Returns the color of the monitor's alarm about this service, if there is one.
     pub(super) fn alarm(&self) -> Option<Color> {
         self.view.as_ref()?.alarm()
     }
 }
 
 impl<'s> View<'s> {
-    fn new(detector: &FailureDetector, shot: &Take<'s>, id: NodeId) -> Option<View<'s>> {
+    fn new(detector: &FailureDetector, shot: &DetectorShot<'s>, id: NodeId) -> Option<View<'s>> {
         let slot = shot.world.slot(MONITOR);
         let monitor = slot.node.monitor()?;
         let now = match monitor_status(shot) {

@@ -1,4 +1,4 @@
-//! Checks what the chapters say against their runs and their pictures.
+//! Checks the chapters' text against their runs and scenes.
 
 use super::seconds;
 use crate::draw::{Item, Room, Scene};

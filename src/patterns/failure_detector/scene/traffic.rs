@@ -1,7 +1,7 @@
 //! The clients, and their requests as dots in a pipe.
 //!
-//! The engine has no single requests, so a pipe is drawn from the gateway's route and from whether
-//! its destination answers.
+//! The engine does not simulate individual requests, so a pipe is drawn from the gateway's route
+//! and from whether its destination answers.
 
 use super::fleet::Fleet;
 use super::layout::Layout;
@@ -68,7 +68,7 @@ pub(super) fn figure(feet: Point, scale: f64, color: Color, mood: Mood) -> Vec<S
     shapes
 }
 
-/// Returns the way of the requests, and the point at which the gateway turns them.
+/// Returns the path of the requests, and the point at which the gateway diverts them.
 fn route(fleet: &Fleet<'_>, row: &Row<'_>) -> (Track, Option<Point>) {
     let Layout { gateway, standby, .. } = fleet.layout;
     let (service, at) = (fleet.layout.service(row.id), Point::new);

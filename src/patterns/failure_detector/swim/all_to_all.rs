@@ -1,21 +1,21 @@
-//! All-to-all heartbeats, for comparison: every member tells every other one that it is there.
+//! All-to-all heartbeats, as a baseline for comparison with SWIM.
 //!
-//! Nothing is asked, told on or refuted; n(n − 1) messages a period. A member that is silent for
-//! more than three periods is declared dead by each that does not hear it, and alive when heard
-//! again.
+//! This costs n(n − 1) messages per period and has no probes, gossip or refutation. Each member
+//! declares a peer dead after more than three periods of silence, and alive again at its next
+//! heartbeat.
 
 use super::message::{Message, Note};
-use super::probe::Turn;
+use super::probe::Handler;
 use super::standing::{Incarnation, Standing, State};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;
 
-/// So many periods of silence are forgiven.
+/// Number of silent periods that are tolerated.
 pub const MISSES: u32 = 3;
 
-impl Turn<'_, '_> {
-    pub(super) fn beat(&mut self, was_paused: bool) {
+impl Handler<'_, '_> {
+    pub(super) fn send_heartbeats(&mut self, was_paused: bool) {
         self.line(Line::HeartbeatAll);
         let others: Vec<NodeId> = self.member.roster.keys().copied().collect();
         self.note(Note::Beats { to: others.len() as u32 });
@@ -25,7 +25,7 @@ impl Turn<'_, '_> {
         }
         let now = self.member.periods;
         if was_paused {
-            // While it was paused it cannot have heard anything.
+            // The member could not receive while it was paused, so restart every silence.
             let attended = others.into_iter().map(|id| (id, now)).collect();
             self.member.attended = Rc::new(attended);
             return;
@@ -37,13 +37,13 @@ impl Turn<'_, '_> {
                 self.line(Line::DeclareMissing);
                 let dead = Standing::dead(known.incarnation);
                 Rc::make_mut(&mut self.member.roster).insert(about, dead);
-                // Its last heartbeat came at some time in a period of its own.
+                // The last heartbeat arrived partway through a period, so count only whole periods.
                 self.note(Note::Misses { about, periods: periods - 1 });
             }
         }
     }
 
-    pub(super) fn heard(&mut self, from: NodeId, of: Incarnation) {
+    pub(super) fn on_heartbeat(&mut self, from: NodeId, of: Incarnation) {
         let now = self.member.periods;
         Rc::make_mut(&mut self.member.attended).insert(from, now);
         if self.member.roster.get(&from).is_none_or(|known| known.state == State::Dead) {

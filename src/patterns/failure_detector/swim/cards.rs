@@ -1,4 +1,4 @@
-//! A member as a card: its list as cells, what it must tell, whom it waits for.
+//! A member's card: its membership list, its pending updates and its outstanding probe.
 
 use super::Order;
 use super::gossip::tellings;
@@ -12,12 +12,13 @@ use crate::sim::{NodeId, Status, World};
 
 type Cluster = World<FailureDetector>;
 
-/// Up to so many members the list has a cell for each; beyond, only for those that are not alive.
+/// A list of up to this many members has a cell for each. A longer list has cells only for members
+/// that are not alive.
 const CELLS: usize = 16;
-/// Cells on the stage.
+/// Maximum number of cells on the stage.
 const ON_STAGE: usize = 8;
 
-fn of(world: &Cluster, id: NodeId) -> Option<&Member> {
+fn member_at(world: &Cluster, id: NodeId) -> Option<&Member> {
     match world.node(id) {
         Node::Member(member) => Some(member),
         _ => None,
@@ -28,9 +29,9 @@ fn count(member: &Member, state: State) -> usize {
     member.roster.values().filter(|standing| standing.state == state).count()
 }
 
-/// How many it takes for alive, itself included.
+/// Returns a badge with the number of members that this member considers alive, including itself.
 pub fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
-    let Some(member) = of(world, id) else { return (String::new(), Tone::Plain) };
+    let Some(member) = member_at(world, id) else { return (String::new(), Tone::Plain) };
     match member.phase {
         Phase::Starting | Phase::Joining(_) => (words::JOINS.to_string(), Tone::Active),
         Phase::Out => (words::OUT.to_string(), Tone::Bad),
@@ -42,9 +43,10 @@ pub fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
     }
 }
 
-/// Suspicions, and being on the way in.
+/// Returns a member's ongoing states: its suspicions, and whether it is joining.
 pub fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
-    let Some(member) = of(world, id).filter(|_| world.slot(id).status != Status::Down) else {
+    let Some(member) = member_at(world, id).filter(|_| world.slot(id).status != Status::Down)
+    else {
         return Vec::new();
     };
     let suspects = member.suspicions.keys();
@@ -73,7 +75,7 @@ fn cell(id: NodeId, is: Standing) -> Cell {
     Cell { about, tone: tone(is.state), ..Cell::new(code(id), value) }
 }
 
-/// The same in one character, for the stage.
+/// Like `cell`, but with a one-character value for the stage.
 fn mark(id: NodeId, is: Standing) -> Cell {
     let value = match is.state {
         State::Alive => return cell(id, is),
@@ -90,10 +92,10 @@ fn list(member: &Member) -> Vec<Cell> {
     shown.map(|(id, is)| cell(*id, *is)).collect()
 }
 
-/// A member for the stage: it may be one of 200, and only what it does not take for alive is
-/// worth a cell.
+/// Returns a member's compact card for the stage. A group can have 200 members, so in a large group
+/// only the members that are not alive get a cell.
 pub fn glance(world: &Cluster, id: NodeId) -> Card {
-    let Some(member) = of(world, id) else { return Card::default() };
+    let Some(member) = member_at(world, id) else { return Card::default() };
     if world.slot(id).status == Status::Down {
         let (line, tone) = (words::DOWN.to_string(), Tone::Bad);
         return Card { line, tone, ..Card::default() };
@@ -111,9 +113,9 @@ pub fn glance(world: &Cluster, id: NodeId) -> Card {
     Card { line, tone, cells, ..Card::default() }
 }
 
-/// A member for the inspector.
+/// Returns a member's full card for the inspector.
 pub fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
-    let Some(member) = of(world, id) else { return Card::default() };
+    let Some(member) = member_at(world, id) else { return Card::default() };
     let disk = Row::durable(words::ON_DISK, member.life_on_disk);
     if world.slot(id).status == Status::Down {
         return Card { rows: vec![disk], ..glance(world, id) };
@@ -126,17 +128,17 @@ pub fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
     let counts = words::counts(|state| count(member, state));
     rows.push(Row::volatile(words::OTHERS, counts).cells(list(member)));
     if protocol.swim.probe != Order::Everybody {
-        rows.extend(waiting(member));
-        rows.push(news(protocol, member));
+        rows.extend(pending_rows(member));
+        rows.push(gossip_row(protocol, member));
         if protocol.swim.probe == Order::RoundRobin {
-            rows.push(ahead(member));
+            rows.push(next_targets_row(member));
         }
     }
     Card { rows, ..glance(world, id) }
 }
 
-/// The probe and the suspicions.
-fn waiting(member: &Member) -> Vec<Row> {
+/// Returns the rows for the outstanding probe and the open suspicions.
+fn pending_rows(member: &Member) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(probe) = member.probe {
         let others_try = matches!(probe.route, Route::Around);
@@ -151,22 +153,22 @@ fn waiting(member: &Member) -> Vec<Row> {
     rows
 }
 
-fn news(protocol: &FailureDetector, member: &Member) -> Row {
+fn gossip_row(protocol: &FailureDetector, member: &Member) -> Row {
     let most = tellings(protocol.swim.gossip, member.group());
     let cells: Vec<Cell> = member
         .gossip
         .waiting()
-        .filter(|(told, _)| *told < most)
-        .map(|(told, news)| Cell {
-            about: words::told(news, told, most),
+        .filter(|(sent, _)| *sent < most)
+        .map(|(sent, news)| Cell {
+            about: words::told(news, sent, most),
             tone: tone(news.standing.state),
-            ..Cell::new(code(news.about), format!("{told}/{most}"))
+            ..Cell::new(code(news.about), format!("{sent}/{most}"))
         })
         .collect();
     Row::volatile(words::NEWS, words::pieces(cells.len())).cells(cells)
 }
 
-fn ahead(member: &Member) -> Row {
+fn next_targets_row(member: &Member) -> Row {
     let ahead: Vec<String> = member.round.ahead().iter().take(CELLS).map(|id| code(*id)).collect();
     let says = match ahead.len() {
         0 => words::NEW_ROUND.to_string(),

@@ -1,13 +1,13 @@
-//! Dissemination: what a member makes of news, and of an answer that does not come.
+//! Applies membership updates, and implements suspicion and refutation.
 //!
-//! News about others goes into the list if it overrides what is known, and is told on. News about
-//! itself a member answers: suspected, it raises its incarnation and says so (it alone may); dead,
-//! it starts a new instance.
+//! An update about another member is applied and gossiped if it overrides the current entry. A
+//! member that learns that it is suspected refutes by incrementing its incarnation number, which no
+//! other member may do. A member that learns that it was declared dead starts a new instance.
 
 use super::gossip::News;
 use super::member::{Phase, Suspicion};
 use super::message::{Note, Source, Timer};
-use super::probe::Turn;
+use super::probe::Handler;
 use super::standing::{Incarnation, Standing, State};
 use super::suspicion::{confirmations, least, most};
 use crate::patterns::failure_detector::algorithm::Line;
@@ -15,38 +15,39 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Span};
 use std::rc::Rc;
 
-impl Turn<'_, '_> {
-    /// First-hand: `who` says that it is there, in this incarnation.
-    pub(super) fn hear_of(&mut self, who: NodeId, of: Incarnation) {
+impl Handler<'_, '_> {
+    /// Applies first-hand evidence that `who` is alive in incarnation `of`.
+    pub(super) fn mark_alive(&mut self, who: NodeId, of: Incarnation) {
         let standing = Standing::alive(of);
-        self.learn(News { about: who, standing, by: who }, Source::Itself);
-        self.raise(who);
+        self.apply_update(News { about: who, standing, by: who }, Source::Itself);
+        self.bump_foreign_incarnation(who);
     }
 
-    /// Without the rule that only the suspect may, a member that hears it raises its incarnation.
-    fn raise(&mut self, who: NodeId) {
+    /// If the `own-incarnation` rule is off, clears a suspect that was heard from by incrementing
+    /// its incarnation number for it.
+    fn bump_foreign_incarnation(&mut self, who: NodeId) {
         let Some(known) = self.member.roster.get(&who).copied() else { return };
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
             let number = known.incarnation.number + 1;
             let standing = Standing::alive(Incarnation { number, ..known.incarnation });
-            self.change(News { about: who, standing, by: self.io.me() }, Source::Raised);
+            self.accept_update(News { about: who, standing, by: self.io.me() }, Source::Raised);
         }
     }
 
-    /// What rode on a message.
-    pub(super) fn hear(&mut self, from: NodeId, news: &[News]) {
+    /// Applies the updates that were piggybacked on a message.
+    pub(super) fn apply_piggybacked(&mut self, from: NodeId, news: &[News]) {
         for one in news {
-            self.learn(*one, Source::Told(from));
+            self.apply_update(*one, Source::Told(from));
         }
     }
 
-    pub(super) fn learn(&mut self, news: News, source: Source) {
+    pub(super) fn apply_update(&mut self, news: News, source: Source) {
         if self.member.phase != Phase::In {
             return;
         }
         if news.about == self.io.me() {
             if let Source::Told(by) = source {
-                self.accused(news.standing, by);
+                self.on_update_about_self(news.standing, by);
             }
             return;
         }
@@ -55,39 +56,40 @@ impl Turn<'_, '_> {
             if matches!(source, Source::Told(_) | Source::Itself) {
                 self.line(Line::LaterWins);
             }
-            self.change(news, source);
-        } else if self.clears(news.standing, known) {
-            self.change(news, source);
+            self.accept_update(news, source);
+        } else if self.clears_suspicion(news.standing, known) {
+            self.accept_update(news, source);
         } else if known == Some(news.standing) && news.standing.state == State::Suspect {
-            self.confirm(news);
+            self.confirm_suspicion(news);
         }
     }
 
-    /// Without the rule that only later news counts, alive(i) clears suspect(i).
-    fn clears(&mut self, is: Standing, known: Option<Standing>) -> bool {
+    /// Returns whether alive(i) clears suspect(i), which it does only if the `later-wins` rule is
+    /// off.
+    fn clears_suspicion(&mut self, is: Standing, known: Option<Standing>) -> bool {
         let same =
             |known: Standing| known.state == State::Suspect && known.incarnation == is.incarnation;
         is.state == State::Alive && known.is_some_and(same) && !self.line(Line::LaterWins)
     }
 
-    /// A probe of this instance of `target` was not answered.
-    pub(super) fn suspect(&mut self, target: NodeId, life: u32) {
+    /// Handles a failed probe of instance `life` of `target`.
+    pub(super) fn on_probe_failed(&mut self, target: NodeId, life: u32) {
         let Some(known) = self.member.roster.get(&target).copied() else { return };
         let (of, by) = (known.incarnation, self.io.me());
         if !known.is_living() || of.life != life {
             return;
         }
-        let has_time = self.rules.keeps(Line::TimeToRefute);
+        let has_time = self.detector.keeps(Line::TimeToRefute);
         let standing = if has_time { Standing::suspect(of) } else { Standing::dead(of) };
         let news = News { about: target, standing, by };
         match known.state {
-            State::Suspect if has_time => self.confirm(news),
-            _ => self.change(news, Source::Silence),
+            State::Suspect if has_time => self.confirm_suspicion(news),
+            _ => self.accept_update(news, Source::Silence),
         }
     }
 
-    /// Takes `news` for true, and tells it on.
-    pub(super) fn change(&mut self, news: News, source: Source) {
+    /// Writes `news` to the membership list and queues it for gossip.
+    pub(super) fn accept_update(&mut self, news: News, source: Source) {
         let News { about, standing, by } = news;
         let was = Rc::make_mut(&mut self.member.roster).insert(about, standing);
         self.note(Note::Learns { about, was, is: standing, from: source });
@@ -97,8 +99,8 @@ impl Turn<'_, '_> {
         }
         match standing.state {
             State::Alive => {}
-            State::Suspect => self.doubt(about, by),
-            State::Dead | State::Left => self.bury(about),
+            State::Suspect => self.start_suspicion(about, by),
+            State::Dead | State::Left => self.stop_probing(about),
         }
         if standing.is_living() && !was.is_some_and(Standing::is_living) {
             let now = self.member.periods;
@@ -108,8 +110,8 @@ impl Turn<'_, '_> {
         }
     }
 
-    /// The time to refute begins.
-    pub(super) fn doubt(&mut self, about: NodeId, by: NodeId) {
+    /// Starts the suspicion timeout for `about`.
+    pub(super) fn start_suspicion(&mut self, about: NodeId, by: NodeId) {
         self.line(Line::TimeToRefute);
         let (multiplier, period) = (self.config().suspicion, self.config().period);
         let group = self.member.group();
@@ -125,7 +127,7 @@ impl Turn<'_, '_> {
         self.member.suspicions.insert(about, suspicion);
     }
 
-    fn bury(&mut self, about: NodeId) {
+    fn stop_probing(&mut self, about: NodeId) {
         Rc::make_mut(&mut self.member.attended).remove(&about);
         if self.member.probe.is_some_and(|probe| probe.target == about) {
             self.member.probe = None;
@@ -133,8 +135,9 @@ impl Turn<'_, '_> {
         }
     }
 
-    /// Another one suspects the same: the time to refute gets shorter, and that is told on.
-    fn confirm(&mut self, news: News) {
+    /// Records an independent confirmation of a suspicion, which shortens the timeout and is
+    /// gossiped.
+    fn confirm_suspicion(&mut self, news: News) {
         let News { about, by, .. } = news;
         let (now, tolerance) = (self.io.stopwatch(), self.config().asleep());
         let Some(suspicion) = self.member.suspicions.get_mut(&about) else { return };
@@ -155,8 +158,8 @@ impl Turn<'_, '_> {
         self.note(Note::Confirmed { about, by, confirmations, left });
     }
 
-    /// The time to refute is up.
-    pub(super) fn unrefuted(&mut self, about: NodeId) {
+    /// Declares a suspect dead when its suspicion timeout expires, unless this member was paused.
+    pub(super) fn on_suspicion_timeout(&mut self, about: NodeId) {
         let (now, period) = (self.io.stopwatch(), self.config().period);
         let Some(suspicion) = self.member.suspicions.get(&about) else { return };
         let after = now.since(suspicion.began);
@@ -172,11 +175,11 @@ impl Turn<'_, '_> {
         self.line(Line::DeclareDead);
         let of = self.member.roster[&about].incarnation;
         let news = News { about, standing: Standing::dead(of), by: self.io.me() };
-        self.change(news, Source::Unrefuted(after));
+        self.accept_update(news, Source::Unrefuted(after));
     }
 
-    /// It hears what it is taken for itself.
-    fn accused(&mut self, is: Standing, by: NodeId) {
+    /// Handles an update about this member itself.
+    fn on_update_about_self(&mut self, is: Standing, by: NodeId) {
         let mine = self.member.incarnation;
         if is.incarnation.life != mine.life || matches!(is.state, State::Alive | State::Left) {
             return;
@@ -184,14 +187,14 @@ impl Turn<'_, '_> {
         if is.state == State::Suspect && is.incarnation.number < mine.number {
             return;
         }
-        // Already on its way into a new instance, it has heard so before.
+        // The member has already learned of its death and is persisting a new instance number.
         if is.state == State::Dead && self.member.life_in_writing.is_some() {
             return;
         }
         self.note(Note::Accused { is, by });
         let is_dead = is.state == State::Dead;
         self.line(if is_dead { Line::WasDown } else { Line::Refute });
-        if !self.rules.keeps(Line::Refute) {
+        if !self.detector.keeps(Line::Refute) {
             if is_dead {
                 self.member.phase = Phase::Out;
                 self.note(Note::Believes);
@@ -199,7 +202,7 @@ impl Turn<'_, '_> {
             return;
         }
         match is.state {
-            State::Dead if self.line(Line::NewInstance) => self.begin_anew(),
+            State::Dead if self.line(Line::NewInstance) => self.persist_new_instance(),
             _ => self.refute(is.incarnation.number),
         }
     }
@@ -209,11 +212,11 @@ impl Turn<'_, '_> {
         self.member.incarnation.number = number;
         let of = self.member.incarnation;
         self.note(Note::Refutes { of });
-        self.announce();
+        self.gossip_alive();
     }
 
-    /// Tells everybody what it is now.
-    pub(super) fn announce(&mut self) {
+    /// Queues an alive update with this member's current incarnation for gossip.
+    pub(super) fn gossip_alive(&mut self) {
         let me = self.io.me();
         let standing = Standing::alive(self.member.incarnation);
         self.member.gossip.hear(News { about: me, standing, by: me });

@@ -1,6 +1,6 @@
-//! What SWIM guarantees, what no failure detector can, and what the checker proves.
+//! Properties of SWIM, and the model checks for them.
 //!
-//! `tests/runs/checker` goes further than a page has time for.
+//! `tests/runs/checker` runs larger checks, which would be too slow in the browser.
 
 use super::all_to_all::MISSES;
 use super::history::Offences;
@@ -18,62 +18,64 @@ use crate::sim::When::{Always, Finally};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Property, Span, Status, World};
 
-/// Incarnations belong to their owners.
+/// Only a member itself increments its incarnation number.
 pub const OWNER: &str = "owner";
-/// Nobody is its own judge.
+/// No member declares itself dead.
 pub const SUICIDE: &str = "suicide";
-/// News has an order.
+/// A membership list never replaces an update with an older one.
 pub const FORWARD: &str = "forward";
-/// Refutation.
+/// A member refutes a suspicion as soon as it learns of it.
 pub const REFUTES: &str = "refutes";
-/// Instance numbers are on the disk.
+/// No instance number is used twice.
 pub const LIVES: &str = "lives";
-/// Suspicion before death.
+/// No member is declared dead before its suspicion timeout has expired.
 pub const TIME: &str = "time";
-/// Bounded waiting.
+/// Each member probes every other member within 2n − 1 periods.
 pub const WAIT: &str = "wait";
-/// A paused member blames no other.
+/// No member is suspected because the prober was paused.
 pub const HASTY: &str = "hasty";
-/// Completeness.
+/// Completeness: every live member eventually learns of every crash.
 pub const LEARN: &str = "learn";
-/// News is quick.
+/// The update that declares a member dead reaches all members within log₂ n periods.
 pub const SOON: &str = "soon";
-/// Partitions end.
+/// After a partition heals, connected members list each other as alive again.
 pub const REUNITED: &str = "reunited";
-/// Accuracy.
+/// Accuracy: no live member is declared dead.
 pub const LIVE: &str = "live";
 
-type Held = Result<(), String>;
+type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;
 
 pub(in crate::patterns::failure_detector) fn all() -> Vec<Property<FailureDetector>> {
     vec![
         guarantee(OWNER, Always, |_, world| {
-            never(offences(world).raised.as_ref().map(broken::owner))
+            no_violation(offences(world).raised.as_ref().map(broken::owner))
         })
         .of_history(),
-        guarantee(SUICIDE, Always, |_, world| never(offences(world).suicide.map(broken::suicide)))
-            .of_history(),
+        guarantee(SUICIDE, Always, |_, world| {
+            no_violation(offences(world).suicide.map(broken::suicide))
+        })
+        .of_history(),
         guarantee(FORWARD, Always, |_, world| {
-            never(offences(world).backwards.as_ref().map(broken::forward))
+            no_violation(offences(world).backwards.as_ref().map(broken::forward))
         })
         .of_history(),
         guarantee(REFUTES, Always, refutes).of_history(),
         guarantee(LIVES, Always, |_, world| {
-            never(offences(world).relived.map(|(who, life)| broken::lives(who, life)))
+            no_violation(offences(world).relived.map(|(who, life)| broken::lives(who, life)))
         })
         .of_history(),
         guarantee(TIME, Always, time_to_refute).of_history().given(suspected_first),
-        guarantee(WAIT, Always, nobody_waits).of_history().given(in_rounds),
+        guarantee(WAIT, Always, probe_wait_is_bounded).of_history().given(in_rounds),
         guarantee(HASTY, Always, |_, world| {
-            never(offences(world).hasty.map(|(who, about)| broken::hasty(who, about)))
+            no_violation(offences(world).hasty.map(|(who, about)| broken::hasty(who, about)))
         })
         .of_history(),
-        guarantee(LEARN, Finally, everybody_knows).given(complete).within(long_enough),
+        guarantee(LEARN, Finally, all_know_of_crashes).given(complete).within(long_enough),
         guarantee(SOON, Finally, known_soon).given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(REUNITED, Finally, reunited).given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(LIVE, Always, |_, world| {
-            never(offences(world).mistaken.map(|(who, about)| broken::live(who, about)))
+            no_violation(offences(world).mistaken.map(|(who, about)| broken::live(who, about)))
         })
         .of_history()
         .given(|_| Err(unless::IMPOSSIBLE.to_string())),
@@ -84,22 +86,22 @@ fn offences(world: &Cluster) -> &Offences {
     &world.history().swim.offences
 }
 
-fn never(found: Option<String>) -> Held {
+fn no_violation(found: Option<String>) -> CheckResult {
     found.map_or(Ok(()), Err)
 }
 
-fn refutes(_: &FailureDetector, world: &Cluster) -> Held {
-    never(world.history().swim.accused.first().copied().map(broken::refutes))
+fn refutes(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    no_violation(world.history().swim.accused.first().copied().map(broken::refutes))
 }
 
-fn probes(protocol: &FailureDetector) -> Held {
+fn probes(protocol: &FailureDetector) -> CheckResult {
     match protocol.swim.probe {
         Order::Everybody => Err(unless::NO_PROBES.to_string()),
         Order::RoundRobin | Order::Random => Ok(()),
     }
 }
 
-fn suspected_first(protocol: &FailureDetector) -> Held {
+fn suspected_first(protocol: &FailureDetector) -> CheckResult {
     probes(protocol)?;
     match protocol.swim.suspicion {
         0 => Err(unless::NO_TIME.to_string()),
@@ -107,7 +109,7 @@ fn suspected_first(protocol: &FailureDetector) -> Held {
     }
 }
 
-fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> Held {
+fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((after, who, about)) = world.history().swim.shortest else { return Ok(()) };
     let least = suspicion::least(protocol.swim.suspicion, 1, protocol.swim.period);
     match after >= least {
@@ -116,7 +118,7 @@ fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn in_rounds(protocol: &FailureDetector) -> Held {
+fn in_rounds(protocol: &FailureDetector) -> CheckResult {
     probes(protocol)?;
     match protocol.swim.probe {
         Order::Random => Err(unless::AT_RANDOM.to_string()),
@@ -124,7 +126,7 @@ fn in_rounds(protocol: &FailureDetector) -> Held {
     }
 }
 
-fn nobody_waits(protocol: &FailureDetector, world: &Cluster) -> Held {
+fn probe_wait_is_bounded(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((by, who, waited)) = world.history().swim.longest else { return Ok(()) };
     let most = 2 * u32::from(protocol.swim.members) - 1;
     match waited <= most {
@@ -133,7 +135,7 @@ fn nobody_waits(protocol: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn complete(protocol: &FailureDetector) -> Held {
+fn complete(protocol: &FailureDetector) -> CheckResult {
     let config = &protocol.swim;
     match (config.probe, config.periods) {
         (Order::Random, _) => Err(unless::UNPROBED.to_string()),
@@ -142,8 +144,8 @@ fn complete(protocol: &FailureDetector) -> Held {
     }
 }
 
-/// So long after a crash every member knows of it, with or without the others: it comes to the
-/// crashed one in its rounds, its probe is judged a period later, and the time to refute ends.
+/// Returns the worst-case time for every member to detect a crash, even without gossip: the wait
+/// for its round-robin probe, one period for that probe to fail, and the suspicion timeout.
 pub fn bound(config: &Config) -> Span {
     let n = u64::from(config.members);
     match config.probe {
@@ -156,7 +158,7 @@ pub fn bound(config: &Config) -> Span {
     }
 }
 
-/// Those that are in the group and up.
+/// Returns the members that are up and in the group.
 fn members(world: &Cluster) -> impl Iterator<Item = (NodeId, &Member)> {
     world.nodes().filter_map(|(id, node)| match node {
         Node::Member(member) if world.is_up(id) && member.phase == Phase::In => Some((id, member)),
@@ -164,7 +166,7 @@ fn members(world: &Cluster) -> impl Iterator<Item = (NodeId, &Member)> {
     })
 }
 
-/// Those of them that keep the right time.
+/// Returns the members that are up and in the group, and whose clocks run at the true rate.
 fn watchers(world: &Cluster) -> impl Iterator<Item = (NodeId, &Member)> {
     members(world).filter(|(id, _)| world.slot(*id).clock.rate_ppm() == TRUE_RATE_PPM)
 }
@@ -173,21 +175,21 @@ fn crashed(world: &Cluster) -> impl Iterator<Item = NodeId> {
     world.nodes().map(|(id, _)| id).filter(|id| world.slot(*id).status == Status::Down)
 }
 
-/// Whether `watcher` has had the time to find out that `who` is down.
+/// Returns whether `watcher` has had enough time to detect that `who` is down.
 fn had_time(protocol: &FailureDetector, world: &Cluster, watcher: NodeId, who: NodeId) -> bool {
     let history = &world.history().swim;
     let since = history.could_tell_since(watcher, who);
     since.is_some_and(|since| history.now.since(since) > bound(&protocol.swim))
 }
 
-fn takes_for_living(list: &Member, who: NodeId) -> bool {
+fn lists_as_living(list: &Member, who: NodeId) -> bool {
     list.roster.get(&who).copied().is_some_and(Standing::is_living)
 }
 
-fn everybody_knows(protocol: &FailureDetector, world: &Cluster) -> Held {
+fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
         for (watcher, list) in watchers(world) {
-            if takes_for_living(list, who) && had_time(protocol, world, watcher, who) {
+            if lists_as_living(list, who) && had_time(protocol, world, watcher, who) {
                 return Err(broken::learn(watcher, who, list.roster[&who]));
             }
         }
@@ -195,10 +197,10 @@ fn everybody_knows(protocol: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-fn long_enough(protocol: &FailureDetector, world: &Cluster) -> Held {
+fn long_enough(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
         for (watcher, list) in watchers(world) {
-            if takes_for_living(list, who) && !had_time(protocol, world, watcher, who) {
+            if lists_as_living(list, who) && !had_time(protocol, world, watcher, who) {
                 return Err(unless::too_early(watcher, who, bound(&protocol.swim)));
             }
         }
@@ -206,8 +208,9 @@ fn long_enough(protocol: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-/// News that each member tells one other every period reaches n of them in about log₂ n periods.
-fn known_soon(protocol: &FailureDetector, world: &Cluster) -> Held {
+/// If each member passes an update to one other member per period, it reaches n members in about
+/// log₂ n periods.
+fn known_soon(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let (history, config) = (&world.history().swim, &protocol.swim);
     let Some(crash) = &history.crash else { return Ok(()) };
     let Some(declared) = crash.declared else { return Ok(()) };
@@ -219,11 +222,11 @@ fn known_soon(protocol: &FailureDetector, world: &Cluster) -> Held {
     }
 }
 
-fn reunited(_: &FailureDetector, world: &Cluster) -> Held {
+fn reunited(_: &FailureDetector, world: &Cluster) -> CheckResult {
     for (one, list) in members(world) {
         for (other, _) in members(world).filter(|(other, _)| *other != one) {
             let connected = world.reaches(one, other) && world.reaches(other, one);
-            if connected && !takes_for_living(list, other) {
+            if connected && !lists_as_living(list, other) {
                 return Err(broken::reunited(one, other));
             }
         }
@@ -231,7 +234,7 @@ fn reunited(_: &FailureDetector, world: &Cluster) -> Held {
     Ok(())
 }
 
-/// What is tried in every order, and the shortest runs that break what a rule is for.
+/// Model checks: exhaustive ones, and searches for the shortest counterexample to a broken rule.
 pub(in crate::patterns::failure_detector) const CHECKS: &[Check] = &[
     holds(
         check("lives"),

@@ -1,87 +1,90 @@
-//! What truly happened among the members: the material of the guarantees and of the figures.
+//! The ground truth of a SWIM run, from which guarantees and metrics are evaluated.
 
 use super::message::{Last, Note, Source};
 use super::standing::{Incarnation, Standing, State};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
-/// What the guarantees forbid, when it first happened: who did it, to whom.
+/// The first violation of each guarantee. A pair of node ids is the violator and the affected
+/// member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Offences {
-    /// A member knew of an incarnation that its owner had not reached: that, and its own.
+    /// A member listed an incarnation that its owner had not reached. Holds the listed entry and
+    /// the owner's real incarnation.
     pub raised: Option<(NodeId, NodeId, Standing, Incarnation)>,
     /// A member declared itself dead.
     pub suicide: Option<NodeId>,
-    /// A list went back in the order of news: from this to that.
+    /// A membership list replaced an entry with an older update. Holds the entry before and after.
     pub backwards: Option<(NodeId, NodeId, Standing, Standing)>,
     /// An instance number was used twice.
     pub relived: Option<(NodeId, u32)>,
     /// A live member was declared dead.
     pub mistaken: Option<(NodeId, NodeId)>,
-    /// A member was suspected for a time in which the one that probed it was paused.
+    /// A member was suspected because the prober was paused.
     pub hasty: Option<(NodeId, NodeId)>,
 }
 
-/// A crash, and what became of it.
+/// A crash and the timeline of its detection.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Crash {
-    /// Who crashed.
+    /// The crashed member.
     pub who: NodeId,
-    /// Which of its instances.
+    /// Its instance number.
     pub life: u32,
-    /// When.
+    /// Time of the crash.
     pub at: Time,
-    /// When somebody first probed it.
+    /// Time of the first probe after the crash.
     pub probed: Option<Time>,
-    /// When somebody first suspected it.
+    /// Time of the first suspicion.
     pub suspected: Option<Time>,
-    /// When somebody first declared it dead.
+    /// Time at which it was first declared dead.
     pub declared: Option<Time>,
-    /// Who heard of that, and when.
+    /// The time at which each member marked it dead.
     pub heard: SortedMap<NodeId, Time>,
-    /// Who crashed afterwards and may never hear of it.
+    /// The members that crashed later and may never learn of this crash.
     pub gone: SortedSet<NodeId>,
 }
 
-/// What has happened.
+/// The ground truth of a SWIM run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The time of the last entry.
     pub now: Time,
-    /// What is forbidden and happened.
+    /// The first violation of each guarantee.
     pub offences: Offences,
-    /// Who has heard that it is suspected and has not refuted yet.
+    /// The members that know that they are suspected and have not refuted yet.
     pub accused: SortedSet<NodeId>,
-    /// Who waited longest for a probe: by whom, who, and for how many periods.
+    /// The longest wait for a probe: the prober, the target and the number of periods.
     pub longest: Option<(NodeId, NodeId, u32)>,
-    /// The shortest time that anybody had to refute before it was declared dead.
+    /// The shortest time that a member had to refute, with the member that declared it dead and the
+    /// member itself.
     pub shortest: Option<(Span, NodeId, NodeId)>,
     /// The first crash.
     pub crash: Option<Crash>,
-    /// Periods, summed over members.
+    /// Number of protocol periods, summed over all members.
     pub periods: u64,
-    /// Probes of which the prober knows what came of them.
+    /// Number of probes whose outcome the prober knows.
     pub judged: u64,
-    /// Those of them without an answer, though nothing ever befell who was probed.
+    /// Number of failed probes whose target never had a fault.
     pub unanswered: u64,
-    /// Suspicions by members whose probe was not answered.
+    /// Number of suspicions caused by a failed probe.
     pub suspicions: u32,
-    /// Suspicions that were refuted.
+    /// Number of refutations.
     pub refutations: u32,
-    /// Live members that were declared dead, each instance once.
+    /// Number of live members that were declared dead, counting each instance once.
     pub false_deaths: u32,
     own: SortedMap<NodeId, Incarnation>,
     dead: SortedSet<(NodeId, u32)>,
     left: SortedSet<NodeId>,
     down: SortedMap<NodeId, Time>,
-    rose: SortedMap<NodeId, Time>,
-    restless: SortedMap<NodeId, Time>,
-    /// Who overlooked in this very step that it had been paused.
-    overlooks: Option<(NodeId, Time)>,
+    incarnation_raised_at: SortedMap<NodeId, Time>,
+    disturbed_at: SortedMap<NodeId, Time>,
+    /// The member that most recently ignored its own pause, and the time at which it did.
+    ignored_pause: Option<(NodeId, Time)>,
 }
 
 impl History {
-    /// Adds what `who` announced.
+    /// Records a note from `who`.
     pub(in crate::patterns::failure_detector) fn record(
         &mut self,
         now: Time,
@@ -94,23 +97,23 @@ impl History {
                 self.periods += 1;
                 self.judged += u64::from(*last != Last::Unknown);
                 self.unanswered += u64::from(
-                    matches!(last, Last::Silent(who) if !self.restless.contains_key(who)),
+                    matches!(last, Last::Silent(who) if !self.disturbed_at.contains_key(who)),
                 );
                 if self.longest.is_none_or(|(.., most)| *waited > most) {
                     self.longest = Some((who, *longest, *waited));
                 }
-                if let Some(crash) = self.open(*target) {
+                if let Some(crash) = self.ongoing_crash(*target) {
                     crash.probed.get_or_insert(now);
                 }
             }
             Note::Beats { .. } => self.periods += 1,
             Note::Learns { about, was, is, from } => {
-                self.judge(who, *about, *was, *is);
-                self.learn(now, who, *about, *was, *is, *from);
+                self.check_update(who, *about, *was, *is);
+                self.record_update(now, who, *about, *was, *is, *from);
             }
             Note::Misses { about, .. } => {
                 let of = self.own(*about);
-                self.dies(now, who, *about, of);
+                self.record_death(now, who, *about, of);
             }
             Note::Accused { is, .. } if is.state == State::Suspect => {
                 self.accused.insert(who);
@@ -134,19 +137,19 @@ impl History {
                 let own = self.own(who).max(*of);
                 self.own.insert(who, own);
             }
-            Note::Overlooks { .. } => self.overlooks = Some((who, now)),
+            Note::Overlooks { .. } => self.ignored_pause = Some((who, now)),
             Note::Joined { .. } | Note::Founds | Note::Asleep { .. } => {
-                self.restless.insert(who, now);
+                self.disturbed_at.insert(who, now);
             }
             _ => {}
         }
     }
 
-    /// Adds what befell nodes, links or clocks.
-    pub(in crate::patterns::failure_detector) fn befalls(&mut self, now: Time, fault: &Fault) {
+    /// Records a node, link or clock fault.
+    pub(in crate::patterns::failure_detector) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.now = now;
         let Some(who) = fault.node() else { return };
-        self.restless.insert(who, now);
+        self.disturbed_at.insert(who, now);
         match fault {
             Fault::Crash(_) => {
                 self.down.insert(who, now);
@@ -165,32 +168,34 @@ impl History {
         }
     }
 
-    /// The highest incarnation that `who` has announced of itself.
+    /// Returns the highest incarnation that `who` has announced for itself.
     pub fn own(&self, who: NodeId) -> Incarnation {
         self.own.get(&who).copied().unwrap_or(Incarnation::FIRST)
     }
 
-    /// Since when `who` has been down.
+    /// Returns the time at which `who` crashed, if it is still down.
     pub fn down_since(&self, who: NodeId) -> Option<Time> {
         self.down.get(&who).copied()
     }
 
-    /// Since when nothing has kept `watcher` from finding out that `who` is down: the crash, the
-    /// last time that anybody heard of a higher incarnation of it, and whatever befell the watcher.
+    /// Returns the time since which `watcher` has been able to detect that `who` is down. This is
+    /// the latest of the crash, the last time a member learned a higher incarnation of `who`, and
+    /// the last disturbance of `watcher`.
     pub fn could_tell_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
         let down = self.down_since(who)?;
-        let rose = self.rose.get(&who).copied().unwrap_or(Time(0));
-        let restless = self.restless.get(&watcher).copied().unwrap_or(Time(0));
-        Some(down.max(rose).max(restless))
+        let incarnation_raised_at =
+            self.incarnation_raised_at.get(&who).copied().unwrap_or(Time(0));
+        let disturbed_at = self.disturbed_at.get(&watcher).copied().unwrap_or(Time(0));
+        Some(down.max(incarnation_raised_at).max(disturbed_at))
     }
 
-    /// The first crash, if `who` crashed in it and has not come back.
-    fn open(&mut self, who: NodeId) -> Option<&mut Crash> {
+    /// Returns the first crash if its victim is `who` and `who` is down.
+    fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
         let down = self.down.contains_key(&who);
         self.crash.as_mut().filter(|crash| crash.who == who && down)
     }
 
-    fn judge(&mut self, who: NodeId, about: NodeId, was: Option<Standing>, is: Standing) {
+    fn check_update(&mut self, who: NodeId, about: NodeId, was: Option<Standing>, is: Standing) {
         let own = self.own(about);
         if is.incarnation > own {
             self.offences.raised.get_or_insert((who, about, is, own));
@@ -203,7 +208,7 @@ impl History {
         }
     }
 
-    fn learn(
+    fn record_update(
         &mut self,
         now: Time,
         who: NodeId,
@@ -213,16 +218,16 @@ impl History {
         from: Source,
     ) {
         if was.is_none_or(|was| was.incarnation < is.incarnation) {
-            self.rose.insert(about, now);
+            self.incarnation_raised_at.insert(about, now);
         }
         let on_its_own = matches!(from, Source::Silence | Source::Unrefuted(_));
-        if on_its_own && self.overlooks == Some((who, now)) {
+        if on_its_own && self.ignored_pause == Some((who, now)) {
             self.offences.hasty.get_or_insert((who, about));
         }
         match (is.state, from) {
             (State::Suspect, Source::Silence) => {
                 self.suspicions += 1;
-                if let Some(crash) = self.open(about) {
+                if let Some(crash) = self.ongoing_crash(about) {
                     crash.suspected.get_or_insert(now);
                 }
             }
@@ -237,14 +242,14 @@ impl History {
                 {
                     self.shortest = Some((after, who, about));
                 }
-                self.dies(now, who, about, is.incarnation);
+                self.record_death(now, who, about, is.incarnation);
             }
             _ => {}
         }
     }
 
-    /// `who` takes this instance of `about` for dead.
-    fn dies(&mut self, now: Time, who: NodeId, about: NodeId, of: Incarnation) {
+    /// Records that `who` marked incarnation `of` of `about` as dead.
+    fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, of: Incarnation) {
         let gone = self.down.contains_key(&about) || self.left.contains(&about);
         let lives = !gone && self.own(about).life == of.life;
         if self.dead.insert((about, of.life)) && lives {
@@ -269,8 +274,8 @@ impl Crash {
         Crash { who, life, at, probed: None, suspected: None, declared: None, heard, gone }
     }
 
-    /// When the last of the others heard of it, in a group of so many; those that crashed
-    /// themselves do not count.
+    /// Returns the time by which all other members of a group of size `members` had learned of the
+    /// crash. Members that crashed before learning of it are ignored.
     pub fn known(&self, members: u16) -> Option<Time> {
         let mut last = self.declared?;
         for id in (0..members).map(NodeId).filter(|id| *id != self.who) {
@@ -283,7 +288,7 @@ impl Crash {
         Some(last)
     }
 
-    /// Periods from the crash to `time`, begun ones in full.
+    /// Returns the number of periods from the crash to `time`, rounded up.
     pub fn periods_until(&self, time: Time, period: Span) -> u64 {
         time.since(self.at).0.div_ceil(period.0).max(1)
     }

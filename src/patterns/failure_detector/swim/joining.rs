@@ -1,50 +1,51 @@
-//! Coming back: a new instance number on the disk, then a seed that lets the member in.
+//! Leaving and rejoining the group. A member persists a new instance number, then joins through a
+//! seed node.
 //!
 //! ```text
-//! returner ═ 2 ═▶ disk │ JOIN alive(0 of instance 2) ─▶ seed     the news spreads by gossip
-//!                      │ ◀──── WELCOME all I know of ── seed
+//! member ═ 2 ═▶ disk │ JOIN alive(0 of instance 2) ─▶ seed     the update spreads by gossip
+//!                    │ ◀── WELCOME membership list ── seed
 //! ```
 //!
-//! Dead is final for an instance, so a member that was declared dead cannot refute that; and after
-//! a crash it does not know how high its incarnation was. Both are solved by an instance number
-//! that is forced to the disk before it is used: none is ever used twice. Where the first members
-//! are to be found is configuration and survives, who is in the group does not.
+//! Death is final for an instance, so a member that was declared dead cannot refute. After a crash,
+//! a member also does not know its last incarnation number. An instance number solves both
+//! problems: it is fsynced before use, so it is never reused. The seed addresses are configuration
+//! and survive a crash. The membership list does not.
 
 use super::Order;
 use super::gossip::News;
 use super::member::{Member, Phase};
 use super::message::{Message, Note, Source, Timer};
-use super::probe::Turn;
+use super::probe::Handler;
 use super::round::pick;
 use super::standing::{Incarnation, Standing, State};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;
 
-/// So many others hear the goodbye of a member that leaves.
-const GOODBYES: usize = 3;
-/// So many of the first members are asked to let a returner in.
+/// Number of members that a leaving member notifies.
+const LEAVE_FANOUT: usize = 3;
+/// Number of seed nodes that a joining member contacts.
 const SEEDS: u16 = 3;
 
-impl Turn<'_, '_> {
+impl Handler<'_, '_> {
     pub(super) fn boot(&mut self) {
         match self.member.phase {
-            Phase::In => self.begin(),
-            // All-to-all has no list to join.
-            _ if self.config().probe == Order::Everybody => self.begin(),
+            Phase::In => self.start_probing(),
+            // All-to-all heartbeats have no join protocol.
+            _ if self.config().probe == Order::Everybody => self.start_probing(),
             _ => {
                 self.line(Line::WasDown);
                 match self.line(Line::NewInstance) {
-                    true => self.begin_anew(),
-                    // It comes back as the one it was, and what it has on its disk is of no use.
-                    false => self.born(self.member.life_on_disk),
+                    true => self.persist_new_instance(),
+                    // With the rule off, the member reuses its old instance number.
+                    false => self.start_instance(self.member.life_on_disk),
                 }
             }
         }
     }
 
-    /// Says goodbye to a few that will pass it on, and does nothing more. If all of that is lost,
-    /// it will be declared dead like any that is silent.
+    /// Notifies a few members, which gossip the departure, and then stops. If all notifications are
+    /// lost, the member is declared dead like any other silent member.
     pub(super) fn leave(&mut self) {
         if self.member.phase != Phase::In {
             return self.note(Note::Idle);
@@ -54,9 +55,9 @@ impl Turn<'_, '_> {
             Order::RoundRobin | Order::Random => self.member.living(),
         };
         let (io, of) = (&mut *self.io, self.member.incarnation);
-        let told = pick(living, GOODBYES, |sides| io.roll(sides));
-        self.note(Note::Leaves { told: told.clone() });
-        for to in told {
+        let notified = pick(living, LEAVE_FANOUT, |sides| io.roll(sides));
+        self.note(Note::Leaves { told: notified.clone() });
+        for to in notified {
             self.send(to, Message::Leave { of });
         }
         self.member.phase = Phase::Out;
@@ -68,7 +69,7 @@ impl Turn<'_, '_> {
         suspects.keys().for_each(|who| self.disarm(Timer::Suspicion(*who)));
     }
 
-    /// Asked to join again, it does as after a crash.
+    /// Rejoins after leaving, in the same way as after a crash.
     pub(super) fn join(&mut self) {
         if self.member.phase != Phase::Out {
             return self.note(Note::Idle);
@@ -84,12 +85,15 @@ impl Turn<'_, '_> {
         self.boot();
     }
 
-    pub(super) fn says_goodbye(&mut self, who: NodeId, of: Incarnation) {
-        self.learn(News { about: who, standing: Standing::left(of), by: who }, Source::Itself);
+    pub(super) fn on_leave(&mut self, who: NodeId, of: Incarnation) {
+        self.apply_update(
+            News { about: who, standing: Standing::left(of), by: who },
+            Source::Itself,
+        );
     }
 
-    /// Writes down the number of a new instance, unless one is being written down already.
-    pub(super) fn begin_anew(&mut self) {
+    /// Starts the fsync of a new instance number, unless one is already in progress.
+    pub(super) fn persist_new_instance(&mut self) {
         if self.member.life_in_writing.is_some() {
             return;
         }
@@ -98,8 +102,8 @@ impl Turn<'_, '_> {
         self.io.force(u64::from(life));
     }
 
-    /// It is written down.
-    pub(super) fn born(&mut self, life: u32) {
+    /// Starts running as instance `life`, which is now on disk.
+    pub(super) fn start_instance(&mut self, life: u32) {
         self.member.life_on_disk = life;
         self.member.life_in_writing = None;
         let of = Incarnation { life, number: 0 };
@@ -107,17 +111,17 @@ impl Turn<'_, '_> {
         self.line(Line::JoinAgain);
         self.note(Note::Begins { of });
         match self.member.phase {
-            Phase::Starting => self.seek(0),
-            _ => self.announce(),
+            Phase::Starting => self.contact_seed(0),
+            _ => self.gossip_alive(),
         }
     }
 
-    /// Asks one seed after the other; after two times around there is no group to be found.
-    pub(super) fn seek(&mut self, asked: u32) {
+    /// Sends a join request to the next seed. After trying every seed twice, starts a new group.
+    pub(super) fn contact_seed(&mut self, asked: u32) {
         let seeds = self.seeds();
         if asked >= 2 * seeds.len() as u32 {
             self.note(Note::Founds);
-            return self.begin();
+            return self.start_probing();
         }
         self.member.phase = Phase::Joining(asked + 1);
         let seed = seeds[asked as usize % seeds.len()];
@@ -128,15 +132,18 @@ impl Turn<'_, '_> {
         self.arm(Timer::Join, period);
     }
 
-    /// The first members but itself.
+    /// Returns the seed nodes: the members with the lowest ids, excluding this member.
     pub(super) fn seeds(&self) -> Vec<NodeId> {
         let all = (0..self.config().members).map(NodeId).filter(|id| *id != self.io.me());
         all.take(usize::from(SEEDS)).collect()
     }
 
-    pub(super) fn lets_in(&mut self, who: NodeId, of: Incarnation) {
+    pub(super) fn on_join(&mut self, who: NodeId, of: Incarnation) {
         self.line(Line::JoinAgain);
-        self.learn(News { about: who, standing: Standing::alive(of), by: who }, Source::Joins);
+        self.apply_update(
+            News { about: who, standing: Standing::alive(of), by: who },
+            Source::Joins,
+        );
         let me = (self.io.me(), Standing::alive(self.member.incarnation));
         let others = self.member.roster.iter().map(|(id, standing)| (*id, *standing));
         let others = others.filter(|(id, _)| *id != who);
@@ -144,7 +151,7 @@ impl Turn<'_, '_> {
         self.send(who, Message::Welcome { roster });
     }
 
-    pub(super) fn welcomed(&mut self, by: NodeId, all: &[(NodeId, Standing)]) {
+    pub(super) fn on_welcome(&mut self, by: NodeId, all: &[(NodeId, Standing)]) {
         self.line(Line::JoinAgain);
         self.disarm(Timer::Join);
         let now = self.member.periods;
@@ -156,9 +163,9 @@ impl Turn<'_, '_> {
         }
         self.note(Note::Joined { known: all.len() as u32 });
         for (id, _) in all.iter().filter(|(_, standing)| standing.state == State::Suspect) {
-            self.doubt(*id, by);
+            self.start_suspicion(*id, by);
         }
-        self.announce();
-        self.begin();
+        self.gossip_alive();
+        self.start_probing();
     }
 }

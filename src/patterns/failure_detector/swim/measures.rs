@@ -1,4 +1,4 @@
-//! The figures of a run: how soon a crash is noticed and known, what it costs, who died wrongly.
+//! Metrics of a SWIM run: detection and dissemination times, message load and false positives.
 
 use super::history::Crash;
 use super::story::CRASH_AFTER;
@@ -8,7 +8,7 @@ use crate::lesson::{Metric, Run, Theory};
 use crate::patterns::failure_detector::{FailureDetector, Latency, Mistake, Workload};
 use crate::sim::{Span, Time};
 
-/// Figures of a run.
+/// Computes the metrics of a run.
 pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
     let (config, history) = (&protocol.swim, &run.world.history().swim);
     let crash = history.crash.as_ref();
@@ -38,8 +38,8 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// What theory expects of the story's crash, which comes when two periods have passed, and of
-/// probes when messages are lost.
+/// Returns the theoretical time to the first probe after the scripted crash, which occurs after two
+/// periods, and the theoretical rate of failed probes under message loss.
 pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {
@@ -53,12 +53,13 @@ pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     if protocol.workload != Workload::Empty {
         all.push(Theory { metric: "first_probe", mean, source });
     }
-    all.extend(fails(protocol));
+    all.extend(expected_probe_failures(protocol));
     all
 }
 
-/// How many probes fail by loss alone; `None` where answers may also be late, or come twice.
-fn fails(protocol: &FailureDetector) -> Option<Theory> {
+/// Returns the percentage of probes that fail due to message loss alone, or `None` if acks can also
+/// be late or duplicated.
+fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
     let config = &protocol.swim;
     let slowest = match protocol.latency {
         Latency::Constant => protocol.delay,

@@ -1,4 +1,5 @@
-//! What a member knows: of itself, of the others, of the probe it waits for, and what it must tell.
+//! The state of a SWIM member: its incarnation, membership list, outstanding probe and gossip
+//! queue.
 
 use super::gossip::Gossip;
 use super::round::Round;
@@ -8,64 +9,64 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-/// Where a member is on its way into the group.
+/// A member's progress in joining the group.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It writes the number of a new instance to its disk.
+    /// The member is writing a new instance number to disk.
     Starting,
-    /// It has asked so many times to be let in.
+    /// The member has sent this number of join requests.
     Joining(u32),
-    /// It is in.
+    /// The member is in the group.
     In,
-    /// It has left, or takes itself for dead because a rule is broken.
+    /// The member has left, or considers itself dead because a rule is broken.
     Out,
 }
 
-/// A probe under way.
+/// An outstanding probe.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Probe {
-    /// Who is probed.
+    /// The probed member.
     pub target: NodeId,
-    /// Which of its instances.
+    /// The target's instance number.
     pub life: u32,
-    /// The number of the ping.
+    /// The ping's sequence number.
     pub number: u32,
-    /// Whether others have been asked, too.
+    /// Whether indirect probes have been requested.
     pub route: Route,
 }
 
-/// How an answer may come.
+/// The paths on which an ack can arrive.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Route {
-    /// Straight.
+    /// Only directly from the target.
     Straight,
-    /// Straight, or through others.
+    /// Directly, or through the members that were sent a ping-req.
     Around,
 }
 
-/// A ping on behalf of another member.
+/// An indirect probe that this member performs in response to a ping-req.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Errand {
-    /// Who wants to know.
+    /// The sender of the ping-req.
     pub asker: NodeId,
-    /// The number it wants to hear.
+    /// The sequence number that the sender expects in the ack.
     pub number: u32,
-    /// The period in which that was.
+    /// The protocol period in which the ping-req arrived.
     pub period: u32,
 }
 
 /// A suspicion that may still be refuted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspicion {
-    /// Since when, on the member's monotonic clock.
+    /// Start of the suspicion, on the member's monotonic clock.
     pub began: LocalTime,
-    /// Who suspects, each on its own account.
+    /// The members that independently suspect the target.
     pub accusers: SortedSet<NodeId>,
-    /// So many confirmations make the time shortest.
+    /// Number of confirmations that reduce the timeout to its minimum (K in Lifeguard).
     pub wanted: u32,
-    /// The shortest time.
+    /// The minimum timeout.
     pub least: Span,
-    /// The longest time.
+    /// The maximum timeout.
     pub most: Span,
     /// Time added to the timeout: after a pause of the member, or to keep a confirmation from
     /// moving the deadline into the past.
@@ -73,63 +74,63 @@ pub struct Suspicion {
 }
 
 impl Suspicion {
-    /// Confirmations: those that suspect beside the first.
+    /// Returns the number of independent confirmations, which excludes the first accuser.
     pub fn confirmations(&self) -> u32 {
         (self.accusers.len() as u32).saturating_sub(1)
     }
 
-    /// The whole time to refute.
+    /// Returns the suspicion timeout, measured from the start of the suspicion.
     pub fn timeout(&self) -> Span {
         let (wanted, least, most) = (self.wanted, self.least, self.most);
         let plain = suspicion::timeout(self.confirmations(), wanted, least, most);
         Span(plain.0.saturating_add(self.forgiven.0))
     }
 
-    /// What is left of it.
+    /// Returns the time remaining until the timeout.
     pub fn left(&self, now: LocalTime) -> Span {
         Span(self.timeout().0.saturating_sub(now.since(self.began).0))
     }
 }
 
-/// A member.
+/// The state of a SWIM member.
 ///
-/// The two maps over all others are shared between copies of a state until one of them changes:
-/// replay keeps many copies, and a group of 200 has 200 lists of 199.
+/// The two per-member maps are copy-on-write, because replay keeps many copies of the state and a
+/// group of 200 has 200 lists of 199 entries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     /// Its own incarnation.
     pub incarnation: Incarnation,
-    /// The instance its disk knows of: all that a crash leaves.
+    /// The instance number on disk, which is the only state that survives a crash.
     pub life_on_disk: u32,
     /// An instance number that is being written to the disk.
     pub life_in_writing: Option<u32>,
-    /// Where it is on its way into the group.
+    /// Its progress in joining the group.
     pub phase: Phase,
-    /// What it takes the others for.
+    /// The membership list: the state and incarnation of every other known member.
     pub roster: Rc<SortedMap<NodeId, Standing>>,
-    /// The period in which it last probed each living one, or got to know it; all-to-all: in which
-    /// it last heard of it.
+    /// The period in which each living member was last probed or was added. With all-to-all
+    /// heartbeats, the period of its last heartbeat.
     pub attended: Rc<SortedMap<NodeId, u32>>,
-    /// Whom it probes next.
+    /// The round-robin order of probe targets.
     pub round: Round,
-    /// Periods it has begun since it booted.
+    /// Number of protocol periods started since boot.
     pub periods: u32,
-    /// When the next one shall begin at the latest, on its monotonic clock.
+    /// The deadline for the start of the next period, on the monotonic clock.
     pub due: LocalTime,
-    /// The probe it waits for.
+    /// The outstanding probe.
     pub probe: Option<Probe>,
-    /// Pings on behalf of others, by their number.
+    /// Indirect probes on behalf of other members, by the ping's sequence number.
     pub errands: SortedMap<u32, Errand>,
-    /// Pings sent.
+    /// Number of pings sent.
     pub pings: u32,
-    /// What it must tell.
+    /// The updates that are waiting to be piggybacked.
     pub gossip: Gossip,
-    /// Who may still refute.
+    /// The open suspicions, by suspect.
     pub suspicions: SortedMap<NodeId, Suspicion>,
 }
 
 impl Member {
-    /// A member that was there from the beginning: it knows all the others.
+    /// Creates an initial member, which knows all other members.
     pub fn founder(me: NodeId, members: u16) -> Member {
         let others = || (0..members).map(NodeId).filter(|id| *id != me);
         let alive = Standing::alive(Incarnation::FIRST);
@@ -151,7 +152,7 @@ impl Member {
         }
     }
 
-    /// One that is back after a crash: it knows its last instance number, and nobody.
+    /// Creates a restarted member, which knows only its last instance number.
     pub fn returner(life_on_disk: u32) -> Member {
         let incarnation = Incarnation { life: life_on_disk, number: 0 };
         Member {
@@ -162,18 +163,18 @@ impl Member {
         }
     }
 
-    /// Those it takes for living, in order of ids.
+    /// Returns the members that are listed as alive or suspect, sorted by id.
     pub fn living(&self) -> Vec<NodeId> {
         let living = self.roster.iter().filter(|(_, standing)| standing.is_living());
         living.map(|(id, _)| *id).collect()
     }
 
-    /// How many it takes for living, itself included.
+    /// Returns the group size: the members listed as alive or suspect, plus this member.
     pub fn group(&self) -> u32 {
         1 + self.roster.values().filter(|standing| standing.is_living()).count() as u32
     }
 
-    /// Who has waited longest for its probe, and for how many periods.
+    /// Returns the member that has gone longest without a probe, and the number of periods.
     pub fn longest_wait(&self) -> Option<(NodeId, u32)> {
         let waits = self.attended.iter().map(|(id, at)| (self.periods - at, *id));
         let (waited, id) = waits.max_by_key(|(waited, _)| *waited)?;

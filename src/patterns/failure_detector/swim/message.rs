@@ -1,30 +1,30 @@
-//! What members say to each other, ask of themselves, and announce; `text.rs` has the words.
+//! Messages, timers and notes of SWIM members. Their wording is in `text.rs`.
 
 use super::gossip::News;
 use super::standing::{Incarnation, Standing};
 use crate::sim::{NodeId, Span};
 
-/// A message.
+/// A message between members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Are you there? This is what I am now.
+    /// A probe. `of` is the sender's incarnation.
     Ping { number: u32, of: Incarnation, news: Vec<News> },
-    /// `by` is there, and is this now; perhaps passed on for it.
+    /// The reply to a ping: `by` is alive in incarnation `of`. Another member may relay it.
     Ack { number: u32, by: NodeId, of: Incarnation, news: Vec<News> },
-    /// I cannot reach it: ping it for me.
+    /// A request to probe `target` on the sender's behalf.
     PingReq { number: u32, target: NodeId, news: Vec<News> },
-    /// Let me in.
+    /// A request to join the group.
     Join { of: Incarnation },
-    /// You are in; these are all I know of.
+    /// The reply to a join request, with the sender's membership list.
     Welcome { roster: Vec<(NodeId, Standing)> },
-    /// I leave.
+    /// A notice that the sender is leaving.
     Leave { of: Incarnation },
-    /// All-to-all: I am there.
+    /// An all-to-all heartbeat.
     Heartbeat { of: Incarnation },
 }
 
 impl Message {
-    /// The news that rides on it.
+    /// Returns the piggybacked updates.
     pub fn news(&self) -> &[News] {
         match self {
             Message::Ping { news, .. }
@@ -38,87 +38,87 @@ impl Message {
     }
 }
 
-/// A timer.
+/// A member's timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A new period begins, and the last probe is judged.
+    /// A new protocol period begins, and the previous probe is evaluated.
     Period,
-    /// No answer has come straight: others shall try.
+    /// The direct ping has timed out, so indirect probes start.
     Answer,
-    /// The time to refute is up.
+    /// The suspicion timeout of this member has expired.
     Suspicion(NodeId),
-    /// Nobody has let it in.
+    /// A join request has timed out.
     Join,
 }
 
-/// Where somebody knows something from.
+/// The origin of a change to a membership list.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Source {
-    /// Its own probe was not answered, neither straight nor through others.
+    /// The list's owner got no ack, either directly or indirectly.
     Silence,
-    /// It was not refuted for so long.
+    /// A suspicion went unrefuted for this duration.
     Unrefuted(Span),
-    /// The member itself says so.
+    /// The affected member reported its own state.
     Itself,
-    /// It has asked to be let in.
+    /// The affected member asked to join.
     Joins,
-    /// This one passed it on.
+    /// This member gossiped the update.
     Told(NodeId),
-    /// It thinks so, and raises the incarnation of another member: a rule is broken.
+    /// The list's owner incremented another member's incarnation number, because a rule is broken.
     Raised,
 }
 
-/// What came of a probe by the end of its period.
+/// The outcome of a probe at the end of its period.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Last {
-    /// There was none, or the member was paused and cannot tell.
+    /// There was no probe, or the prober was paused and cannot know the outcome.
     Unknown,
-    /// An answer, straight or through others.
+    /// A direct or indirect ack arrived.
     Answered,
-    /// None from this member.
+    /// No ack arrived from this member.
     Silent(NodeId),
 }
 
-/// An announcement.
+/// An event that a member reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// It probes one member; `longest` has waited longest, for so many periods; and what came of
-    /// its last probe.
+    /// The member probes `target`. `longest` has gone longest without a probe, for `waited`
+    /// periods. `last` is the outcome of the previous probe.
     Probes { target: NodeId, longest: NodeId, waited: u32, last: Last },
-    /// It has no answer and asks these to try.
+    /// The member got no ack and sends ping-reqs to `relays`.
     AsksOthers { target: NodeId, relays: Vec<NodeId> },
-    /// It looks whether one that was declared dead, or a seed that it does not know, is there.
+    /// The member pings a dead member or an unknown seed, to see whether it is reachable.
     LooksAgain { target: NodeId },
-    /// What it knows of a member changes.
+    /// An entry in the membership list changes.
     Learns { about: NodeId, was: Option<Standing>, is: Standing, from: Source },
-    /// Another one suspects the same member; so much time is left to refute.
+    /// `by` confirms a suspicion. `left` is the remaining timeout.
     Confirmed { about: NodeId, by: NodeId, confirmations: u32, left: Span },
-    /// It hears what it is taken for itself.
+    /// The member learns that it is suspected or was declared dead.
     Accused { is: Standing, by: NodeId },
-    /// It raises its own incarnation.
+    /// The member increments its own incarnation number.
     Refutes { of: Incarnation },
-    /// It leaves, and tells these.
+    /// The member leaves and notifies the members in `told`.
     Leaves { told: Vec<NodeId> },
-    /// What it was asked for changes nothing.
+    /// A command has no effect.
     Idle,
-    /// It hears that it is dead, and stops: a rule is broken.
+    /// The member learns that it was declared dead and stops, because a rule is broken.
     Believes,
-    /// It starts as a new instance, whose number is on its disk.
+    /// The member starts a new instance, whose number is on disk.
     Begins { of: Incarnation },
-    /// It asks to be let in.
+    /// The member sends a join request to `seed`.
     Seeks { seed: NodeId },
-    /// It is in, and knows so many members.
+    /// The member has joined and knows `known` other members.
     Joined { known: u32 },
-    /// Nobody answers: it begins a group of its own.
+    /// No seed answered, so the member starts a new group.
     Founds,
-    /// Its timer is late: it was paused itself, and suspects no other member for it.
+    /// A late timer shows that the member was paused, so it suspects no other member.
     Asleep { late: Span },
-    /// Its timer is late, and it blames the others all the same: a rule is broken.
+    /// The member ignores its late timer and blames other members, because a rule is broken.
     Overlooks { late: Span },
-    /// All-to-all: it sends a heartbeat to so many.
+    /// All-to-all: the member sends `to` heartbeats.
     Beats { to: u32 },
-    /// All-to-all: nothing heard for more than so many periods.
+    /// All-to-all: `about` has been silent for more than `periods` periods.
     Misses { about: NodeId, periods: u32 },
-    /// All-to-all: it is heard again.
+    /// All-to-all: a heartbeat arrives from a member that was declared dead.
     HearsAgain { about: NodeId },
 }

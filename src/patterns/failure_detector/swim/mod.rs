@@ -1,19 +1,19 @@
-//! SWIM: members watch each other by random probes, and spread the news on the probes themselves.
+//! SWIM: members probe each other at random and piggyback membership updates on the probes.
 //!
 //! ```text
 //! M1 ──PING──▶ M8 ✗      M1 ──PING-REQ──▶ M4 ──PING──▶ M8 ✗      M1: suspect(0)
 //!                                                         …  gossip  …  alive(1) | dead
 //! ```
 //!
-//! Each member probes one other a period, so its load does not grow with the group; a crashed
-//! member is probed by somebody within e/(e − 1) periods on average, whatever the size (Das, Gupta
-//! and Motivala 2002). A member that does not answer is suspected first and may refute. How long it
-//! has is Lifeguard's (Dadgar, Phillips and Currey 2017), as memberlist computes it.
+//! Each member probes one other member per protocol period, so its load does not grow with the
+//! group. For any group size, a crashed member is first probed within e/(e − 1) periods on average
+//! (Das, Gupta and Motivala 2002). A member that does not answer is first suspected and may refute.
+//! The suspicion timeout is Lifeguard's (Dadgar, Phillips and Currey 2017), as computed by
+//! memberlist.
 //!
-//! Left out: Lifeguard's other parts (probes that slow down at a member that is itself slow, and
-//! the negative acknowledgements that tell it so), and forgetting the dead: a list keeps them for
-//! ever, so that they can be looked for again. memberlist exchanges whole lists now and then; here
-//! only a joiner gets one.
+//! Not modeled: Lifeguard's local health aware probing and its negative acknowledgments, and the
+//! removal of dead members, which stay listed so that they can be pinged again. memberlist also
+//! exchanges full lists periodically, whereas here only a joining member receives one.
 
 mod all_to_all;
 mod cards;
@@ -53,42 +53,41 @@ use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Context, Fault, NodeId, Role, Span};
 use member::Phase;
-use probe::Turn;
+use probe::Handler;
 use text::{PROBE, SETTINGS};
 
 settings! {
-    /// SWIM, configured.
+    /// The SWIM settings.
     pub struct Config with SETTINGS {
-        /// How many members there are.
-        members: u16, range(|_| (3, 200)), default(|_| Value::Number(8)), when(by_probes);
-        /// How often a member probes another one.
+        /// Number of members.
+        members: u16, range(|_| (3, 200)), default(|_| Value::Number(8)), when(uses_swim);
+        /// The protocol period, in which each member sends one probe.
         period: Span, range(|_| (50_000, 60_000_000)),
-            default(|_| Value::Span(Span::seconds(1))), when(by_probes);
-        /// How many others are asked to probe whom a member cannot reach.
-        k: u32, range(|_| (0, 10)), default(|_| Value::Number(3)), when(by_probes);
-        /// How many times the logarithm of the group's size a suspicion lasts at least, in periods;
-        /// with 0 nobody is suspected before being declared dead.
-        suspicion: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(by_probes);
-        /// λ: how many times the logarithm of the group's size a piece of news is told; with 0
-        /// never.
-        gossip: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(by_probes);
-        /// Whom a member turns to in a period.
-        probe: Order, when(by_probes);
-        /// So many periods, and a member does no more; 0: it never stops.
+            default(|_| Value::Span(Span::seconds(1))), when(uses_swim);
+        /// Number of members that are asked to probe indirectly.
+        k: u32, range(|_| (0, 10)), default(|_| Value::Number(3)), when(uses_swim);
+        /// The suspicion multiplier. The minimum timeout is this value times log n, in periods.
+        /// With 0, members are declared dead without being suspected first.
+        suspicion: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
+        /// The retransmit multiplier λ. Each update is sent λ·log n times, so 0 disables gossip.
+        gossip: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
+        /// The selection of probe targets.
+        probe: Order, when(uses_swim);
+        /// Number of periods after which a member stops probing, or 0 for no limit.
         periods: u32, group(Group::More), range(|_| (0, 10_000)), default(|_| Value::Number(0)),
-            when(by_probes);
+            when(uses_swim);
     }
     and {}
     so {
-        /// How many of 1,000 messages the network loses: members do not know, theory must.
+        /// Lost messages per 1,000. Only the theoretical values use this, not the members.
         loss: u32 = |it: &Values| it.count("loss");
-        /// How many of 1,000 it delivers twice.
+        /// Duplicated messages per 1,000.
         copies: u32 = |it: &Values| it.count("dup");
     }
 }
 
 choice! {
-    /// Whom a member turns to in a period.
+    /// The selection of probe targets.
     pub enum Order with PROBE {
         RoundRobin = "round-robin";
         Random = "random";
@@ -96,17 +95,17 @@ choice! {
     }
 }
 
-fn by_probes(values: &Values) -> bool {
+fn uses_swim(values: &Values) -> bool {
     values.choice::<Detector>("detector") == Detector::Swim
 }
 
-/// The parameters of SWIM.
+/// Returns the SWIM parameters.
 pub(super) fn params() -> Params {
     Config::settings()
 }
 
-/// SWIM under these values. A line that is switched off by its name is off in the settings as well,
-/// because the time to refute and the length of a run follow from them.
+/// Reads the SWIM settings. Switching off a line also overrides the corresponding setting, because
+/// the suspicion timeout and the length of a run are derived from the settings.
 pub(super) fn read(values: &Values) -> Config {
     let off = off::<Line>(&RULES, values);
     let unless = |line: Line, value: u32| if off.meets(line.into()) { 0 } else { value };
@@ -125,41 +124,41 @@ pub(super) fn read(values: &Values) -> Config {
 }
 
 impl Config {
-    /// How long a ping may go unanswered before others are asked: a third of the period, which the
-    /// SWIM paper wants to be at least three round trips.
+    /// Returns the ping timeout, after which indirect probes start. It is a third of the period,
+    /// since the SWIM paper requires a period of at least three round trips.
     pub fn answer(&self) -> Span {
         Span(self.period.0 / 3)
     }
 
-    /// From here on a timer is late because the member itself was paused.
+    /// Returns the lateness of a timer beyond which a member concludes that it was paused.
     pub fn asleep(&self) -> Span {
         self.answer()
     }
 }
 
-/// What reaches a member.
+/// An input to a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// It has just booted.
+    /// The member has just booted.
     Boot,
     /// A message arrived.
     Message { from: NodeId, message: Message },
-    /// A timer went off.
+    /// A timer fired.
     Timer(Timer),
-    /// An instance number is on the disk.
+    /// The fsync of an instance number has completed.
     Forced(u64),
-    /// A person asks for something.
+    /// The user sent a command.
     Command(Command),
 }
 
-/// Who is on stage.
+/// Returns one role for each member.
 pub(super) fn cast(protocol: &FailureDetector) -> Vec<Role> {
     let role = |id| Role { code: text::code(id), name: text::member(id), kind: "member" };
     (0..protocol.swim.members).map(NodeId).map(role).collect()
 }
 
-/// The state at first boot, or after a crash: all that is left is the instance number on the disk.
-/// Of all-to-all heartbeats the addresses are left, which are its whole list.
+/// Returns the state at first boot or after a crash, which only the instance number on disk
+/// survives. With all-to-all heartbeats, the configured addresses supply the whole membership list.
 pub(super) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
     match (before, protocol.swim.probe) {
         (Some(before), Order::RoundRobin | Order::Random) => Member::returner(before.life_on_disk),
@@ -167,53 +166,53 @@ pub(super) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Membe
     }
 }
 
-/// The whole protocol.
+/// Dispatches an input to its handler.
 pub(super) fn step(
     protocol: &FailureDetector,
     member: &mut Member,
     input: Input,
     io: &mut Context<'_, FailureDetector>,
 ) {
-    let mut turn = Turn { rules: protocol, member, io };
+    let mut handler = Handler { detector: protocol, member, io };
     match input {
-        Input::Boot => turn.boot(),
-        Input::Timer(Timer::Period) => turn.period(),
-        Input::Timer(Timer::Answer) => turn.unanswered(),
-        Input::Timer(Timer::Suspicion(about)) => turn.unrefuted(about),
+        Input::Boot => handler.boot(),
+        Input::Timer(Timer::Period) => handler.on_period(),
+        Input::Timer(Timer::Answer) => handler.on_ping_timeout(),
+        Input::Timer(Timer::Suspicion(about)) => handler.on_suspicion_timeout(about),
         Input::Timer(Timer::Join) => {
-            if let Phase::Joining(asked) = turn.member.phase {
-                turn.seek(asked);
+            if let Phase::Joining(asked) = handler.member.phase {
+                handler.contact_seed(asked);
             }
         }
         Input::Forced(life) => {
             if let Ok(life) = u32::try_from(life) {
-                turn.born(life);
+                handler.start_instance(life);
             }
         }
-        Input::Command(Command::Leave) => turn.leave(),
-        Input::Command(Command::Join) => turn.join(),
+        Input::Command(Command::Leave) => handler.leave(),
+        Input::Command(Command::Join) => handler.join(),
         Input::Command(_) => {}
-        Input::Message { from, message } => match (turn.member.phase, message) {
-            (Phase::Joining(_), Message::Welcome { roster }) => turn.welcomed(from, &roster),
+        Input::Message { from, message } => match (handler.member.phase, message) {
+            (Phase::Joining(_), Message::Welcome { roster }) => handler.on_welcome(from, &roster),
             (Phase::In, Message::Ping { number, of, news }) => {
-                turn.pinged(from, number, of, &news);
+                handler.on_ping(from, number, of, &news);
             }
             (Phase::In, Message::Ack { number, by, of, news }) => {
-                turn.answered((from, by), number, of, &news);
+                handler.on_ack((from, by), number, of, &news);
             }
             (Phase::In, Message::PingReq { number, target, news }) => {
-                turn.asked(from, number, target, &news);
+                handler.on_ping_req(from, number, target, &news);
             }
-            (Phase::In, Message::Join { of }) => turn.lets_in(from, of),
-            (Phase::In, Message::Leave { of }) => turn.says_goodbye(from, of),
-            (Phase::In, Message::Heartbeat { of }) => turn.heard(from, of),
+            (Phase::In, Message::Join { of }) => handler.on_join(from, of),
+            (Phase::In, Message::Leave { of }) => handler.on_leave(from, of),
+            (Phase::In, Message::Heartbeat { of }) => handler.on_heartbeat(from, of),
             _ => {}
         },
     }
 }
 
-/// Whether released versions differ from this step on. They mistook two things for a pause of the
-/// member: a deadline that a confirmation moved into the past, and a clock that was set.
+/// Returns whether released versions diverge at this step. They mistook two things for a pause of
+/// the member: a deadline that a confirmation moved into the past, and a clock jump.
 pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
     let sets_clock = matches!(fault(now), Some(Fault::Clock(_, offset, _)) if *offset != 0);
     sets_clock
@@ -222,19 +221,20 @@ pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
         })
 }
 
-/// How long to go on after the last act: until everybody must know of a crash.
+/// Returns the time to keep running after the last intervention, so that every member can detect a
+/// crash.
 pub(super) fn settle(protocol: &FailureDetector) -> Span {
     let slack = protocol.swim.period.times(5);
     Span(guarantees::bound(&protocol.swim).0 + slack.0)
 }
 
-/// What a person may ask for. Faults do the rest.
+/// Returns the commands for members. All other interventions are faults.
 pub(super) fn commands() -> Vec<CommandSpec> {
     let spec = |verb, label| CommandSpec { verb, label, to: "member", args: &[] };
     vec![spec("leave", text::LEAVE), spec("join", text::JOIN)]
 }
 
-/// What a message is for.
+/// Returns the display style of a message.
 pub(super) fn look(message: &Message) -> Look {
     match message {
         Message::Ping { .. } | Message::Heartbeat { .. } => Look::Question,
@@ -243,8 +243,8 @@ pub(super) fn look(message: &Message) -> Look {
     }
 }
 
-/// A header of 24 bytes (from, to, kind, number), 8 for an incarnation, 2 for a name; 13 for a
-/// piece of news and for an entry of a list: two names, a state and an incarnation.
+/// Returns the size of a message: 24 bytes of header (from, to, kind, number), 8 per incarnation, 2
+/// per member id, and 13 per update or list entry (two ids, a state and an incarnation).
 pub(super) fn bytes(message: &Message) -> u64 {
     let own = match message {
         Message::Ping { .. }
@@ -258,7 +258,7 @@ pub(super) fn bytes(message: &Message) -> u64 {
     24 + own + 13 * message.news().len() as u64
 }
 
-/// What an announcement says, as a short word that never changes.
+/// Returns the stable id of a note.
 pub(super) fn fact(note: &Note) -> &'static str {
     use standing::State::{Dead, Suspect};
     match note {
@@ -293,7 +293,7 @@ pub(super) fn fact(note: &Note) -> &'static str {
     }
 }
 
-/// What is in `guarantees` now.
+/// The former name of `guarantees`.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{

@@ -1,13 +1,14 @@
-//! One period of a member: judge the last probe, ping the next one, ask others when it is silent.
+//! The protocol period: evaluate the last probe, ping the next target, and probe indirectly if it
+//! does not answer.
 //!
 //! ```text
 //! ├──────── PING ───▶ silent … │ PING-REQ ─▶ k others ─▶ PING … │ suspect
 //! 0                        period/3                          period
 //! ```
 //!
-//! An answer through anybody at any time of the period will do. The period's end judges, so that a
-//! member pings once a period whatever happens: its load does not depend on the size of the group
-//! (Das, Gupta and Motivala 2002, section 3.1).
+//! A direct or indirect ack at any time in the period counts. The probe is evaluated only when the
+//! period ends, so a member always starts one probe per period and its load does not depend on the
+//! group size (Das, Gupta and Motivala 2002, section 3.1).
 
 use super::gossip::{News, tellings};
 use super::member::{Errand, Member, Phase, Probe, Route};
@@ -20,19 +21,19 @@ use crate::patterns::failure_detector::{FailureDetector, message};
 use crate::sim::{Context, NodeId, Span};
 use std::rc::Rc;
 
-/// A member at its turn.
-pub(super) struct Turn<'t, 'i> {
-    pub(super) rules: &'t FailureDetector,
+/// The context in which a member handles one input.
+pub(super) struct Handler<'t, 'i> {
+    pub(super) detector: &'t FailureDetector,
     pub(super) member: &'t mut Member,
     pub(super) io: &'t mut Context<'i, FailureDetector>,
 }
 
-impl Turn<'_, '_> {
+impl Handler<'_, '_> {
     pub(super) fn config(&self) -> &Config {
-        &self.rules.swim
+        &self.detector.swim
     }
 
-    /// Runs a line of the algorithm, and says whether it is on.
+    /// Marks a pseudocode line as executed, and returns whether it is switched on.
     pub(super) fn line(&mut self, line: Line) -> bool {
         self.io.line(line)
     }
@@ -53,15 +54,16 @@ impl Turn<'_, '_> {
         self.io.disarm(message::Timer::Swim(timer));
     }
 
-    /// The first period begins at any moment of the next one, so that members do not keep step.
-    pub(super) fn begin(&mut self) {
+    /// Starts the first period after a random delay of up to one period, so that members are not
+    /// synchronized.
+    pub(super) fn start_probing(&mut self) {
         let period = self.config().period;
         self.member.phase = Phase::In;
         self.member.due = later(self.io.stopwatch(), period);
         self.io.arm_between(message::Timer::Swim(Timer::Period), Span(0), period);
     }
 
-    pub(super) fn period(&mut self) {
+    pub(super) fn on_period(&mut self) {
         let (period, most) = (self.config().period, self.config().periods);
         if self.member.phase != Phase::In {
             return;
@@ -69,13 +71,13 @@ impl Turn<'_, '_> {
         let late = self.io.stopwatch().since(self.member.due);
         let was_paused = self.was_paused(late);
         let unanswered = self.member.probe.take();
-        // A member that was paused when the answer was due does not know whether there was one.
-        let last = if was_paused { Last::Unknown } else { self.came_of(unanswered) };
+        // A member that was paused when the ack was due does not know whether there was one.
+        let last = if was_paused { Last::Unknown } else { self.probe_outcome(unanswered) };
         if let Some(probe) = unanswered {
             self.disarm(Timer::Answer);
             if !was_paused {
                 self.line(Line::SuspectSilent);
-                self.suspect(probe.target, probe.life);
+                self.on_probe_failed(probe.target, probe.life);
             }
         }
         if most > 0 && self.member.periods >= most {
@@ -86,15 +88,16 @@ impl Turn<'_, '_> {
         self.arm(Timer::Period, period);
         self.line(Line::ProbePeriod);
         if self.config().probe == Order::Everybody {
-            return self.beat(was_paused);
+            return self.send_heartbeats(was_paused);
         }
         let now = self.member.periods;
         self.member.errands.retain(|_, errand| errand.period + 1 >= now);
         self.ping_next(last);
-        self.look_again();
+        self.ping_dead_member();
     }
 
-    /// Whether a timer that is so late means that the member was paused itself.
+    /// Returns whether a timer that fired `late` after its deadline is treated as a pause of this
+    /// member.
     pub(super) fn was_paused(&mut self, late: Span) -> bool {
         if late <= self.config().asleep() {
             return false;
@@ -107,14 +110,15 @@ impl Turn<'_, '_> {
         blames_no_other
     }
 
-    /// What came of the last probe, of which `unanswered` is left.
-    fn came_of(&self, unanswered: Option<Probe>) -> Last {
+    /// Returns the outcome of the last probe. `unanswered` is that probe if it is still
+    /// outstanding.
+    fn probe_outcome(&self, unanswered: Option<Probe>) -> Last {
         let now = self.member.periods;
         match unanswered {
             _ if now == 0 => Last::Unknown,
             Some(probe) => Last::Silent(probe.target),
             None if self.member.attended.values().any(|at| *at == now) => Last::Answered,
-            // Whom it had probed was declared dead meanwhile, and is not waited for.
+            // The target was declared dead in the meantime, which canceled the probe.
             None => Last::Unknown,
         }
     }
@@ -136,17 +140,16 @@ impl Turn<'_, '_> {
         let number = self.ping(target);
         let life = self.member.roster[&target].incarnation.life;
         self.member.probe = Some(Probe { target, life, number, route: Route::Straight });
-        if self.rules.keeps(Line::AskOthers) {
+        if self.detector.keeps(Line::AskOthers) {
             let answer = self.config().answer();
             self.arm(Timer::Answer, answer);
         }
     }
 
-    /// Once in as many periods as there are other members, one that was declared dead, or a seed
-    /// that it does not know, is pinged, and nothing is concluded from its silence: so the two
-    /// sides of a partition find each other again. memberlist and Serf have similar ways back; the
-    /// paper has none.
-    fn look_again(&mut self) {
+    /// Pings a dead member or an unknown seed once every n − 1 periods, so that the two sides of a
+    /// healed partition reconnect. A missing ack has no effect. memberlist and Serf have similar
+    /// mechanisms, but the SWIM paper has none.
+    fn ping_dead_member(&mut self) {
         let others = (self.member.roster.len() as u32).max(1);
         if !self.member.periods.is_multiple_of(others) {
             return;
@@ -163,18 +166,18 @@ impl Turn<'_, '_> {
         self.ping(target);
     }
 
-    /// Sends a ping; its number.
+    /// Sends a ping and returns its sequence number.
     fn ping(&mut self, to: NodeId) -> u32 {
         self.member.pings += 1;
         let (number, of) = (self.member.pings, self.member.incarnation);
-        let news = self.news_for(to);
+        let news = self.piggyback_for(to);
         self.send(to, Message::Ping { number, of, news });
         number
     }
 
-    /// What rides on a message to `to`: first of all what it is taken for itself, if that is not
-    /// alive. It must know in order to refute (Lifeguard calls that the buddy system).
-    pub(super) fn news_for(&mut self, to: NodeId) -> Vec<News> {
+    /// Returns the updates to piggyback on a message to `to`. If `to` is not listed as alive, its
+    /// own entry comes first, so that it can refute (Lifeguard's buddy system).
+    pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<News> {
         let by = self.io.me();
         let standing = self.member.roster.get(&to).copied();
         let first = standing.filter(|standing| standing.state != State::Alive);
@@ -188,8 +191,8 @@ impl Turn<'_, '_> {
         self.member.gossip.ride(first, most)
     }
 
-    /// No answer yet: `k` others shall try.
-    pub(super) fn unanswered(&mut self) {
+    /// Sends ping-reqs to `k` other members after the direct ping has timed out.
+    pub(super) fn on_ping_timeout(&mut self) {
         let Some(probe) = self.member.probe else { return };
         self.line(Line::NoAck);
         let others = self.member.roster.iter();
@@ -206,40 +209,46 @@ impl Turn<'_, '_> {
         self.member.probe = Some(Probe { route: Route::Around, ..probe });
         self.note(Note::AsksOthers { target, relays: relays.clone() });
         for relay in relays {
-            let news = self.news_for(relay);
+            let news = self.piggyback_for(relay);
             self.send(relay, Message::PingReq { number: probe.number, target, news });
         }
     }
 
-    pub(super) fn pinged(&mut self, from: NodeId, number: u32, of: Incarnation, news: &[News]) {
-        self.hear_of(from, of);
-        self.hear(from, news);
+    pub(super) fn on_ping(&mut self, from: NodeId, number: u32, of: Incarnation, news: &[News]) {
+        self.mark_alive(from, of);
+        self.apply_piggybacked(from, news);
         if self.member.phase != Phase::In {
             return;
         }
         self.line(Line::SendAck);
         let (by, of) = (self.io.me(), self.member.incarnation);
-        let news = self.news_for(from);
+        let news = self.piggyback_for(from);
         self.send(from, Message::Ack { number, by, of, news });
     }
 
-    pub(super) fn asked(&mut self, asker: NodeId, number: u32, target: NodeId, news: &[News]) {
+    pub(super) fn on_ping_req(
+        &mut self,
+        asker: NodeId,
+        number: u32,
+        target: NodeId,
+        news: &[News],
+    ) {
         self.line(Line::OnPingReq);
-        self.hear(asker, news);
+        self.apply_piggybacked(asker, news);
         let period = self.member.periods;
         let own = self.ping(target);
         self.member.errands.insert(own, Errand { asker, number, period });
     }
 
-    pub(super) fn answered(
+    pub(super) fn on_ack(
         &mut self,
         (from, by): (NodeId, NodeId),
         number: u32,
         of: Incarnation,
         news: &[News],
     ) {
-        self.hear_of(by, of);
-        self.hear(from, news);
+        self.mark_alive(by, of);
+        self.apply_piggybacked(from, news);
         match self.member.probe {
             Some(probe) if probe.number == number && probe.target == by => {
                 self.line(Line::SendAck);
@@ -252,7 +261,7 @@ impl Turn<'_, '_> {
             && let Some(errand) = self.member.errands.remove(&number)
         {
             self.line(Line::OnPingReq);
-            let news = self.news_for(errand.asker);
+            let news = self.piggyback_for(errand.asker);
             let number = errand.number;
             self.send(errand.asker, Message::Ack { number, by, of, news });
         }

@@ -1,28 +1,29 @@
-//! Whom to probe next: everybody once a round, in an order that chance draws anew every round.
+//! Round-robin probe target selection: each member once per round, reshuffled for every round.
 //!
 //! ```text
 //! … │ C A D B │ B D A C │ …      between two probes of one member at most 2(n − 1) − 1 periods
 //!       ▲─────────────▲
 //! ```
 //!
-//! The SWIM paper (section 4.3) bounds the time to the next probe of any member so, which a random
-//! pick each period cannot. Who joins is put at a random place of the round under way.
+//! This bounds the time until any member's next probe, which a random pick in each period cannot do
+//! (SWIM paper, section 4.3). A joining member is inserted at a random position in the current
+//! round.
 
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use std::rc::Rc;
 
-/// A round under way.
+/// The current round of probes.
 ///
-/// The order is shared between copies of a state until one of them changes it: a group of 200 has
-/// 200 orders of 199.
+/// The order is copy-on-write, because a group of 200 has 200 orders of 199 entries in every copy
+/// of the state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Round {
     order: Rc<Vec<NodeId>>,
     next: u16,
 }
 
-/// Puts `all` into an order that `roll` draws, each equally likely (Fisher and Yates).
+/// Shuffles `all` uniformly (Fisher–Yates), with `roll` as the source of randomness.
 pub fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
     for last in (1..all.len()).rev() {
         all.swap(last, roll(last as u32 + 1) as usize);
@@ -30,8 +31,8 @@ pub fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
 }
 
 impl Round {
-    /// The next of `living` (in order of ids); a new round begins when this one is over. Who is in
-    /// the round but not living is passed over.
+    /// Returns the next target, starting a new round when the current one ends. Skips members that
+    /// are not in `living`, which must be sorted by id.
     pub fn next(&mut self, living: &[NodeId], mut roll: impl FnMut(u32) -> u32) -> Option<NodeId> {
         if living.is_empty() {
             return None;
@@ -49,8 +50,8 @@ impl Round {
         }
     }
 
-    /// `who` joins the round under way at a place that `roll` draws; whoever is in it keeps its
-    /// place, so that a round is never longer than the group.
+    /// Inserts `who` into the current round at a random position. A member that is already in the
+    /// round keeps its position, so a round is never longer than the group.
     pub fn join(&mut self, who: NodeId, mut roll: impl FnMut(u32) -> u32) {
         if self.order.contains(&who) {
             return;
@@ -62,13 +63,13 @@ impl Round {
         }
     }
 
-    /// Who is still to be probed in this round, in order.
+    /// Returns the remaining targets of this round, in order.
     pub fn ahead(&self) -> &[NodeId] {
         self.order.get(usize::from(self.next)..).unwrap_or(&[])
     }
 }
 
-/// `count` of `all`, or all if there are fewer, as `roll` draws them; in order of ids.
+/// Returns a random sample of up to `count` members of `all`, sorted by id.
 pub fn pick(mut all: Vec<NodeId>, count: usize, mut roll: impl FnMut(u32) -> u32) -> Vec<NodeId> {
     let count = count.min(all.len());
     for at in 0..count {
@@ -89,13 +90,13 @@ mod tests {
         range.map(NodeId).collect()
     }
 
-    fn dice(seed: u64) -> Random {
+    fn seeded_rng(seed: u64) -> Random {
         Random::Seeded(Random::stream(seed, Tag::Test, [0; 3]))
     }
 
     #[test]
     fn every_round_is_a_permutation_and_rounds_differ() {
-        let (living, mut random) = (ids(1..9), dice(1));
+        let (living, mut random) = (ids(1..9), seeded_rng(1));
         let mut round = Round::default();
         let mut rounds = Vec::new();
         for _ in 0..50 {
@@ -110,11 +111,11 @@ mod tests {
         assert!(rounds.len() >= 49, "{} of 50 orders differ", rounds.len());
     }
 
-    /// The bound of the paper, with members that come and go at any time.
+    /// The paper's bound holds even if members join and leave at any time.
     #[test]
-    fn nobody_waits_for_longer_than_two_rounds() {
+    fn every_member_is_probed_within_two_rounds() {
         for n in [3_u16, 4, 8, 30] {
-            let (mut random, mut round) = (dice(n.into()), Round::default());
+            let (mut random, mut round) = (seeded_rng(n.into()), Round::default());
             let mut living = ids(1..n);
             let (mut waited, mut longest) = (vec![0_u16; n.into()], 0);
             for _ in 0..20_000 {
@@ -144,7 +145,7 @@ mod tests {
 
     #[test]
     fn orders_are_equally_likely() {
-        let mut random = dice(5);
+        let mut random = seeded_rng(5);
         let mut counts = [0_u32; 6];
         for _ in 0..6_000 {
             let mut all = ids(0..3);
@@ -156,8 +157,8 @@ mod tests {
     }
 
     #[test]
-    fn a_pick_has_nobody_twice() {
-        let mut random = dice(6);
+    fn pick_returns_distinct_members() {
+        let mut random = seeded_rng(6);
         for count in 0..6 {
             let picked = pick(ids(0..4), count, |sides| random.roll(sides));
             assert_eq!(picked.len(), count.min(4));

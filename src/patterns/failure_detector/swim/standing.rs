@@ -1,88 +1,88 @@
-//! What a member may be taken for, and which of two pieces of news about it wins.
+//! Member states, and the precedence of membership updates.
 //!
 //! ```text
 //! alive(0) < suspect(0) < alive(1) < suspect(1) < …   < dead   < the next instance: alive(0) < …
-//!          anybody        its owner                   anybody    its owner
+//!       any member        its owner                any member    its owner
 //! ```
 //!
-//! The order is total, so merging is taking the greater: news may come twice, late and in any
-//! order. Within an instance it is the order of the SWIM paper (Das, Gupta and Motivala 2002,
-//! section 4.2): alive(i) overrides alive(j) and suspect(j) for i > j; suspect(i) overrides
-//! alive(j) for i ≥ j and suspect(j) for i > j; dead overrides everything. A member that was
-//! declared dead therefore cannot come back as the one it was. The paper gives it a new name; here
-//! it keeps the name and starts as a new *instance*, which it counts on its disk, and a later
-//! instance overrides an earlier one. A member that leaves on purpose says so itself; that ends an
-//! instance, too, and overrides a death.
+//! The order is total, so merging takes the maximum, and updates may be duplicated, delayed or
+//! reordered. Within an instance, the order is that of the SWIM paper (Das, Gupta and Motivala
+//! 2002, section 4.2): alive(i) overrides alive(j) and suspect(j) for i > j; suspect(i) overrides
+//! alive(j) for i ≥ j and suspect(j) for i > j; dead overrides everything.
 //!
-//! memberlist differs: there dead(i) overrides alive(j) and suspect(j) only for i ≥ j, and alive(j)
-//! overrides dead(i) for j > i, so that the same incarnation number also counts instances.
+//! A member that was declared dead therefore cannot return under the same identity. The paper gives
+//! it a new name. Here it keeps its name and starts a new *instance*, whose number is stored on
+//! disk, and a later instance overrides an earlier one. A voluntary leave also ends an instance,
+//! and it overrides dead.
+//!
+//! memberlist differs: dead(i) overrides alive(j) and suspect(j) only for i ≥ j, and alive(j)
+//! overrides dead(i) for j > i, so its incarnation number also counts instances.
 
 use std::cmp::Ordering;
 
-/// Counts of a member's own: only the member itself ever raises them.
+/// A member's instance number and incarnation number. Only the member itself increments them.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Incarnation {
-    /// Which instance it is, from 1; on its disk.
+    /// The instance number, starting at 1. It is stored on disk.
     pub life: u32,
-    /// How often it has refuted a suspicion as this instance, from 0.
+    /// The incarnation number, which starts at 0 in each instance and grows with each refutation.
     pub number: u32,
 }
 
 impl Incarnation {
-    /// What every member begins with.
+    /// The initial incarnation of every member.
     pub const FIRST: Incarnation = Incarnation { life: 1, number: 0 };
 }
 
-/// What somebody is taken for.
+/// A member's state in a membership list.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum State {
-    /// It answers.
+    /// The member answers probes.
     Alive,
-    /// It did not answer; it may refute that.
+    /// The member failed a probe and may still refute.
     Suspect,
-    /// It is taken for crashed, and nobody probes it any more.
+    /// The member is considered crashed and is no longer probed.
     Dead,
-    /// It has said itself that it leaves.
+    /// The member has announced that it is leaving.
     Left,
 }
 
-/// A state and the incarnation it is said of.
+/// An entry of a membership list: a state and the incarnation to which it applies.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Standing {
-    /// What it is taken for.
+    /// The member's state.
     pub state: State,
-    /// In which incarnation.
+    /// The incarnation to which the state applies.
     pub incarnation: Incarnation,
 }
 
 impl Standing {
-    /// Alive in this incarnation.
+    /// Returns an alive entry for `incarnation`.
     pub fn alive(incarnation: Incarnation) -> Standing {
         Standing { state: State::Alive, incarnation }
     }
 
-    /// Suspected in this incarnation.
+    /// Returns a suspect entry for `incarnation`.
     pub fn suspect(incarnation: Incarnation) -> Standing {
         Standing { state: State::Suspect, incarnation }
     }
 
-    /// Declared dead in this incarnation.
+    /// Returns a dead entry for `incarnation`.
     pub fn dead(incarnation: Incarnation) -> Standing {
         Standing { state: State::Dead, incarnation }
     }
 
-    /// It has left in this incarnation.
+    /// Returns an entry for a member that left in `incarnation`.
     pub fn left(incarnation: Incarnation) -> Standing {
         Standing { state: State::Left, incarnation }
     }
 
-    /// Alive or suspected: still a member, and still probed.
+    /// Returns whether the member is alive or suspect, and therefore still probed.
     pub fn is_living(self) -> bool {
         matches!(self.state, State::Alive | State::Suspect)
     }
 
-    /// Whether this news changes what is known: whether it comes after `known`. Of somebody
-    /// unknown everything is news.
+    /// Returns whether this update takes precedence over `known`. Any update overrides `None`.
     pub fn overrides(self, known: Option<Standing>) -> bool {
         known.is_none_or(|known| self > known)
     }
@@ -91,7 +91,7 @@ impl Standing {
         let Incarnation { life, number } = self.incarnation;
         match self.state {
             State::Alive | State::Suspect => (life, State::Alive, number, self.state),
-            // Once it is gone, how it is gone comes before how often it had refuted.
+            // For a member that is gone, the state takes precedence over the incarnation number.
             State::Dead | State::Left => (life, self.state, number, self.state),
         }
     }
@@ -117,9 +117,9 @@ mod tests {
         Incarnation { life, number }
     }
 
-    /// The table of the paper, pair by pair.
+    /// Checks every pair in the paper's precedence table.
     #[test]
-    fn the_order_is_that_of_the_paper() {
+    fn precedence_matches_the_paper() {
         let (alive, suspect, dead) = (Standing::alive, Standing::suspect, Standing::dead);
         for i in 0..4 {
             for j in 0..4 {
@@ -134,17 +134,20 @@ mod tests {
                 assert!(!suspect(one).overrides(Some(dead(two))));
                 assert!(Standing::left(one).overrides(Some(dead(two))));
                 assert!(alive(of(2, i)).overrides(Some(Standing::left(two))));
-                assert!(alive(of(2, i)).overrides(Some(dead(two))), "a new life");
-                assert!(!dead(one).overrides(Some(alive(of(2, j)))), "news of an old life");
+                assert!(alive(of(2, i)).overrides(Some(dead(two))), "a new instance");
+                assert!(
+                    !dead(one).overrides(Some(alive(of(2, j)))),
+                    "an update about an old instance"
+                );
             }
         }
         assert!(dead(of(1, 0)).overrides(None));
     }
 
-    /// The cases of memberlist's `state_test.go`: what is known, what is heard, what is known then.
-    /// Of the dead the last two differ, as told above: here the paper is followed.
+    /// The cases of memberlist's `state_test.go`: current entry, update and resulting entry. The
+    /// last two follow the SWIM paper and differ from memberlist, as the module docs explain.
     #[test]
-    fn news_is_taken_as_by_memberlist() {
+    fn updates_apply_as_in_memberlist() {
         let (alive, suspect, dead) = (
             |number| Standing::alive(of(1, number)),
             |number| Standing::suspect(of(1, number)),
@@ -169,9 +172,9 @@ mod tests {
         }
     }
 
-    /// A total order: whatever the order of the news, everybody ends with the same.
+    /// The order is total, so all members converge regardless of the order in which updates arrive.
     #[test]
-    fn merging_is_taking_the_greatest() {
+    fn merging_is_order_independent() {
         let mut all = Vec::new();
         for life in 1..3 {
             for number in 0..3 {

@@ -1,6 +1,7 @@
-//! The story: a member crashes and is found out, comes back, and another one is only slow.
+//! The SWIM story: a member crashes, is detected and rejoins, and then another member is merely
+//! slow.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
+//! Each part depends only on observed events, so it can narrate any run. The wording is in
 //! `text.rs`.
 
 use super::member::Phase;
@@ -19,23 +20,24 @@ use crate::sim::{Event, Fault, Intervention, NodeId, Outcome, Span, Status, Time
 
 type Now<'m> = Moment<'m, FailureDetector>;
 
-/// The crash comes when every member has begun so many periods.
+/// Number of periods before the scripted crash.
 pub(super) const CRASH_AFTER: u64 = 2;
 
-/// Who is slow later on.
+/// The member that is paused later in the story.
 const SLOW: NodeId = NodeId(1);
 
-/// Who crashes: the last one.
+/// Returns the member that crashes, which has the highest id.
 fn victim(protocol: &FailureDetector) -> NodeId {
     NodeId(protocol.swim.members - 1)
 }
 
-/// What happens by default. Times are in periods, so that the story is the same at any pace.
+/// Returns the default script. Times are in periods, so the story is the same for any period
+/// length.
 pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     let (period, victim) = (protocol.swim.period, victim(protocol));
     let fault = |fault| Intervention::Fault(fault);
     let known = move |now: &Now| {
-        notes(now).any(|(_, note)| dead(note) == Some(victim)) && buried(now, victim)
+        notes(now).any(|(_, note)| dead(note) == Some(victim)) && is_dead_to_all(now, victim)
     };
     let back = move |now: &Now| {
         notes(now).any(|(who, note)| {
@@ -55,14 +57,14 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
         Cue::once(known, period, fault(Fault::Restart(victim))),
         Cue::once(back, period.times(3), fault(Fault::Pause(SLOW))),
         Cue::once(
-            |now| !now.world.is_up(SLOW) && is_given_up(now, SLOW),
+            |now| !now.world.is_up(SLOW) && is_newly_doubted(now, SLOW),
             Span(period.0 / 2),
             fault(Fault::Resume(SLOW)),
         ),
     ]
 }
 
-/// The parts.
+/// Returns the parts of the story.
 pub fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("group", group),
@@ -82,7 +84,8 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
     ]
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which a question has a different answer than in the story, opened at the event that asks
+/// it.
 pub const ELSEWHERE: &[Elsewhere] = &[
     when("member-crash", 1, "detector=swim&seed=2&at=49"),
     when("member-crash", 2, "detector=swim&seed=3&at=48"),
@@ -96,9 +99,9 @@ pub const ELSEWHERE: &[Elsewhere] = &[
     when("pause", 2, "detector=swim&skip=all&do=2s.pause.M3~2100ms.resume.M3&at=49"),
 ];
 
-// What has just happened.
+// Helpers that inspect the current step.
 
-/// What members announced.
+/// Returns the SWIM notes of this step.
 fn notes<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Note)> {
     now.notes().filter_map(|(who, note)| match note {
         message::Note::Swim(note) => Some((who, note)),
@@ -110,7 +113,7 @@ fn find<T>(now: &Now, pick: fn(NodeId, &Note) -> Option<T>) -> Option<T> {
     notes(now).find_map(|(who, note)| pick(who, note))
 }
 
-/// Who is taken for dead since this announcement.
+/// Returns the member that `note` marks as dead, if any.
 fn dead(note: &Note) -> Option<NodeId> {
     match note {
         Note::Learns { about, is, .. } if is.state == State::Dead => Some(*about),
@@ -119,7 +122,7 @@ fn dead(note: &Note) -> Option<NodeId> {
     }
 }
 
-/// Those that are up and in the group.
+/// Returns the members that are up and in the group.
 fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + use<'m> {
     let world = now.world;
     world.nodes().filter_map(move |(id, node)| match node {
@@ -128,15 +131,15 @@ fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + us
     })
 }
 
-/// Whether all others take `who` for dead.
-fn buried(now: &Now, who: NodeId) -> bool {
+/// Returns whether all other members consider `who` dead.
+fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
     members(now)
         .filter(|(id, _)| *id != who)
         .all(|(_, list)| list.roster.get(&who).is_none_or(|is: &Standing| is.state == State::Dead))
 }
 
-/// Whether somebody no longer takes `who` for alive since this step.
-fn is_given_up(now: &Now, who: NodeId) -> bool {
+/// Returns whether a member stopped listing `who` as alive in this step.
+fn is_newly_doubted(now: &Now, who: NodeId) -> bool {
     notes(now).any(|(_, note)| match note {
         Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
         Note::Misses { about, .. } => *about == who,
@@ -158,7 +161,7 @@ fn probe(now: &Now) -> Option<String> {
     Some(text::probe(who, target, now.protocol.swim.probe == Order::Random))
 }
 
-// A member crashes and is found out.
+// A member crashes and is detected.
 
 fn crash(now: &Now) -> Option<String> {
     Some(text::crash(crashed(now)?, now.protocol.swim.probe == Order::Everybody))
@@ -179,12 +182,13 @@ fn suspect(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let Node::Member(list) = now.world.node(who) else { return None };
-    let told = match [Line::SpreadNews, Line::TellSuspect].map(|line| now.protocol.keeps(line)) {
+    let audience = match [Line::SpreadNews, Line::TellSuspect].map(|line| now.protocol.keeps(line))
+    {
         [true, _] => Told::Everybody,
         [_, true] => Told::Suspect,
         _ => Told::Nobody,
     };
-    Some(text::suspect(who, about, list.suspicions.get(&about)?.timeout(), told))
+    Some(text::suspect(who, about, list.suspicions.get(&about)?.timeout(), audience))
 }
 
 fn second(now: &Now) -> Option<String> {
@@ -206,7 +210,8 @@ fn declared_dead(now: &Now) -> Option<String> {
     })
 }
 
-/// Since this step everybody knows of a death: the last one has heard of it, or has gone itself.
+/// Narrates the step after which all members know of a death, because the last uninformed member
+/// has learned of it or has dropped out.
 fn all_know(now: &Now) -> Option<String> {
     let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| dead(note)).collect();
     let leaves =
@@ -216,14 +221,14 @@ fn all_know(now: &Now) -> Option<String> {
         let lists = members(now).take(2).flat_map(|(_, list)| list.roster.iter());
         dead.extend(lists.filter(|(_, is)| is.state == State::Dead).map(|(id, _)| *id));
     }
-    let about = dead.into_iter().find(|about| buried(now, *about))?;
+    let about = dead.into_iter().find(|about| is_dead_to_all(now, *about))?;
     let down = now.world.history().swim.down_since(about);
     let period = now.protocol.swim.period;
     let periods = down.map(|down| now.step.time.since(down).0.div_ceil(period.0).max(1));
     Some(text::all_know(about, periods))
 }
 
-// It comes back.
+// The crashed member rejoins.
 
 fn new_instance(now: &Now) -> Option<String> {
     find(now, |who, note| match note {
@@ -245,7 +250,7 @@ fn joins(now: &Now) -> Option<String> {
     Some(text::joins(name.from, name.to, spreads))
 }
 
-// Another one is only slow.
+// Another member is merely slow.
 
 fn pause(now: &Now) -> Option<String> {
     match fault(now) {
@@ -275,7 +280,7 @@ fn was_paused(now: &Now) -> Option<String> {
     })
 }
 
-// What questions take for granted, and which answer is right: by its place in `text.rs`.
+// Preconditions and answers of the questions. An answer is an index into the options in `text.rs`.
 
 fn always(_: &Now) -> bool {
     true
@@ -319,7 +324,7 @@ fn what_became_of_it(now: &Now) -> Option<usize> {
     })
 }
 
-/// All others take the member that is paused now for alive.
+/// Returns whether all other members list the member paused in this step as alive.
 fn seems_alive(now: &Now) -> bool {
     let Some(Fault::Pause(who)) = fault(now) else { return false };
     now.world.nodes().all(|(id, node)| match node {
@@ -352,8 +357,8 @@ fn what_others_did(now: &Now) -> Option<usize> {
     })
 }
 
-/// What is said of a step where the general sentence would not do: a forced write, by what it
-/// says, and a command that changes something.
+/// Returns a specific description for steps that the generic one does not fit: a completed fsync,
+/// and a command that has an effect.
 pub fn tell(now: &Now) -> Option<String> {
     if now.step.applied.outcome != Outcome::Done {
         return None;

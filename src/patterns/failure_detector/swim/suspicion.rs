@@ -1,4 +1,5 @@
-//! How long a suspicion lasts: long while one member alone has it, short when others confirm it.
+//! Lifeguard's suspicion timeout, which starts long and shrinks as other members confirm the
+//! suspicion.
 //!
 //! ```text
 //! most ┤▔▔▔▔▔╲
@@ -8,17 +9,18 @@
 //!         0  1  2  K  confirmations
 //! ```
 //!
-//! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017), the numbers are memberlist's:
-//! the most is six times the least, and K = m − 2 independent confirmations shorten it to the
-//! least. In groups too small to ever confirm so often it is the least from the start. Roundings
-//! are memberlist's, too: three digits of the logarithm, and whole milliseconds between the two.
+//! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017), and the constants are
+//! memberlist's: the maximum is six times the minimum, and K = m − 2 independent confirmations
+//! reduce the timeout to the minimum. A group too small for K confirmations uses the minimum from
+//! the start. Rounding also follows memberlist: three decimal places for the logarithm, and whole
+//! milliseconds between the two bounds.
 
 use crate::sim::Span;
 
-/// The most is so many times the least.
+/// Ratio of the maximum timeout to the minimum timeout.
 pub const MOST_TIMES: u64 = 6;
 
-/// The shortest time to refute a suspicion: m · max(1, log10 n) periods (memberlist's
+/// Returns the minimum suspicion timeout: m · max(1, log10 n) periods (memberlist's
 /// `suspicionTimeout`).
 pub fn least(multiplier: u32, members: u32, period: Span) -> Span {
     let scale = libm::log10(f64::from(members.max(1))).max(1.0);
@@ -26,7 +28,7 @@ pub fn least(multiplier: u32, members: u32, period: Span) -> Span {
     Span(u64::from(multiplier) * thousandths * period.0 / 1_000)
 }
 
-/// The longest time to refute a suspicion.
+/// Returns the maximum suspicion timeout.
 pub fn most(multiplier: u32, members: u32, period: Span) -> Span {
     match confirmations(multiplier, members) {
         0 => least(multiplier, members, period),
@@ -34,15 +36,15 @@ pub fn most(multiplier: u32, members: u32, period: Span) -> Span {
     }
 }
 
-/// K: so many independent confirmations shorten the time to the least.
+/// Returns K, the number of independent confirmations that reduce the timeout to its minimum.
 pub fn confirmations(multiplier: u32, members: u32) -> u32 {
     let wanted = multiplier.saturating_sub(2);
-    // Neither the suspect nor who suspects it first can confirm.
+    // Neither the suspect nor its first accuser can confirm.
     if members.saturating_sub(2) < wanted { 0 } else { wanted }
 }
 
-/// The time to refute, from the first suspicion on, after `confirmed` confirmations of `wanted`.
-/// Less the time that has passed, it is what memberlist calls `remainingSuspicionTime`.
+/// Returns the timeout, measured from the first suspicion, after `confirmed` of `wanted`
+/// confirmations. Subtracting the elapsed time gives memberlist's `remainingSuspicionTime`.
 pub fn timeout(confirmed: u32, wanted: u32, least: Span, most: Span) -> Span {
     if confirmed >= wanted {
         return least;
@@ -58,7 +60,7 @@ mod tests {
 
     /// `TestUtil_SuspicionTimeout` of memberlist.
     #[test]
-    fn the_least_grows_with_the_logarithm_of_the_group() {
+    fn the_minimum_timeout_is_logarithmic_in_the_group_size() {
         for (members, ms) in
             [(5, 1_000), (10, 1_000), (50, 1_698), (100, 2_000), (500, 2_698), (1_000, 3_000)]
         {
@@ -67,9 +69,9 @@ mod tests {
         assert_eq!(least(0, 8, Span::seconds(1)), Span(0));
     }
 
-    /// `TestSuspicion_remainingSuspicionTime` of memberlist: what is left after some time, in ms.
+    /// memberlist's `TestSuspicion_remainingSuspicionTime`. Elapsed and remaining times are in ms.
     #[test]
-    fn confirmations_shorten_it() {
+    fn confirmations_shorten_the_timeout() {
         let (least, most) = (Span::seconds(2), Span::seconds(30));
         for (confirmed, elapsed, left) in [
             (0, 0, 30_000),
@@ -82,7 +84,7 @@ mod tests {
             let timeout = timeout(confirmed, 3, least, most).0 as i64;
             assert_eq!(timeout - elapsed * 1_000, left * 1_000, "{confirmed}");
         }
-        // `TestSuspicion_Timer`, which measures a real clock and allows it 25 ms.
+        // `TestSuspicion_Timer`, which uses a real clock and a tolerance of 25 ms.
         let (least, most) = (Span::ms(500), Span::seconds(2));
         for (confirmed, ms) in [(0, 2_000), (1, 1_250), (2, 810), (3, 500)] {
             let found = timeout(confirmed, 3, least, most);
@@ -92,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn small_groups_do_not_wait_for_who_is_not_there() {
+    fn small_groups_need_no_confirmations() {
         for (multiplier, members, wanted) in
             [(4, 3, 0), (4, 4, 2), (4, 200, 2), (5, 4, 0), (5, 5, 3), (2, 8, 0), (0, 8, 0)]
         {

@@ -1,4 +1,4 @@
-//! Every sentence about members of SWIM that a learner reads.
+//! All learner-facing text about SWIM.
 
 use super::gossip::News;
 use super::message::{Message, Note, Source, Timer};
@@ -14,22 +14,22 @@ use std::fmt;
 
 // Names.
 
-/// "M3".
+/// Returns a member's code, such as "M3".
 pub fn code(id: NodeId) -> String {
     format!("M{}", id.0 + 1)
 }
 
-/// "Member 3".
+/// Returns a member's display name, such as "Member 3".
 pub fn member(id: NodeId) -> String {
     format!("Member {}", id.0 + 1)
 }
 
-/// "Member 3 and Member 4".
+/// Formats a list such as "Member 3 and Member 4".
 fn members(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| member(*id)).collect::<Vec<String>>())
 }
 
-// Settings: what the form calls them, and what they control.
+// Settings: the label and description of each.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("members", "Members", "How many members watch each other"),
@@ -47,7 +47,7 @@ pub const PROBE: &[(&str, &str)] = &[
     ("everybody", "no pings: a heartbeat to all others, for comparison"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: the title of each, and a hint on what to watch.
 
 pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -130,8 +130,8 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
+// hint is listed only when it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("group", "Members watch each other", ""),
@@ -232,10 +232,10 @@ pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
     )
 }
 
-/// Who is told of a suspicion.
+/// The members that will learn of a suspicion.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// All members, by news on pings and acks.
+    /// All members, through updates piggybacked on pings and acks.
     Everybody,
     /// Only the suspect.
     Suspect,
@@ -256,7 +256,7 @@ pub fn suspect(who: NodeId, about: NodeId, time: Span, told: Told) -> String {
     )
 }
 
-/// `who` learns that `by` suspects the same member, perhaps itself.
+/// Describes how `who` learns that `by` also suspects `about`. `by` may be `who` itself.
 pub fn second(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
     let found = match who == by {
@@ -302,7 +302,8 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
     )
 }
 
-/// `periods` have passed since `about` crashed, if it did.
+/// Describes that all members know of a death. `periods` is the time since `about` crashed, if it
+/// did.
 pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
     let since = periods.map(|periods| format!(", {} after the crash", many(periods, "period")));
     format!(
@@ -338,7 +339,8 @@ pub fn pause(who: NodeId) -> String {
     )
 }
 
-/// `answers_clear` tells whether an answer alone would clear it, because a rule is broken.
+/// Describes a refutation. `answers_clear` is true if a broken rule lets a plain ack clear the
+/// suspicion.
 pub fn refutes(who: NodeId, of: Incarnation, answers_clear: bool) -> String {
     let why = match answers_clear {
         true => "",
@@ -368,7 +370,7 @@ pub fn was_paused(who: NodeId, late: Span) -> String {
     )
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters, because `story.rs` refers to them by index.
 
 pub const WHEN_PINGED: Asked = (
     "A member has crashed. When will another one first ping it?",
@@ -388,7 +390,7 @@ pub const WHAT_WILL_OTHERS_DO: Asked = (
     &["Suspect it first", "Declare it dead at once", "Nothing, until it resumes"],
 );
 
-// What a person may ask for.
+// Commands.
 
 pub const LEAVE: &str = "Leave the group";
 pub const JOIN: &str = "Join it again";
@@ -400,7 +402,7 @@ pub fn asked(who: NodeId, command: &Command) -> String {
     }
 }
 
-/// The forced write of an instance number is done.
+/// Describes the completed fsync of an instance number.
 pub fn on_disk(who: NodeId, life: u64) -> String {
     format!("{} has instance number {life} on its disk.", member(who))
 }
@@ -430,7 +432,7 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // Events.
 
-/// `2`, and of a later instance `2 of instance 3`.
+/// Formats as `2`, or as `2 of instance 3` after the first instance.
 impl fmt::Display for Incarnation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.life {
@@ -451,7 +453,7 @@ impl fmt::Display for State {
     }
 }
 
-/// `suspect(2)`.
+/// Formats as `suspect(2)`.
 impl fmt::Display for Standing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}({})", self.state, self.incarnation)
@@ -477,7 +479,7 @@ pub fn message_name(message: &Message) -> &'static str {
     }
 }
 
-/// Returns the name of a message on the page, with the first piece of news that it carries.
+/// Returns the name of a message on the page, with its first piggybacked update.
 pub fn message_title(message: &Message) -> String {
     let name = message_name(message);
     let [first, rest @ ..] = message.news() else { return name.to_string() };
@@ -501,7 +503,7 @@ fn standing(is: Standing) -> String {
     }
 }
 
-/// `PING`, `PING +M8 suspect(0)`, `PING +M8 suspect(0) +2`.
+/// Formats as `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -613,7 +615,7 @@ fn learns(f: &mut fmt::Formatter<'_>, about: &str, is: Standing, from: Source) -
     }
 }
 
-// Guarantees: the rule, and more about it.
+// Guarantees: the statement and explanation of each.
 
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -685,7 +687,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' names in exports, unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("owner", "Only its owner raises an incarnation"),
     ("suicide", "Nobody declares itself dead"),
@@ -701,7 +703,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("live", "No live member is declared dead"),
 ];
 
-/// Why something is not guaranteed under these settings, or cannot be judged in this run.
+/// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
     use super::{NodeId, Span, many, member};
 
@@ -722,7 +724,7 @@ pub mod unless {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of violated guarantees.
 pub mod broken {
     use super::{Incarnation, NodeId, Span, Standing, many, member};
 
@@ -838,7 +840,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("lives", "SWIM: after any crashes, no instance number comes twice", ""),
@@ -849,14 +851,14 @@ pub const CHECKS: &[Phrase] = &[
     phrase("new-instance", "Broken rule: a member returns under its old number", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the model check `id`.
 pub const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
 // Cards.
 
-/// Names of rows, and what stands in them.
+/// Row labels and values of a member's card.
 pub mod card {
     use super::{NodeId, Span, Standing, State, many, member};
 
@@ -895,7 +897,7 @@ pub mod card {
         format!("{} is {is}.", member(id))
     }
 
-    /// "1 alive, 0 suspected, 0 dead, 1 left".
+    /// Formats counts such as "1 alive, 0 suspected, 0 dead, 1 left".
     pub fn counts(count: impl Fn(State) -> usize) -> String {
         let left = match count(State::Left) {
             0 => String::new(),
@@ -933,9 +935,9 @@ pub mod card {
     }
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: the name of each in exports, and its label.
 pub const FIGURES: &[(&str, &str)] = &[
     ("first_probe", "From crash to first ping, periods"),
     ("suspected", "From crash to first suspicion, periods"),

@@ -1,63 +1,63 @@
-//! When a dead member is first probed, and how often a live one seems dead, worked out without
-//! running anything (Das, Gupta and Motivala 2002, section 3.1).
+//! Closed-form results for SWIM: the time to the first probe of a crashed member, and the false
+//! positive rate (Das, Gupta and Motivala 2002, section 3.1).
 //!
-//! Every one of the n − 1 others probes once a period, so in every period after the crash each of
-//! them draws once. The result is counted in whole periods: 1 when the first period after the crash
-//! holds a probe.
+//! Each of the n − 1 other members picks one probe target per period. Times are in whole periods,
+//! and 1 means that the first period after the crash contains a probe.
 //!
 //! ```text
-//! at random     P(nobody probes it in a period) = (1 − 1/(n − 1))^(n − 1)  →  1/e
+//! at random     P(no probe within one period)   = (1 − 1/(n − 1))^(n − 1)  →  1/e
 //!               E = 1 / (1 − (1 − 1/(n − 1))^(n − 1))                      →  e/(e − 1) = 1.582
-//! round-robin   each prober is in a random order of its own; after p periods of a round
-//!               E = Σ_j P(one prober has not come to it in j periods)^(n − 1)
+//! round-robin   each prober has its own random order, and is p periods into its round
+//!               E = Σ_j P(one prober misses the member for j periods)^(n − 1)
 //! ```
 
-/// e / (e − 1): the limit of both for large groups.
+/// e / (e − 1), the limit of both expected times for large groups.
 pub const LIMIT: f64 = 1.581_976_706_869_326_4;
 
-/// Periods to the first probe of a dead member of `members`, each picking at random.
+/// Returns the expected periods until a crashed member is first probed, with random targets.
 pub fn first_probe_random(members: u32) -> f64 {
     let others = f64::from(members.saturating_sub(1).max(1));
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / others, others))
 }
 
-/// Periods to the first probe of a dead member of `members`, each in rounds of random order, when
-/// the crash comes after `passed` whole periods of everybody's round (0 to n − 2).
+/// Returns the expected periods until a crashed member is first probed, with shuffled round-robin
+/// targets. The crash occurs `passed` whole periods (0 to n − 2) into every member's round.
 pub fn first_probe_round_robin(members: u32, passed: u32) -> f64 {
     let others = members.saturating_sub(1).max(1);
     let passed = passed % others;
-    (0..2 * others).map(|j| libm::pow(not_yet(others, passed, j), f64::from(others))).sum()
+    (0..2 * others).map(|j| libm::pow(miss_probability(others, passed, j), f64::from(others))).sum()
 }
 
-/// Periods to the first probe of a dead member of a large group of which the share `up` (0 to 1)
-/// still probes: 1 / (1 − e^−up).
+/// Returns the expected periods until a crashed member is first probed, in a large group of which
+/// the fraction `up` (0 to 1) is alive: 1 / (1 − e^−up).
 pub fn first_probe_among(up: f64) -> f64 {
     -1.0 / libm::expm1(-up)
 }
 
-/// The chance that nobody brings an answer to the probe of a live member: (1 − d²)(1 − up·d⁴)^k.
-/// Each message arrives in time with the chance d = `delivered`, whatever becomes of the others;
-/// there and back are two of them, through one of `k` others four, if that one is up.
+/// Returns the probability that a probe of a live member fails: (1 − d²)(1 − up·d⁴)^k. Each message
+/// independently arrives in time with probability d = `delivered`. A direct probe needs two
+/// messages. Each of the `k` indirect probes needs four messages and a live relay.
 pub fn unanswered(delivered: f64, up: f64, k: u32) -> f64 {
-    let straight = delivered * delivered;
-    (1.0 - straight) * libm::pow(1.0 - up * straight * straight, f64::from(k))
+    let direct = delivered * delivered;
+    (1.0 - direct) * libm::pow(1.0 - up * direct * direct, f64::from(k))
 }
 
-/// The chance that a live member of a large group is suspected within the time that a crash needs
-/// on average to be noticed; the paper calls it PM(T).
+/// Returns the probability that a live member of a large group is suspected within the mean
+/// detection time. The paper calls this PM(T).
 pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
     up * unanswered(delivered, up, k) * first_probe_among(up)
 }
 
-/// The chance that one prober has not come to a given member in `j` periods, `passed` into a round
-/// of `others`, that member being anywhere in it.
-fn not_yet(others: u32, passed: u32, j: u32) -> f64 {
+/// Returns the probability that one prober does not reach a given member within `j` periods. The
+/// prober is `passed` periods into a round of length `others`, in which the member's position is
+/// uniform.
+fn miss_probability(others: u32, passed: u32, j: u32) -> f64 {
     let m = f64::from(others);
     let left = others - passed;
     if j <= left {
         return 1.0 - f64::from(j) / m;
     }
-    // It was among those passed, and the next round has not come to it either.
+    // The member came up before the crash, and the next round has not reached it yet.
     let into = (j - left).min(others);
     f64::from(passed) / m * (1.0 - f64::from(into) / m)
 }
@@ -75,8 +75,9 @@ mod tests {
             let found = first_probe_random(members);
             assert!((found - expected).abs() < 1e-9, "{members}: {found}");
         }
-        // Three members: of two orders the first has it, 1 + (1/2)²; after one period it may be
-        // over for one prober or both: not in the next with 1/2 each, then 1/4 · …
+        // With three members, each of the two probers misses the target in the first period with
+        // probability 1/2, which gives 1 + (1/2)². One period into the round, each also misses it
+        // in the second period with probability 1/4, which adds (1/4)².
         assert!((first_probe_round_robin(3, 0) - 1.25).abs() < 1e-12);
         assert!((first_probe_round_robin(3, 1) - (1.0 + 0.25 + 0.0625)).abs() < 1e-12);
     }
@@ -106,12 +107,12 @@ mod tests {
             let wrong = false_detection(delivered, 1.0, k);
             assert!((wrong - expected * LIMIT).abs() < 1e-15, "{delivered} {k}: {wrong}");
         }
-        assert_eq!(unanswered(0.9, 0.0, 3), unanswered(0.9, 1.0, 0), "nobody is there to help");
+        assert_eq!(unanswered(0.9, 0.0, 3), unanswered(0.9, 1.0, 0), "no relay is up");
     }
 
-    /// The very rounds that members go, drawn many times.
+    /// Compares the formula with a Monte Carlo simulation of the real `Round`.
     #[test]
-    fn rounds_agree() {
+    fn the_formula_matches_simulated_rounds() {
         let mut random = Random::Seeded(Random::stream(11, Tag::Test, [0; 3]));
         for (members, passed) in [(3, 0), (3, 1), (5, 2), (8, 0), (8, 5)] {
             let living: Vec<NodeId> = (0..members as u16 - 1).map(NodeId).collect();
@@ -124,11 +125,11 @@ mod tests {
                     (0..passed).for_each(|_| assert!(probe().is_some()));
                     1 + (0..).take_while(|_| probe() != Some(NodeId(0))).count()
                 };
-                total += (0..members - 1).map(first).min().expect("somebody probes");
+                total += (0..members - 1).map(first).min().expect("at least one prober");
             }
             let mean = total as f64 / f64::from(runs);
             let expected = first_probe_round_robin(members, passed);
-            // The standard deviation of one run is below 1: five of the mean's are 0.035.
+            // The standard deviation of one run is below 1, so five standard errors are 0.035.
             assert!((mean - expected).abs() < 0.035, "{members} {passed}: {mean} {expected}");
         }
     }

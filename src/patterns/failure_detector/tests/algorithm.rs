@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Tests that the pseudocode listing matches the engine.
 
 use super::{events, run};
 use crate::lesson::Lesson;
@@ -9,7 +9,7 @@ use crate::patterns::testing::rules;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {
-    // What the monitor does at the very start is not a step that can be looked at.
+    // The monitor's first boot is not a visible step, so one run restarts the monitor.
     let more = [
         "dup=5%",
         "do=0.delay.M-G.1.3s",
@@ -23,7 +23,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
 }
 
 #[test]
-fn without_a_rule_its_guarantee_breaks_and_with_it_it_holds() {
+fn every_rule_is_needed_for_its_guarantee() {
     assert!(RULES.len() >= 21);
     rules::every_rule_is_needed::<FailureDetector>(&RULES);
 }
@@ -44,7 +44,7 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn monitor_events_run_several_lines_and_highlight_one() {
     let trace = run("");
     let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
     assert_eq!(at("heard"), (vec!["on-heartbeat", "learn-gap", "trust-again"], "trust-again"));
@@ -64,7 +64,7 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
 }
 
 #[test]
-fn so_it_is_with_members() {
+fn swim_events_run_several_lines_and_highlight_one() {
     let trace = run("detector=swim");
     let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
     assert_eq!(at("pings"), (vec!["probe-period", "shuffled-round"], "probe-period"));
@@ -78,7 +78,7 @@ fn so_it_is_with_members() {
     assert_eq!(at("refutes").1, "refute");
 }
 
-/// The values of the parameters stand in the lines, and the lines say what the settings do.
+/// The listing shows the parameter values and changes with the settings.
 #[test]
 fn the_listing_follows_the_settings() {
     let text = rules::listing::<FailureDetector>;

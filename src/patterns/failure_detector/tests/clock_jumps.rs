@@ -1,4 +1,4 @@
-//! The monitor tells a clock that was set forward from a pause, however small the jump.
+//! Tests that the monitor distinguishes a forward clock jump, however small, from a pause.
 
 use super::{count, run};
 use crate::patterns::testing::keeps_its_promises;

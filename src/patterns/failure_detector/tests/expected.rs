@@ -1,4 +1,4 @@
-//! Services that a monitor has not heard since it started: wanted, and missed like any other.
+//! Tests that the monitor detects failed services from which it has not heard since it started.
 
 use super::{breaks, count, holds, keeps_its_promises, metric, promised, run, when};
 use crate::patterns::failure_detector::FailureDetector;
@@ -9,7 +9,7 @@ use crate::sim::Time;
 
 const MODELS: [&str; 5] = ["normal", "logistic", "exponential", "timeout", "adaptive"];
 
-/// The services whose first heartbeat was missed.
+/// Returns the services that raised an alert or a suspicion by missing their first heartbeat.
 fn unheard(query: &str) -> Vec<String> {
     let all = notes::<FailureDetector>(query).into_iter();
     let missed = all.filter_map(|(_, _, note)| match note {
@@ -39,17 +39,17 @@ fn a_service_that_is_never_heard_is_suspected() {
     }
 }
 
-/// A period and the way of a heartbeat, then the silence that the invented gaps of 0.75 s and
-/// 1.25 s allow: a mean of 1 s, and 5.612 times a σ of 0.25 s.
+/// The delay is one period plus the network delay, plus the silence that the bootstrap gaps of 0.75
+/// s and 1.25 s allow: a mean of 1 s plus 5.612 times a σ of 0.25 s.
 #[test]
-fn its_silence_begins_when_a_first_heartbeat_is_due() {
+fn silence_begins_when_the_first_heartbeat_is_due() {
     let trace = run("services=1&latency=constant&workload=empty&do=100ms.stop.S1");
     assert_eq!(when(&trace, "suspects"), Time(1_020_000 + 2_403_001));
     assert_eq!(when(&trace, "alerts").0 / 1_000, 1_020 + 1_772);
 }
 
 #[test]
-fn a_monitor_that_was_restarted_misses_who_died_meanwhile() {
+fn a_restarted_monitor_detects_crashes_during_its_downtime() {
     for model in MODELS {
         let base = format!("services=2&workload=empty&latency=constant&model={model}");
         let query = format!("{base}&do=5s.crash.M~5.5s.stop.S1~6s.restart.M");
@@ -58,7 +58,7 @@ fn a_monitor_that_was_restarted_misses_who_died_meanwhile() {
         assert_eq!(count(&trace, "suspects"), 1, "{model}");
         holds(&trace, COMPLETE);
         holds(&trace, SERVED);
-        // It was back before anybody could miss it.
+        // The service restarts before the monitor can miss it.
         let trace = run(&format!(
             "{base}&do=5s.crash.M~5.1s.stop.S1~5.2s.restore.S1~6s.restart.M~20s.calm.S2"
         ));
@@ -68,7 +68,7 @@ fn a_monitor_that_was_restarted_misses_who_died_meanwhile() {
 }
 
 #[test]
-fn heard_once_is_enough_to_be_missed() {
+fn a_crash_after_one_heartbeat_is_detected() {
     for model in MODELS {
         // The only heartbeat leaves at 500 ms.
         let trace = run(&format!("services=1&workload=empty&model={model}&do=700ms.stop.S1"));
@@ -78,9 +78,9 @@ fn heard_once_is_enough_to_be_missed() {
     }
 }
 
-/// Whoever is heard in time is never late, however the monitor began.
+/// A timely first heartbeat never raises an alert, whenever the monitor restarts.
 #[test]
-fn nobody_is_missed_who_is_heard_in_time() {
+fn timely_first_heartbeats_raise_no_alarm() {
     for model in MODELS {
         for (seed, latency) in (0..12).zip(["constant", "uniform", "exponential"].iter().cycle()) {
             let query = format!(
@@ -95,9 +95,10 @@ fn nobody_is_missed_who_is_heard_in_time() {
     }
 }
 
-/// Nobody knows in which life it is, so the orchestrator only makes sure that it runs.
+/// The monitor does not know the instance number, so the orchestrator only ensures that some
+/// instance runs.
 #[test]
-fn who_lives_and_is_not_heard_is_not_started_again() {
+fn a_live_service_that_was_never_heard_is_not_restarted() {
     let trace = run("services=1&workload=empty&do=0.cut.S1-M~10s.heal");
     assert_eq!((count(&trace, "orders-failback"), count(&trace, "runs")), (1, 0));
     assert_eq!(metric(&trace, "needless"), Some(0.0));
@@ -105,15 +106,15 @@ fn who_lives_and_is_not_heard_is_not_started_again() {
     keeps_its_promises(&trace);
 }
 
-/// A clock that shows less than nothing was not set back by the restart.
+/// A negative clock reading after a restart must not be mistaken for a backward jump.
 #[test]
 fn a_restart_does_not_set_the_clock_back() {
     let trace = run("workload=empty&do=1s.clock.M.-9s,100%~2s.crash.M~3s.restart.M");
     assert_eq!(count(&trace, "clock-was-set"), 1);
 }
 
-/// What is set back by less than the time since the last event leaves no trace, and shortens the
-/// silence: then nobody can say when exactly suspicion begins.
+/// A backward jump smaller than the time since the last event is undetectable and shortens the
+/// measured silence, so the exact time of the suspicion is not guaranteed.
 #[test]
 fn a_clock_that_was_set_back_a_little_excuses_the_monitor() {
     let base = "workload=empty&services=1&model=exponential&latency=constant&do=20s.crash.S1";
@@ -124,7 +125,7 @@ fn a_clock_that_was_set_back_a_little_excuses_the_monitor() {
     assert!(promised(&trace, EXACTLY).is_err());
 }
 
-/// A clock that was set forward is not a pause, and blames nobody either.
+/// A forward clock jump is not reported as a pause and causes no false alarm.
 #[test]
 fn a_clock_that_was_set_forward_is_not_a_pause() {
     for model in MODELS {
@@ -141,10 +142,10 @@ fn a_clock_that_was_set_forward_is_not_a_pause() {
     }
 }
 
-/// Paused from outside or collecting garbage, a monitor finds the same: its timers overdue and its
-/// mail waiting.
+/// An external pause and a garbage collection look the same to the monitor: its timers are overdue
+/// and its messages are waiting.
 #[test]
-fn a_pause_is_a_pause() {
+fn the_pause_guard_covers_external_and_gc_pauses() {
     for model in MODELS {
         for seed in 0..6 {
             let base = format!("workload=empty&model={model}&seed={seed}");

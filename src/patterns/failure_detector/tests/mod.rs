@@ -1,5 +1,5 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
-//! Claims that need statistics are asserted over many seeds. Claims 9 to 12 are in `swim/tests/`.
+//! One test per claim, which runs the claim's experiment and asserts its outcome. Statistical
+//! claims are checked over many seeds. Claims 9 to 12 are in `swim/tests/`.
 
 mod algorithm;
 mod clock_jumps;
@@ -31,31 +31,31 @@ pub(super) fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<FailureDetector>(query, name, seeds)
 }
 
-/// The run of the experiment of this id.
-fn shown(id: &str) -> Trace {
+/// Runs the experiment `id`.
+fn run_experiment(id: &str) -> Trace {
     run(experiment::<FailureDetector>(id))
 }
 
-/// The events at which this fact was announced, in order.
+/// Returns the events that report `fact`, in order.
 pub(super) fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()
 }
 
-/// The first moment at which this fact was announced.
+/// Returns the time at which `fact` is first reported.
 #[track_caller]
 fn when(trace: &Trace, fact: &str) -> Time {
     let first = events(trace, fact).first().copied();
     trace.record(first.unwrap_or_else(|| panic!("nothing {fact}"))).time
 }
 
-/// How often this fact was announced.
+/// Returns the number of notes that report `fact`.
 pub(super) fn count(trace: &Trace, fact: &str) -> usize {
     let notes = trace.records.iter().flat_map(|record| &record.notes);
     notes.filter(|note| note.fact == fact).count()
 }
 
-/// The silences after which the monitor suspected a crash.
+/// Returns the silences after which the monitor suspected a crash.
 fn silences(query: &str) -> Vec<Span> {
     let all = notes::<FailureDetector>(query).into_iter();
     let silences = all.filter_map(|(_, _, note)| match note {
@@ -67,7 +67,7 @@ fn silences(query: &str) -> Vec<Span> {
 
 #[test]
 fn claim_1_a_crash_is_found_at_the_closed_form_time() {
-    let trace = shown("crash-found");
+    let trace = run_experiment("crash-found");
     // The last heartbeat before 20 s leaves at 19.5 s and arrives at 19.52 s. Mean 1 s, σ at its
     // floor of 0.1 s, y = 5.612001244.
     assert_eq!(when(&trace, "suspects"), Time(19_520_000 + 1_561_201));
@@ -75,11 +75,11 @@ fn claim_1_a_crash_is_found_at_the_closed_form_time() {
     assert_eq!(metric(&trace, "detection_ms"), Some(1_081.201));
     holds(&trace, EXACTLY);
     holds(&trace, COMPLETE);
-    let trace = shown("crash-exponential");
+    let trace = run_experiment("crash-exponential");
     assert_eq!(when(&trace, "suspects"), Time(19_520_000 + 18_420_681));
 }
 
-/// At any pace, by any model, and while σ is still far above its floor.
+/// Covers several heartbeat intervals and models, including runs in which σ is far above its floor.
 #[test]
 fn every_model_suspects_at_its_closed_form_time() {
     for (heartbeat, beats) in [(50_000_u64, 100_u64), (250_000, 12), (1_000_000, 5), (5_000_000, 3)]
@@ -99,7 +99,8 @@ fn every_model_suspects_at_its_closed_form_time() {
                 ("exponential", mean * phi * std::f64::consts::LN_10),
                 ("timeout", 7e6),
             ] {
-                // Below the period of heartbeats a low threshold is always wrong.
+                // A threshold that is reached within one heartbeat interval always raises a false
+                // alarm.
                 if us <= heartbeat as f64 {
                     continue;
                 }
@@ -114,7 +115,7 @@ fn every_model_suspects_at_its_closed_form_time() {
 
 #[test]
 fn claim_2_a_timeout_is_wrong_where_phi_adapts() {
-    let (fixed, adapts) = (shown("jitter-timeout"), shown("jitter-phi"));
+    let (fixed, adapts) = (run_experiment("jitter-timeout"), run_experiment("jitter-phi"));
     assert!(metric(&fixed, "false_alarms") >= Some(5.0));
     assert_eq!(metric(&adapts, "false_alarms"), Some(0.0));
     breaks(&fixed, ACCURATE);
@@ -124,8 +125,8 @@ fn claim_2_a_timeout_is_wrong_where_phi_adapts() {
     assert!(adapts * 5.0 < fixed, "φ {adapts}, timeout {fixed}");
 }
 
-/// A false alarm restarts the service. So two experiments have the heartbeats of another one only
-/// until then, and they say when that is.
+/// A false alarm restarts the service, so each pair of experiments has identical heartbeats only
+/// until then. The experiments' descriptions state that time.
 #[test]
 fn heartbeats_are_the_same_until_the_first_false_alarm() {
     let heard = |id: &str, until: Time| -> Vec<(Time, NodeId)> {
@@ -139,15 +140,15 @@ fn heartbeats_are_the_same_until_the_first_false_alarm() {
     for (id, other, tenths) in
         [("jitter-phi", "jitter-timeout", 220), ("high-threshold", "low-threshold", 78)]
     {
-        let alarm = when(&shown(other), "suspects");
+        let alarm = when(&run_experiment(other), "suspects");
         assert_eq!((alarm.0 + 50_000) / 100_000, tenths, "{id} says when");
         assert_eq!(heard(id, alarm), heard(other, alarm), "{id}");
     }
 }
 
 #[test]
-fn claim_3_between_the_thresholds_people_are_alerted_and_nothing_moves() {
-    let trace = shown("alert-only");
+fn claim_3_between_the_thresholds_there_is_an_alert_but_no_failover() {
+    let trace = run_experiment("alert-only");
     assert_eq!(metric(&trace, "alerts"), Some(1.0));
     assert_eq!(count(&trace, "suspects"), 0);
     assert_eq!(count(&trace, "failover"), 0);
@@ -156,35 +157,35 @@ fn claim_3_between_the_thresholds_people_are_alerted_and_nothing_moves() {
 }
 
 #[test]
-fn claim_6_lost_heartbeats_slow_it_down() {
+fn claim_6_lost_heartbeats_slow_down_detection() {
     let probe = "services=1&workload=probe&action=alert&pause=3s";
     let theirs: Vec<f64> = [0, 10, 25, 40]
         .iter()
         .map(|loss| mean(&format!("{probe}&loss={loss}%"), "detection_ms", 80))
         .collect();
     assert!(theirs.is_sorted_by(|a, b| a + 300.0 < *b), "{theirs:?}");
-    let trace = shown("lost-heartbeats");
+    let trace = run_experiment("lost-heartbeats");
     assert!(metric(&trace, "detection_ms") > Some(6_000.0), "4 s without loss");
 }
 
 #[test]
-fn claim_7_an_outage_is_not_learnt() {
+fn claim_7_an_outage_is_not_sampled() {
     let silences = silences(experiment::<FailureDetector>("outage"));
     assert_eq!(silences, [Span(1_561_201); 2], "as fast as before");
-    holds(&shown("outage"), LEARNT);
-    let polluted = shown("skip-outage");
+    holds(&run_experiment("outage"), LEARNT);
+    let polluted = run_experiment("skip-outage");
     assert!(metric(&polluted, "detection_ms") > Some(5_000.0), "the mean of 1 s and many");
 }
 
 #[test]
-fn claim_8_a_paused_monitor_blames_nobody() {
-    let trace = shown("monitor-paused");
+fn claim_8_a_paused_monitor_suspects_no_service() {
+    let trace = run_experiment("monitor-paused");
     assert_eq!(count(&trace, "was-paused"), 1);
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
     holds(&trace, AWAKE);
-    let blames = shown("own-pause");
+    let blames = run_experiment("own-pause");
     assert_eq!(metric(&blames, "false_alarms"), Some(4.0), "everybody");
-    // Paused from outside, or with its clock set forward, it blames nobody either.
+    // An external pause or a forward clock jump causes no false alarm either.
     for act in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
         let trace = run(&format!("workload=empty&do={act}"));
         assert_eq!(metric(&trace, "false_alarms"), Some(0.0), "{act}");
@@ -210,7 +211,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("newer-only", NEWER),
         ("two-thresholds", FOUNDED),
     ] {
-        let trace = shown(id);
+        let trace = run_experiment(id);
         breaks(&trace, property);
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
         let link = experiment::<FailureDetector>(id);
@@ -219,9 +220,9 @@ fn every_broken_rule_breaks_a_guarantee() {
     }
 }
 
-/// Whatever the dispatcher's messages meet, traffic comes back to a service that runs.
+/// Despite lost and duplicated orders, traffic fails back to a running service.
 #[test]
-fn the_dispatcher_gets_there_through_loss_and_copies() {
+fn the_dispatcher_converges_despite_loss_and_duplication() {
     for seed in 0..60 {
         let trace = run(&format!(
             "services=2&workload=empty&loss=30%&dup=30%&latency=exponential&pause=3s&\
@@ -235,7 +236,7 @@ fn the_dispatcher_gets_there_through_loss_and_copies() {
     }
 }
 
-/// A restart of a machine starts its process by itself; the orchestrator need not do it again.
+/// A rebooted machine starts its process by itself, so the orchestrator need not restart it.
 #[test]
 fn a_machine_that_crashes_comes_back() {
     let trace = run("services=1&workload=empty&do=10s.crash.S1~20s.restart.S1");
@@ -246,14 +247,14 @@ fn a_machine_that_crashes_comes_back() {
     holds(&trace, SERVED);
 }
 
-/// φ says what it says: with independent normal gaps of known mean and σ, one gap in 10^φ exceeds
-/// the silence at which φ is reached.
+/// φ is calibrated: with independent normal gaps of known mean and σ, one gap in 10^φ exceeds the
+/// silence at which φ is reached.
 #[test]
-fn of_normal_gaps_the_share_beyond_phi_is_ten_to_the_minus_phi() {
+fn phi_is_calibrated_for_normal_gaps() {
     const GAPS: u32 = 1_000_000;
     let mut rng = Random::stream(9, Tag::Test, [0; 3]);
     let mut normal = || {
-        // Box and Muller.
+        // Box–Muller transform.
         let (u, v) = (unit(&mut rng), unit(&mut rng));
         libm::sqrt(-2.0 * libm::log(u)) * libm::cos(std::f64::consts::TAU * v)
     };
@@ -283,7 +284,7 @@ fn heartbeats_are_counted_once_a_period() {
 }
 
 #[test]
-fn theory_is_what_is_measured() {
+fn measured_detection_time_matches_theory() {
     for model in ["normal", "logistic", "exponential", "timeout", "adaptive"] {
         let query = format!("services=1&workload=probe&latency=constant&model={model}&after=30s");
         let typed: Vec<(String, String)> = query
@@ -294,12 +295,12 @@ fn theory_is_what_is_measured() {
         let detector = FailureDetector::new(&FailureDetector::params().resolve(&typed).0);
         let expected = detector.theory()[0].mean;
         let measured = mean(&query, "detection_ms", 200);
-        // Three standard errors of a moment in a period: 3 · 1000 / √12 / √200 = 61 ms.
+        // Three standard errors of a uniform time in a period: 3 · 1000 / √12 / √200 = 61 ms.
         assert!((measured - expected).abs() < 62.0, "{model}: {measured} ≠ {expected}");
     }
 }
 
-/// The chart is φ of the state at any moment, events or not.
+/// The chart shows the exact φ at every time, including between events.
 #[test]
 fn the_chart_is_continuous_between_heartbeats() {
     let trace = run("services=1&latency=constant&workload=empty&do=20s.crash.S1");
@@ -317,19 +318,19 @@ fn the_chart_is_continuous_between_heartbeats() {
 }
 
 #[test]
-fn the_tail_beside_the_chart_is_what_phi_says() {
+fn the_displayed_tail_matches_phi() {
     let trace = run("services=1&latency=constant&workload=empty&do=20s.crash.S1");
     let shown = trace.distribution(0, 0, events(&trace, "suspects")[0]).expect("gaps");
     assert_eq!(shown.tail, Some(1.561201));
     assert!(shown.words.contains("= 1.0 × 10⁻⁸, so φ = 8.0"), "{}", shown.words);
-    // The density is one in all, and beyond the silence 10⁻⁸ of it is left: nothing to be seen.
+    // The density integrates to 1. The tail beyond the silence is only 10⁻⁸, which is negligible.
     let width = shown.fit[1].0 - shown.fit[0].0;
     let all: f64 = shown.fit.iter().map(|(_, density)| density * width).sum();
     assert!((all - 1.0).abs() < 1e-6, "{all}");
 }
 
-/// Every bit of φ, as `tests/wasm.rs` finds it in a browser.
+/// `tests/wasm.rs` asserts the same fingerprint in a browser.
 #[test]
-fn every_digit_is_the_same_everywhere() {
+fn phi_is_bit_identical_across_platforms() {
     assert_eq!(phi::fingerprint(), 0xa4939bea061c9d11);
 }

@@ -1,6 +1,6 @@
-//! The default story: what it tells and asks, and that its sentences fit the page.
+//! Tests the default story: its parts, its questions and the length of its text.
 
-use super::{count, events, holds, keeps_its_promises, metric, run, shown, when};
+use super::{count, events, holds, keeps_its_promises, metric, run, run_experiment, when};
 use crate::lesson::{AnyLesson, Entry, Lesson, Picture};
 use crate::patterns::failure_detector::guarantees::SERVED;
 use crate::patterns::failure_detector::message::FIRST;
@@ -15,8 +15,8 @@ use std::collections::BTreeSet;
 /// Service 2 is suspected, and its late heartbeat comes before the new instance runs.
 const STILL_ALIVE: &str = "slow=1500ms&skip=3";
 
-/// What the part of this id says, if it came.
-fn told(trace: &Trace, id: &str) -> Option<String> {
+/// Returns the text of the story part `id`, if it occurred.
+fn part_text(trace: &Trace, id: &str) -> Option<String> {
     let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
     part.map(|part| part.text.clone())
 }
@@ -91,7 +91,7 @@ fn members_have_a_story_of_their_own() {
     keeps_its_promises(&trace);
 }
 
-/// Every φ that is reached is explained, by the threshold that the settings have.
+/// The story explains each threshold that is reached, using the configured value.
 #[test]
 fn the_story_says_what_phi_is() {
     for (query, part, says) in [
@@ -99,7 +99,7 @@ fn the_story_says_what_phi_is() {
         ("alert=2.5", "alert", "in 316 "),
         ("", "suspected", "φ reaches 8.0: only about 1 gap in 100,000,000 "),
     ] {
-        let text = told(&run(query), part).expect("it came");
+        let text = part_text(&run(query), part).expect("it came");
         assert!(text.contains(says), "{text}");
     }
     assert_eq!([0.5, 1.0, 3.5, 8.0].map(text::odds), ["3", "10", "3,160", "100,000,000"]);
@@ -107,10 +107,10 @@ fn the_story_says_what_phi_is() {
     assert!(trace.charts[0].title.contains("φ = 3: only 1 gap in 1,000"));
 }
 
-/// The monitor crashes after the story, and then a service that nobody misses. What was told last
-/// is still on the page, and it is true because it names its time.
+/// After the story ends, the monitor crashes, and then a service crashes unnoticed. The last part
+/// is still on the page, and it stays true because it states its time.
 #[test]
-fn what_was_told_last_stays_true_after_another_crash() {
+fn the_last_part_stays_true_after_another_crash() {
     let trace = run("do=12s.crash.M~13s.crash.S1");
     let part = trace.beats.iter().find(|part| part.name == "restored").expect("a part");
     let time = trace.record(part.at.expect("it came")).time;
@@ -122,11 +122,11 @@ fn what_was_told_last_stays_true_after_another_crash() {
 #[test]
 fn a_crash_that_no_monitor_sees_goes_unnoticed() {
     let unnoticed = run("do=5s.crash.M~6s.crash.S1");
-    assert_eq!(told(&unnoticed, "crash"), Some(text::crash(NodeId(FIRST), true, false)));
-    assert_eq!(told(&run(""), "crash"), Some(text::crash(NodeId(FIRST + 2), true, true)));
+    assert_eq!(part_text(&unnoticed, "crash"), Some(text::crash(NodeId(FIRST), true, false)));
+    assert_eq!(part_text(&run(""), "crash"), Some(text::crash(NodeId(FIRST + 2), true, true)));
 }
 
-/// What comes first is shown when it comes, not when the late heartbeat ends it.
+/// The answer is revealed at the alert, not when the late heartbeat ends the alert.
 #[test]
 fn the_alert_itself_answers_the_question() {
     let trace = run("");
@@ -135,12 +135,12 @@ fn the_alert_itself_answers_the_question() {
     assert_eq!(answer, Some((1, events(&trace, "alerts")[0])));
 }
 
-/// What a monitor has not read yet is neither a repeat nor out of date.
+/// A queued heartbeat must not be described as a duplicate or as outdated.
 #[test]
 fn heartbeats_wait_while_the_monitor_collects_garbage() {
     let says = |trace: &Trace, text: &str| trace.records.iter().any(|record| record.text == text);
     let (first, third) = (NodeId(FIRST), NodeId(FIRST + 2));
-    let paused = shown("monitor-paused");
+    let paused = run_experiment("monitor-paused");
     assert!(says(&paused, &text::has_to_wait(third, 7)));
     assert!(!says(&paused, &text::not_counted(third, 7)));
     assert!(says(&paused, text::TIMER_UNNOTICED));
@@ -148,23 +148,24 @@ fn heartbeats_wait_while_the_monitor_collects_garbage() {
     assert!(says(&twice, &text::not_counted(first, 1)));
 }
 
-/// The most surprising line: a service that was only slow is trusted, and its traffic stays away.
+/// The most surprising case: a service that was merely slow is trusted again, but its traffic stays
+/// on the standby.
 #[test]
-fn a_suspect_that_was_alive_is_replaced_all_the_same() {
-    let trace = shown("two-thresholds");
-    assert_eq!(told(&trace, "stays"), None, "the alert ended before anything was suspected");
+fn a_live_suspect_is_still_replaced() {
+    let trace = run_experiment("two-thresholds");
+    assert_eq!(part_text(&trace, "stays"), None, "the alert ended before anything was suspected");
     let slow = run(STILL_ALIVE);
-    assert!(told(&slow, "stays").is_some());
+    assert!(part_text(&slow, "stays").is_some());
     assert_eq!((count(&slow, "failover"), metric(&slow, "needless")), (1, Some(1.0)));
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who predicted a different answer can open a run in which that answer is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_alternative_answer_has_a_run() {
     crate::patterns::testing::answers_are_elsewhere::<FailureDetector>();
 }
 
-/// The pulse on a card is what the monitor knew when it last did something.
+/// The pulse on a card shows the monitor's view as of its last step.
 #[test]
 fn a_card_shows_the_pulse_of_its_service() {
     let trace = run("");
@@ -183,9 +184,9 @@ fn a_card_shows_the_pulse_of_its_service() {
     assert!(trace.stage().cards(0)[..4].iter().all(|card| card.picture.is_none()));
 }
 
-/// In random runs nothing that is guaranteed breaks, and every part is told in some of them.
+/// Random runs violate no guarantee, and every story part occurs in at least one of them.
 #[test]
-fn guarantees_hold_in_any_trouble() {
+fn guarantees_hold_under_random_interventions() {
     let detector = Entry::<FailureDetector>::new();
     let known = stories(&detector);
     let late = run(STILL_ALIVE).beats;
@@ -208,10 +209,10 @@ fn guarantees_hold_in_any_trouble() {
     let parts = FailureDetector::default().beats();
     let idle: Vec<&str> =
         parts.iter().map(|part| part.title).filter(|id| !seen.contains(id)).collect();
-    assert!(idle.is_empty(), "never told: {idle:?}");
+    assert!(idle.is_empty(), "parts that never occurred: {idle:?}");
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// All text stays within the lengths that fit the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();

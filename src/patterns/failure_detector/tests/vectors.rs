@@ -1,5 +1,5 @@
-//! What the tests of other implementations expect, by the same inputs: Pekko's
-//! `AccrualFailureDetectorSpec` and Cassandra's `ArrivalWindow`, written anew from their figures.
+//! Test vectors from other implementations: Pekko's `AccrualFailureDetectorSpec` and Cassandra's
+//! `ArrivalWindow`. The tests are rewritten here from their numbers.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::gaps::Gaps;
@@ -17,20 +17,20 @@ fn detector(query: &str) -> FailureDetector {
     FailureDetector::new(&values)
 }
 
-/// A detector, the service that it hears, and a clock that goes on by the next of these intervals,
-/// in ms, with every question and every heartbeat: so Pekko's tests tell time.
-struct Told {
+/// A detector for one service with a fake clock, as in Pekko's tests. Each query and each heartbeat
+/// advances the clock by the next of `intervals`, in ms.
+struct Fixture {
     detector: FailureDetector,
     service: Watch,
     now: LocalTime,
     intervals: VecDeque<i64>,
 }
 
-impl Told {
-    fn new(query: &str, intervals: &[i64]) -> Told {
+impl Fixture {
+    fn new(query: &str, intervals: &[i64]) -> Fixture {
         let (detector, service) = (detector(&format!("model=logistic&{query}")), Watch::default());
         let intervals = intervals.iter().copied().collect();
-        Told { detector, service, now: LocalTime(0), intervals }
+        Fixture { detector, service, now: LocalTime(0), intervals }
     }
 
     fn tick(&mut self) -> LocalTime {
@@ -58,7 +58,7 @@ impl Told {
 
 /// Pekko: "use good enough cumulative distribution function".
 #[test]
-fn the_logistic_tail_is_that_of_a_normal_one_to_three_digits() {
+fn the_logistic_tail_matches_the_normal_tail_to_three_digits() {
     for (silence, cdf) in [
         (0.0, 0.5),
         (6.0, 0.7257),
@@ -74,8 +74,8 @@ fn the_logistic_tail_is_that_of_a_normal_one_to_three_digits() {
     }
 }
 
-/// The same test: in a row of silences each is more suspicious than the one before, and one at some
-/// distance from the mean.
+/// From the same Pekko test: φ rises strictly with the silence, and matches a value for a nonzero
+/// mean.
 #[test]
 fn the_logistic_tail_rises() {
     let phi = |silence, mean, sigma| level(Model::Logistic, silence, mean, sigma).expect("a φ");
@@ -86,7 +86,7 @@ fn the_logistic_tail_rises() {
 
 /// Pekko: "larger stdDeviation results => lower phi".
 #[test]
-fn who_is_irregular_is_suspected_later() {
+fn a_larger_sigma_lowers_phi() {
     let phi = |sigma| level(Model::Logistic, 1_100.0, 1_000.0, sigma);
     assert!(phi(500.0) < phi(100.0));
 }
@@ -108,22 +108,22 @@ fn outliers_keep_their_order() {
 /// Pekko: "return phi value of 0.0 on startup for each address, when no heartbeats" and "return phi
 /// based on guess when only one heartbeat".
 #[test]
-fn one_heartbeat_is_judged_by_the_guess() {
-    let mut told = Told::new("", &[0, 0, 0, 1_000, 1_000, 1_000]);
-    assert_eq!((told.phi(), told.phi()), (0.0, 0.0));
-    told.heartbeats(1);
-    assert!((told.phi() - 0.3).abs() < 0.2);
-    assert!((told.phi() - 4.5).abs() < 0.3);
-    assert!(told.phi() > 15.0);
+fn phi_uses_the_bootstrap_gaps_after_one_heartbeat() {
+    let mut fixture = Fixture::new("", &[0, 0, 0, 1_000, 1_000, 1_000]);
+    assert_eq!((fixture.phi(), fixture.phi()), (0.0, 0.0));
+    fixture.heartbeats(1);
+    assert!((fixture.phi() - 0.3).abs() < 0.2);
+    assert!((fixture.phi() - 4.5).abs() < 0.3);
+    assert!(fixture.phi() > 15.0);
 }
 
 /// Pekko: "return phi value using first interval after second heartbeat".
 #[test]
 fn phi_rises_after_the_second_heartbeat() {
-    let mut told = Told::new("", &[0, 100, 100, 100]);
+    let mut fixture = Fixture::new("", &[0, 100, 100, 100]);
     for _ in 0..2 {
-        told.heartbeats(1);
-        assert!(told.phi() > 0.0);
+        fixture.heartbeats(1);
+        assert!(fixture.phi() > 0.0);
     }
 }
 
@@ -131,25 +131,26 @@ fn phi_rises_after_the_second_heartbeat() {
 /// if heartbeat are missed", threshold 3.
 #[test]
 fn a_long_silence_passes_a_low_threshold() {
-    let mut told = Told::new("phi=3", &[0, 1_000, 100, 100, 7_000]);
-    assert_eq!(told.service.last, None);
-    told.heartbeats(3);
-    assert!(told.service.last.is_some() && told.is_available());
-    assert!(!told.is_available());
+    let mut fixture = Fixture::new("phi=3", &[0, 1_000, 100, 100, 7_000]);
+    assert_eq!(fixture.service.last, None);
+    fixture.heartbeats(3);
+    assert!(fixture.service.last.is_some() && fixture.is_available());
+    assert!(!fixture.is_available());
 }
 
 /// Pekko: "mark node as available if it starts heartbeat again after being marked dead due to
-/// detection of failure": after a pause of five minutes, one of seven seconds is still noticed.
+/// detection of failure". After an outage of five minutes, a pause of seven seconds is still
+/// detected.
 #[test]
-fn a_long_outage_does_not_make_it_patient() {
+fn a_long_outage_does_not_delay_the_next_detection() {
     let mut intervals = vec![1_000; 1_000];
     intervals.extend([300_000, 100, 900, 100, 7_000, 100, 900, 100, 900]);
-    let mut told = Told::new("pause=3s&window=1000", &intervals);
-    told.heartbeats(1_000);
+    let mut fixture = Fixture::new("pause=3s&window=1000", &intervals);
+    fixture.heartbeats(1_000);
     for available in [false, true, false, true, true] {
-        assert_eq!(told.is_available(), available, "at {}", told.now);
-        if !told.intervals.is_empty() {
-            told.heartbeats(1);
+        assert_eq!(fixture.is_available(), available, "at {}", fixture.now);
+        if !fixture.intervals.is_empty() {
+            fixture.heartbeats(1);
         }
     }
 }
@@ -157,36 +158,36 @@ fn a_long_outage_does_not_make_it_patient() {
 /// Pekko: "accept some configured missing heartbeats" and "fail after configured acceptable missing
 /// heartbeats", with an acceptable pause of 3 s.
 #[test]
-fn a_pause_is_accepted_and_no_more() {
-    let mut told = Told::new("pause=3s", &[0, 1_000, 1_000, 1_000, 4_000, 1_000, 1_000]);
-    told.heartbeats(4);
-    assert!(told.is_available(), "three are missing");
-    told.heartbeats(1);
-    assert!(told.is_available());
+fn only_the_acceptable_pause_is_tolerated() {
+    let mut fixture = Fixture::new("pause=3s", &[0, 1_000, 1_000, 1_000, 4_000, 1_000, 1_000]);
+    fixture.heartbeats(4);
+    assert!(fixture.is_available(), "three are missing");
+    fixture.heartbeats(1);
+    assert!(fixture.is_available());
     let intervals = [0, 1_000, 1_000, 1_000, 1_000, 1_000, 500, 500, 5_000];
-    let mut told = Told::new("pause=3s", &intervals);
-    told.heartbeats(6);
-    assert!(told.is_available(), "none is missing");
-    told.heartbeats(1);
-    assert!(!told.is_available(), "more than three are missing");
+    let mut fixture = Fixture::new("pause=3s", &intervals);
+    fixture.heartbeats(6);
+    assert!(fixture.is_available(), "none is missing");
+    fixture.heartbeats(1);
+    assert!(!fixture.is_available(), "more than three are missing");
 }
 
-/// Pekko: "use maxSampleSize heartbeats": what is beyond the window is forgotten, so the same last
-/// gaps give the same φ. Pekko's windows may be of three gaps, here the least is five.
+/// Pekko: "use maxSampleSize heartbeats". Gaps outside the window are evicted, so equal recent gaps
+/// give an equal φ. Pekko's test uses a window of three gaps, but the minimum here is five.
 #[test]
 fn only_the_window_counts() {
     let phi = |before: &[i64]| {
-        let mut told = Told::new(
+        let mut fixture = Fixture::new(
             "window=5&sigma_min=10ms",
             &[before, &[100, 100, 100, 100, 100, 120]].concat(),
         );
-        told.heartbeats(before.len() as u32 + 5);
-        told.phi()
+        fixture.heartbeats(before.len() as u32 + 5);
+        fixture.phi()
     };
     assert_eq!(phi(&[0]), phi(&[0, 900, 70]));
 }
 
-/// Pekko's `HeartbeatHistory`: capped at three, with the mean and the population variance of those.
+/// Pekko's `HeartbeatHistory`: the mean and population variance of a window of three gaps.
 #[test]
 fn a_capped_history() {
     let mut gaps = Gaps::default();
@@ -203,7 +204,8 @@ fn a_capped_history() {
     }
 }
 
-/// Cassandra convicts when (silence / mean) / ln 10 exceeds 8: after 18.42 means, whatever σ is.
+/// Cassandra convicts when (silence / mean) / ln 10 exceeds 8, which is after 18.42 mean gaps
+/// regardless of σ.
 #[test]
 fn exponential_gaps_convict_after_eighteen_means() {
     let detector = detector("model=exponential");

@@ -1,8 +1,8 @@
-//! Claim 13: a year of faults, and how much of it clients are without answers.
+//! Claim 13: the downtime that clients see in a year of faults.
 //!
-//! A run is bounded to 20,000 events, some hours of heartbeats. So the year is put together: of
-//! every kind of fault some episodes are run, each with its own luck, and their mean downtime is
-//! taken as often as the fault comes in a year. Between faults nothing happens that costs time.
+//! A run is limited to 20,000 events, which is a few hours of heartbeats, so the year is
+//! extrapolated. Each kind of fault is run with several seeds, and its mean downtime is multiplied
+//! by its yearly frequency. There is no downtime between faults.
 
 use super::{mean, run};
 use crate::patterns::failure_detector::measures::nines;
@@ -10,8 +10,8 @@ use crate::patterns::testing::metric;
 
 const YEAR_S: f64 = 365.0 * 86_400.0;
 
-/// What happens to a service in a year, how often, and as a script; `person` is when a person has
-/// come to restore what nobody else has.
+/// The faults of a service: description, occurrences per year and script. A `restore` stands for an
+/// operator who restarts the process by hand.
 const FAULTS: &[(&str, f64, &str)] = &[
     ("its process dies", 26.0, "30400ms.stop.S1~630400ms.restore.S1"),
     ("its machine crashes and boots again", 4.0, "30400ms.crash.S1~150400ms.restart.S1"),
@@ -19,7 +19,7 @@ const FAULTS: &[(&str, f64, &str)] = &[
     ("it collects garbage for 500 ms", 200.0, "30400ms.gc.S1.500"),
 ];
 
-/// Seconds without answers in a year.
+/// Returns the downtime per year, in seconds.
 fn downtime_s(settings: &str) -> f64 {
     let year = FAULTS.iter().map(|(_, times, script)| {
         let query = format!("services=1&workload=empty&jitter=300ms&{settings}&do={script}");
@@ -28,7 +28,7 @@ fn downtime_s(settings: &str) -> f64 {
     year.sum()
 }
 
-fn of_a_year(downtime_s: f64) -> f64 {
+fn yearly_nines(downtime_s: f64) -> f64 {
     nines(1.0 - downtime_s / YEAR_S)
 }
 
@@ -38,14 +38,15 @@ fn claim_13_failover_lowers_downtime() {
     let restarts = downtime_s("action=restart&start=30s");
     let moves = downtime_s("action=failover&start=30s");
     assert!(moves < restarts && restarts < alone, "{moves} s, {restarts} s, {alone} s");
-    // People come after ten minutes: 26 deaths of 600 s and 4 of 120 s are 16,080 s, 3.3 nines.
-    assert!((3.25..3.35).contains(&of_a_year(alone)), "{alone}");
-    assert!((4.0..4.1).contains(&of_a_year(restarts)), "{restarts}");
-    // What is left: 30 times the second until death is noticed, and garbage, on which nobody acts.
-    assert!((5.35..5.45).contains(&of_a_year(moves)), "{moves}");
+    // An operator takes ten minutes: 26 crashes of 600 s and 4 of 120 s are 16,080 s, or 3.3 nines.
+    assert!((3.25..3.35).contains(&yearly_nines(alone)), "{alone}");
+    assert!((4.0..4.1).contains(&yearly_nines(restarts)), "{restarts}");
+    // The remainder is about 1 s of detection for each of 30 crashes, plus the GC pauses, which
+    // trigger no failover.
+    assert!((5.35..5.45).contains(&yearly_nines(moves)), "{moves}");
 }
 
-/// A false alarm costs clients nothing when traffic moves first, and a whole restart when not.
+/// A false alarm costs clients nothing with failover, and a whole restart without it.
 #[test]
 fn without_failover_a_false_alarm_is_an_outage() {
     let jitter = "services=1&workload=empty&jitter=300ms&start=30s&do=30s.jitter.S1~90s.calm.S1";
@@ -65,14 +66,14 @@ fn claim_13_each_detector_has_its_nines() {
         .iter()
         .map(|model| downtime_s(&format!("action=failover&start=30s&model={model}")))
         .collect();
-    // Whoever takes 18 s to notice costs its clients that much with every death.
+    // The exponential model takes 18 s to detect a crash, and clients wait that long every time.
     assert!(years[2] > years[3] && years[3] > years[0], "{years:?}");
     assert!(years[2] - years[0] > 30.0 * 12.0, "{years:?}");
-    assert!((4.65..4.75).contains(&of_a_year(years[2])), "{years:?}");
+    assert!((4.65..4.75).contains(&yearly_nines(years[2])), "{years:?}");
 }
 
 #[test]
-fn the_figures_of_the_what_ifs() {
+fn the_experiments_have_the_stated_downtimes() {
     let two = |action: &str| {
         let query = format!("services=1&workload=empty&start=30s&action={action}&do=20s.stop.S1");
         metric(&run(&query), "downtime_ms").expect("downtime")

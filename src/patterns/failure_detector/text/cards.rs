@@ -1,4 +1,4 @@
-//! What cards and the chart of φ say.
+//! Text of the cards and of the φ chart.
 
 // The chart of φ over time.
 
@@ -7,7 +7,7 @@ pub mod chart {
     use crate::patterns::failure_detector::text::digits;
     use crate::sim::{NodeId, Span};
 
-    /// What φ is stands where it is drawn.
+    /// The chart's title, which also explains φ.
     pub const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
     pub const SILENCE: &str = "Silence";
     pub const SHARE: &str = "Silence, in percent of the timeout learned from the gaps";
@@ -20,7 +20,7 @@ pub mod chart {
         format!("Gaps between heartbeats of {}", name(service))
     }
 
-    /// `silence` in seconds, to the millisecond.
+    /// Describes the tail probability. `silence` is in seconds and is shown to the millisecond.
     pub fn tail(silence: f64, level: f64) -> String {
         format!("P(gap > {silence:.3} s) = {}, so φ = {}", chance(level), digits(level))
     }
@@ -29,8 +29,8 @@ pub mod chart {
         format!("Silent for {silence}. The timeout is {limit}.")
     }
 
-    /// The chance that φ stands for, 10^−φ: in percent where people think in percent, else as a
-    /// power of ten.
+    /// Formats the probability 10^−φ: as a percentage if it is above 1%, otherwise in scientific
+    /// notation.
     pub fn chance(phi: f64) -> String {
         if !phi.is_finite() {
             return "0".to_string();
@@ -61,7 +61,7 @@ pub mod chart {
 
 // Cards.
 
-/// Names of rows, and what stands in them.
+/// Row labels and values of the cards.
 pub mod card {
     use crate::patterns::failure_detector::FailureDetector;
     use crate::patterns::failure_detector::message::{Level, Since, Site, Weather, name};
@@ -99,7 +99,7 @@ pub mod card {
     pub const SLOW: &str = "slow connection";
     pub const JITTERY: &str = "jittery connection";
 
-    /// What bars and shades call it.
+    /// Returns the label of a suspicion on the diagram's bars and the chart's shading.
     pub fn suspected(service: NodeId) -> String {
         format!("{} suspected", name(service))
     }
@@ -112,7 +112,7 @@ pub mod card {
         format!("{} on standby", name(service))
     }
 
-    /// φ, or how much of a timeout is up.
+    /// Formats φ, or the elapsed percentage of a timeout.
     pub fn reading(detector: &FailureDetector, level: f64) -> String {
         match detector.model.is_graded() {
             true => format!("φ {}", digits(level)),
@@ -120,8 +120,8 @@ pub mod card {
         }
     }
 
-    /// The same for a badge: what is usual is told without its digits, which change at every
-    /// heartbeat and mean nothing.
+    /// Like `reading`, but for a badge. Omits the digits of a normal level, which are noise and
+    /// change at every heartbeat.
     pub fn roughly(detector: &FailureDetector, level: f64, is: Level) -> String {
         match (is, detector.model.is_graded()) {
             (Level::Trusted, true) if level < 1.0 => "φ < 1".to_string(),
@@ -199,7 +199,7 @@ pub mod card {
         format!("orders for {}", name(service))
     }
 
-    /// What is under way for a service: "failover done; waits for instance 2".
+    /// Describes an open case, such as "failover done; waits for instance 2".
     pub fn case(case: &Case) -> String {
         let gateway = case.order.as_ref().map(|order| {
             let to = match order.to {

@@ -1,4 +1,4 @@
-//! What an event says: messages, timers, commands and notes.
+//! Text of the events: messages, timers, commands and notes.
 
 use super::card;
 use super::story::silent;
@@ -10,7 +10,7 @@ use crate::patterns::kit::words::many;
 use crate::sim::{NodeId, Span};
 use std::fmt;
 
-// What a person may do.
+// Commands.
 
 pub const MILLISECONDS: &str = "milliseconds";
 pub const STOP: &str = "Crash only its process";
@@ -57,7 +57,7 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // Events.
 
-/// A heartbeat that arrives while the monitor collects garbage.
+/// Describes a heartbeat that arrives while the monitor collects garbage.
 pub fn has_to_wait(service: NodeId, number: u32) -> String {
     format!(
         "Heartbeat {number} of {} has to wait, because the monitor is collecting garbage.",
@@ -65,11 +65,11 @@ pub fn has_to_wait(service: NodeId, number: u32) -> String {
     )
 }
 
-/// A timer of the monitor that goes off while it collects garbage.
+/// Describes a timer that fires while the monitor collects garbage.
 pub const TIMER_UNNOTICED: &str = "\
 A timer of the monitor expires, but the monitor is collecting garbage and does not notice it.";
 
-/// A heartbeat that the monitor has read, and that changes nothing.
+/// Describes a heartbeat that the monitor ignores.
 pub fn not_counted(service: NodeId, number: u32) -> String {
     format!(
         "Heartbeat {number} of {} is a repeat or out of date, so it does not count.",
@@ -229,7 +229,7 @@ impl fmt::Display for Note {
     }
 }
 
-/// "No heartbeat from Service 2 for 1.49 s".
+/// Formats a phrase such as "No heartbeat from Service 2 for 1.49 s".
 fn no_heartbeat(service: NodeId, silence: Span, since: Since) -> String {
     match since {
         Since::Heard => format!("No heartbeat from {} for {silence}", name(service)),

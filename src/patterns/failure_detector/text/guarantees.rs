@@ -1,8 +1,8 @@
-//! What is guaranteed, why not under some settings, and what is wrong when it is broken.
+//! Text of the guarantees, their preconditions and their violations.
 
 use crate::lesson::{Phrase, phrase};
 
-// Guarantees: the rule, and more about it.
+// Guarantees: the statement and explanation of each.
 
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -74,7 +74,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version.
+/// The guarantees' names in exports, unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("rises", "φ is never negative and never falls while a service is silent"),
     ("reset", "A heartbeat resets φ"),
@@ -90,7 +90,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("progress", "A service that died is suspected"),
 ];
 
-/// Why something is not guaranteed under these settings, or cannot be judged in this run.
+/// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
     use crate::patterns::failure_detector::message::name;
     use crate::sim::{NodeId, Span};
@@ -110,7 +110,7 @@ pub mod unless {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of violated guarantees.
 pub mod broken {
     use crate::patterns::failure_detector::history::Breach;
     use crate::patterns::failure_detector::message::{Site, name};

@@ -1,8 +1,8 @@
-//! Every sentence about the monitor and its services that a learner reads.
+//! All learner-facing text about the monitor and its services.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said. What members of SWIM do is
-//! told in their own folder.
+//! Fixed text is in tables keyed by id: ids are stable, but the wording may change. Text that
+//! depends on a run comes from functions of plain data, so this module never decides when text is
+//! shown. The SWIM text is in `swim/text.rs`.
 
 mod cards;
 mod events;
@@ -46,7 +46,7 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     bad(8, "A monitor that was paused can suspect live services"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: the label and description of each.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("detector", "Detector", "Which nodes watch which others, and how"),
@@ -120,7 +120,7 @@ pub const MISTAKE: &[(&str, &str)] = &[
     ("same-life", "a member returns under its old instance number"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: the title of each, and a hint on what to watch.
 
 pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -244,7 +244,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings of the experiments, each with the id of its first one.
+/// Headings that group the experiments, each keyed by the id of its first experiment.
 pub const TOPICS: &[Phrase] = &[
     phrase(
         "crash-found",
@@ -325,7 +325,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("skip-outage", "Broken rule: an outage joins the statistics", ""),
@@ -333,14 +333,14 @@ pub const CHECKS: &[Phrase] = &[
     phrase("newer-only", "Broken rule: a repeated heartbeat counts again", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the model check `id`.
 pub const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: the name of each in exports, and its label.
 pub const FIGURES: &[(&str, &str)] = &[
     ("failures", "Services that crashed"),
     ("detected", "Crashes that were found"),
@@ -359,7 +359,7 @@ pub const FIGURES: &[(&str, &str)] = &[
 
 pub const EXPECTED: &str = "delay + longest accepted silence − half a period";
 
-/// What is measured over many seeds, each with what to look at.
+/// Parameter sweeps: the title of each, and a hint on what to watch.
 pub const SWEEPS: &[Phrase] = &[
     phrase(
         "threshold",
@@ -388,7 +388,7 @@ pub const SWEEPS: &[Phrase] = &[
     ),
 ];
 
-/// The tables of the two detectors as one.
+/// Concatenates the tables of the two detectors at compile time.
 macro_rules! both {
     ($monitor:expr, $members:expr) => {
         &$crate::patterns::failure_detector::text::joined::<_, { $monitor.len() + $members.len() }>(

@@ -1,4 +1,4 @@
-//! What the story tells of the monitor, and what it asks.
+//! Text of the monitor's story and its questions.
 
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
@@ -9,8 +9,8 @@ use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::words::dollars;
 use crate::sim::{NodeId, Span, Time};
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
+// hint is listed only when it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("services", "Services send heartbeats", ""),
@@ -55,7 +55,7 @@ pub const PARTS: &[Phrase] = &[
     ),
 ];
 
-/// φ, or what stands for it, in a few digits.
+/// Formats a suspicion level with one decimal place.
 pub fn digits(level: f64) -> String {
     match level.is_finite() {
         true => format!("{level:.1}"),
@@ -63,24 +63,23 @@ pub fn digits(level: f64) -> String {
     }
 }
 
-/// How many gaps there are for one that lasts until this φ: "1,000" for φ = 3.
+/// Formats 10^φ, the odds against a gap that reaches φ: "1,000" for φ = 3.
 pub fn odds(phi: f64) -> String {
     let last = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / last) * last;
     dollars(odds as i64).replace('$', "")
 }
 
-/// "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
+/// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
 fn reaches(phi: f64) -> String {
     format!("φ reaches {}: only about 1 gap in {} should last this long", digits(phi), odds(phi))
 }
 
-/// A length of time that was worked out.
 fn span(us: f64) -> Span {
     Span(us as u64)
 }
 
-/// "Service 1 has been silent for 1.56 s".
+/// Formats a phrase such as "Service 1 has been silent for 1.56 s".
 pub fn silent(service: NodeId, silence: Span, since: Since) -> String {
     match since {
         Since::Heard => format!("{} has been silent for {silence}", name(service)),
@@ -139,8 +138,9 @@ pub fn jitters(service: NodeId, jitter: Span) -> String {
     )
 }
 
-/// What an alert leaves to the failover threshold.
-fn further(detector: &FailureDetector) -> String {
+/// Returns the end of the sentence about an alert, which says what happens at the failover
+/// threshold.
+fn failover_clause(detector: &FailureDetector) -> String {
     let act = match detector.action {
         Action::Failover => "moves traffic",
         Action::Restart => "has the service restarted",
@@ -159,11 +159,12 @@ pub fn alert(detector: &FailureDetector, service: NodeId, silence: Span, since: 
         "{}, and {}. The monitor alerts the on-call team{}",
         silent(service, silence, since),
         reaches(detector.alert_threshold().unwrap_or_default()),
-        further(detector)
+        failover_clause(detector)
     )
 }
 
-/// A heartbeat that ends an alert, or a suspicion where a rule is broken; its gap is learnt.
+/// Describes a heartbeat whose gap is recorded and that ends an alert or, if a rule is broken, a
+/// suspicion.
 pub fn late(service: NodeId, gap: Span, was: Level, gaps: &Gaps, model: Model) -> String {
     let ends = match was {
         Level::Suspected => "so the monitor trusts the service again",
@@ -196,7 +197,7 @@ pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
     format!("{} crashes: it sends no more heartbeats, and {clients}. {notices}", name(service))
 }
 
-/// A silence, what it is counted from, and the gaps that it is judged by.
+/// A silence, its starting point, and the sampling window against which it is evaluated.
 pub type Judged<'g> = (Span, Since, &'g Gaps);
 
 pub fn suspected(
@@ -222,7 +223,8 @@ pub fn suspected(
     format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since))
 }
 
-/// `waited` is how long clients have had no answers, and `is_served` whether they get some now.
+/// Describes a failover. `waited` is the downtime so far, and `is_served` is whether clients now
+/// get answers.
 pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
     let service = name(service);
     match (is_served, waited) {
@@ -240,7 +242,8 @@ pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
     }
 }
 
-/// `was_heard` tells whether the monitor knew the instance that it suspected.
+/// Describes the start of a new instance. `was_heard` is whether the monitor had heard from the
+/// suspected instance.
 pub fn start(service: NodeId, takes: Span, was_heard: bool) -> String {
     let service = name(service);
     let starts = match was_heard {
@@ -256,7 +259,7 @@ pub fn start(service: NodeId, takes: Span, was_heard: bool) -> String {
     format!("{starts} The start takes {takes}, and until then the new instance answers no clients.")
 }
 
-/// A service that has been started again is heard.
+/// Describes a heartbeat from a restarted service.
 pub fn instance(service: NodeId, gap: Span, learning: Learning) -> String {
     let heard = format!("The monitor hears from {}", name(service));
     match learning {
@@ -287,8 +290,8 @@ pub fn stays(service: NodeId) -> String {
     )
 }
 
-/// The services whose clients had to wait, and for how long. This is still on the page when a
-/// service crashes later, so it names its time.
+/// Describes the recovery and the downtime of each affected service. The text states its time,
+/// because it stays on the page if a service crashes later.
 pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
         waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();
@@ -304,7 +307,7 @@ pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     }
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters, because `story.rs` refers to them by index.
 
 pub const WHAT_COMES_FIRST: Asked = (
     "Heartbeats are delayed now. What will happen first?",

@@ -1,4 +1,4 @@
-//! The inset that sorts the members by how their lists show one member.
+//! The inset that groups the members by the state in which they list one member.
 
 use super::{Group, member_name};
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
@@ -15,7 +15,7 @@ const LANES: [(&str, Color, Sign); 3] = [
 /// Returns the members that list `subject` as alive, as a suspect, and as dead or gone.
 pub(super) fn sorted(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
     let mut lanes = [Vec::new(), Vec::new(), Vec::new()];
-    for (id, member) in group.listeners().filter(|(id, _)| *id != subject) {
+    for (id, member) in group.active_members().filter(|(id, _)| *id != subject) {
         match member.roster.get(&subject).map(|standing| standing.state) {
             Some(State::Alive) => lanes[0].push(id),
             Some(State::Suspect) => lanes[1].push(id),
@@ -28,7 +28,7 @@ pub(super) fn sorted(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
 
 /// Returns the time until the first member declares `subject` dead, unless it refutes.
 fn time_to_refute(group: &Group<'_>, subject: NodeId) -> Option<Span> {
-    let left = group.listeners().filter_map(|(id, member)| {
+    let left = group.active_members().filter_map(|(id, member)| {
         let now = group.shot.world.slot(id).clock.stopwatch(group.shot.now());
         Some(member.suspicions.get(&subject)?.left(now))
     });
@@ -55,7 +55,7 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     if is_narrow {
         inset.shapes[1] = label(frame.at(8.0, 11.0), title, Color::Soft).anchor(Anchor::Start);
     }
-    let has_left = group.listeners().any(|(_, member)| {
+    let has_left = group.active_members().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|standing| standing.state == State::Left)
     });
     let sorted = sorted(group, subject);

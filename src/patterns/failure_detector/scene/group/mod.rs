@@ -6,7 +6,7 @@ mod connections;
 mod probe;
 mod ring;
 
-use super::{Outage, Take, label, latest_outage};
+use super::{DetectorShot, Outage, label, latest_outage};
 use crate::draw::{
     Capsule, Cargo, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Sign,
     things,
@@ -26,17 +26,21 @@ use ring::Ring;
 /// The words, color and sign of a chip.
 type Chip<'w> = (&'w str, Color, Option<Sign>);
 
-/// The same for a decision of a member.
+/// The text, color and sign of the chip for a member's decision.
 type Decision = (String, Color, Sign);
 
 /// A moment of the run, with its layout.
 struct Group<'s> {
     detector: &'s FailureDetector,
-    shot: &'s Take<'s>,
+    shot: &'s DetectorShot<'s>,
     ring: Ring,
 }
 
-pub(super) fn draw(detector: &FailureDetector, shot: &Take<'_>, room: Room) -> Option<Scene> {
+pub(super) fn draw(
+    detector: &FailureDetector,
+    shot: &DetectorShot<'_>,
+    room: Room,
+) -> Option<Scene> {
     let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
     let subject = group.subject();
     let decided = group.decided();
@@ -106,7 +110,7 @@ fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign)
     scene.items.extend(chip);
 }
 
-/// Returns what a member has decided by itself, in words.
+/// Returns the chip for a note that reports a member's own decision.
 fn decision(note: &Note) -> Option<Decision> {
     let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
     Some(match note {
@@ -136,13 +140,13 @@ impl<'s> Group<'s> {
         })
     }
 
-    /// Returns the members whose lists count: those that are in the group and have not crashed.
-    fn listeners(&self) -> impl Iterator<Item = (NodeId, &'s Member)> {
+    /// Returns the members that are in the group and have not crashed. Only their lists count.
+    fn active_members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> {
         let is_down = |id: NodeId| self.shot.status(id) == Status::Down;
         self.members().filter(move |(id, member)| member.phase == Phase::In && !is_down(*id))
     }
 
-    /// Returns the member in the inset: the one that failed or was doubted last.
+    /// Returns the member in the inset: the one that most recently failed or was suspected.
     fn subject(&self) -> NodeId {
         let noted = self.shot.notes().iter().rev().find_map(|(event, node, note)| {
             let id = match swim_note(note)? {

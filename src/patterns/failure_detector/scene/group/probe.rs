@@ -7,12 +7,12 @@ use crate::patterns::failure_detector::swim::{Message, Note};
 use crate::run::trace::Ending;
 use crate::sim::NodeId;
 
-/// Places along a hop at which its label is tried.
+/// Candidate positions for a hop's label, as fractions of its length.
 const PLACES: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];
 
-/// A probe for which other members were asked.
+/// An indirect probe.
 pub(super) struct Probe<'s> {
-    /// The event at which they were asked.
+    /// The event at which the ping-reqs were sent.
     event: u32,
     pub(super) prober: NodeId,
     target: NodeId,
@@ -28,7 +28,7 @@ struct Hop {
 }
 
 impl<'s> Probe<'s> {
-    /// Returns the oldest such probe of `target` whose period has not ended before now.
+    /// Returns the oldest indirect probe of `target` whose protocol period has not ended yet.
     pub(super) fn open(group: &Group<'s>, target: NodeId) -> Option<Probe<'s>> {
         let (shot, config) = (group.shot, &group.detector.swim);
         let lasts = config.period.0 - config.answer().0 + config.period.0 / 100;
@@ -43,7 +43,7 @@ impl<'s> Probe<'s> {
         probes.last()
     }
 
-    /// Returns whether a message that was sent by this event belongs to the probe.
+    /// Returns whether a message that was sent at event `sent_by` belongs to the probe.
     pub(super) fn includes(&self, sent_by: u32, ends: (NodeId, NodeId), message: &Message) -> bool {
         let is_relay = |id: NodeId| self.relays.contains(&id);
         match message {

@@ -34,7 +34,7 @@ impl Ring {
             let unit = Point::default().polar(1.0, 360.0 * f64::from(step) / f64::from(STEPS));
             center.offset(unit.x * radii.0, unit.y * radii.1)
         };
-        // Equal angles would crowd the ends of a flat ellipse, so distances are made equal.
+        // Space the members by arc length. Equal angles would crowd the ends of a flat ellipse.
         let outline = (1..=STEPS).map(at).fold(Track::from(at(0)), Track::line_to);
         let places = (0..members).map(|id| outline.at(f64::from(id) / f64::from(members)));
         let radius = if room == Room::Narrow || members > 12 { 16.0 } else { 22.0 };

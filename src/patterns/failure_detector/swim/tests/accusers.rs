@@ -1,19 +1,19 @@
-//! What the story says of a second suspicion: whose it is.
+//! Tests that the story attributes a confirmed suspicion to the right member.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::testing::run;
 use crate::run::Trace;
 
-/// What it says, if there is a second one.
+/// Returns the text of the story part about a second suspicion, if it occurred.
 fn second(trace: &Trace) -> Option<&str> {
     let part = trace.beats.iter().find(|part| part.name == "second" && part.at.is_some());
     part.map(|part| &*part.text)
 }
 
-/// Nobody hears of its own suspicion from itself.
+/// The story never says that a member hears of a suspicion from itself.
 #[test]
 fn a_member_does_not_hear_its_own_suspicion() {
-    let (mut own, mut told) = (0, 0);
+    let (mut own, mut gossiped) = (0, 0);
     for seed in 0..24 {
         for victim in [3, 5] {
             let query = format!("detector=swim&skip=all&seed={seed}&do=2s.crash.M{victim}");
@@ -22,14 +22,14 @@ fn a_member_does_not_hear_its_own_suspicion() {
             let (who, rest) = text.split_once(" hears that ").unwrap_or(("nobody", text));
             assert!(!rest.starts_with(&format!("{who} ")), "{query}: {text}");
             own += u32::from(text.contains("its own ping"));
-            told += u32::from(who != "nobody");
+            gossiped += u32::from(who != "nobody");
         }
     }
-    assert!(own > 0 && told > 0, "{own} by an own probe, {told} by hearsay");
+    assert!(own > 0 && gossiped > 0, "{own} by an own probe, {gossiped} by gossip");
 }
 
 #[test]
-fn a_probe_of_its_own_is_told_as_that() {
+fn a_confirmation_by_own_probe_is_narrated_as_such() {
     let trace = run::<FailureDetector>("detector=swim&skip=all&do=2s.crash.M3");
     let text = second(&trace).expect("a part");
     assert!(text.starts_with("Member 4 had heard that Member 3 is suspected"), "{text}");

@@ -1,8 +1,8 @@
-//! Claims 9 to 12 and the broken rules, by their experiments; statistics over seeds.
+//! Tests claims 9 to 12 and the broken rules, using their experiments and statistics over seeds.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;
-use crate::patterns::failure_detector::message::Note as Said;
+use crate::patterns::failure_detector::message::Note as DetectorNote;
 use crate::patterns::failure_detector::swim::Note;
 use crate::patterns::failure_detector::swim::guarantees::{
     FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTES, SUICIDE,
@@ -18,24 +18,26 @@ use crate::run::trace::{Standing, Trace};
 
 type L = FailureDetector;
 
-/// The run of an experiment that shows a claim.
+/// Runs the experiment for a claim, and asserts that its guarantees hold.
 fn claim(id: &str) -> Trace {
     let trace = broken(id);
     keeps_its_promises(&trace);
     trace
 }
 
-/// The run of an experiment in which a rule is broken.
+/// Runs an experiment without checking its guarantees.
 fn broken(id: &str) -> Trace {
     run::<L>(experiment::<L>(id))
 }
 
-/// Whether members announced something like this in the run of `query`.
-fn said(query: &str, wanted: fn(&Note) -> bool) -> bool {
-    notes::<L>(query).iter().any(|(.., note)| matches!(note, Said::Swim(note) if wanted(note)))
+/// Returns whether any SWIM note in the run of `query` matches `wanted`.
+fn has_note(query: &str, wanted: fn(&Note) -> bool) -> bool {
+    notes::<L>(query)
+        .iter()
+        .any(|(.., note)| matches!(note, DetectorNote::Swim(note) if wanted(note)))
 }
 
-/// Mean and standard error of a metric over seeds; every run must have it.
+/// Returns the mean and standard error of a metric over seeds. Every run must have the metric.
 fn sample(query: &str, name: &str, seeds: u64) -> (f64, f64) {
     let one = |seed| metric(&run::<L>(&format!("{query}&seed={seed}")), name);
     let values: Vec<f64> = (1..=seeds).map(|seed| one(seed).expect("measured")).collect();
@@ -45,7 +47,7 @@ fn sample(query: &str, name: &str, seeds: u64) -> (f64, f64) {
     (mean, (variance / n).sqrt())
 }
 
-/// Claim 9: two messages per member and period, or n − 1.
+/// Claim 9: SWIM sends two messages per member and period, and all-to-all sends n − 1.
 #[test]
 fn swim_costs_the_same_per_member_whatever_the_size() {
     assert_eq!(metric(&claim("constant-load"), "messages"), Some(2.0));
@@ -63,7 +65,7 @@ fn swim_costs_the_same_per_member_whatever_the_size() {
     }
 }
 
-/// A crash costs more for a while, and that, too, does not grow with the group.
+/// A crash adds load for a while, but the load per member still does not grow with the group.
 #[test]
 fn a_crash_costs_little() {
     for members in [8, 30, 100] {
@@ -73,7 +75,7 @@ fn a_crash_costs_little() {
     }
 }
 
-/// Claim 10: the mean is what theory says, to five standard errors, and hardly depends on n.
+/// Claim 10: the mean is within five standard errors of theory, and hardly depends on n.
 #[test]
 fn a_crash_is_probed_as_soon_as_theory_says() {
     assert!(metric(&claim("first-probe"), "first_probe").is_some());
@@ -92,9 +94,9 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
     }
 }
 
-/// What the page shows as theory is that.
+/// The theoretical values on the page match the formulas.
 #[test]
-fn theory_is_told_where_it_holds() {
+fn theory_is_shown_only_where_it_applies() {
     let theory = |query: &str| {
         let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
         L::new(&L::params().resolve(&link.params).0).theory()
@@ -115,9 +117,9 @@ fn theory_is_told_where_it_holds() {
     assert!((fails.mean - 100.0 * 0.19 * 0.3439).abs() < 1e-12, "{}", fails.mean);
 }
 
-/// Claim 10, to its end: everybody knows.
+/// Claim 10, continued: every member learns of the crash.
 #[test]
-fn a_crash_is_known_to_everybody() {
+fn all_members_learn_of_a_crash() {
     let trace = claim("to-the-last");
     holds(&trace, LEARN);
     holds(&trace, LIVE);
@@ -128,7 +130,7 @@ fn a_crash_is_known_to_everybody() {
     assert!(stage("first_probe") < stage("suspected"));
     assert!(stage("suspected") + 3.0 < stage("declared"));
     assert!(stage("declared") <= stage("known"));
-    // News takes a logarithmic time: at most a few periods more for 25 times the members.
+    // Dissemination takes logarithmic time: 25 times the members need only a few more periods.
     let known = |members: u32| {
         let query = format!("detector=swim&members={members}&skip=2&skip=3&skip=4&periods=24");
         let trace = run::<L>(&query);
@@ -138,7 +140,8 @@ fn a_crash_is_known_to_everybody() {
     assert!(known(200) <= known(8) + 5.0);
 }
 
-/// Claim 11: with k = 3 an answer comes around the bad link; with k = 0 it is a false death.
+/// Claim 11: with k = 3, indirect probes bypass the bad link. With k = 0, a live member is declared
+/// dead.
 #[test]
 fn indirect_probes_survive_a_bad_link() {
     let trace = claim("others-reach-it");
@@ -161,7 +164,7 @@ fn indirect_probes_survive_a_bad_link() {
     }
 }
 
-/// Claim 12: suspected, it says that it is there; with no time to refute it is dead.
+/// Claim 12: a slow member refutes the suspicion. Without a suspicion timeout it is declared dead.
 #[test]
 fn a_slow_member_refutes_its_suspicion() {
     let trace = claim("slow-refutes");
@@ -169,7 +172,7 @@ fn a_slow_member_refutes_its_suspicion() {
     assert_eq!(metric(&trace, "refutations"), Some(1.0));
     assert_eq!(count(&trace, "refutes"), 1);
     let link = experiment::<L>("slow-refutes");
-    assert!(said(link, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
+    assert!(has_note(link, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"));
     let trace = claim("no-time");
     breaks(&trace, LIVE);
@@ -177,10 +180,11 @@ fn a_slow_member_refutes_its_suspicion() {
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"), "{:?}", badges(&trace));
 }
 
-/// Over seeds: whenever the slow member is suspected, it refutes, and nearly always in time: its
-/// pause takes three of the four or more periods that it has, and the news must still spread.
+/// Across seeds, the slow member always refutes when suspected, and nearly always in time. Its
+/// pause uses three of the four or more periods of the timeout, and the refutation must still
+/// spread.
 #[test]
-fn suspicion_saves_the_slow() {
+fn suspicion_protects_slow_members() {
     let (mut refuted, mut died, mut late) = (0, 0, 0);
     for seed in 1..=100 {
         let base = format!("detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3&seed={seed}");
@@ -204,28 +208,28 @@ fn both_sides_of_a_partition_find_each_other() {
     assert!(count(&trace, "looks-again") > 0);
 }
 
-/// A returner is let in as a new instance, whoever of the seeds is up; alone it begins a group.
+/// A restarted member joins as a new instance through any live seed, or else starts a new group.
 #[test]
-fn a_returner_is_let_in() {
-    let link = |acts: &str| format!("detector=swim&members=4&skip=all&do={acts}");
-    let back = |acts: &str| run::<L>(&link(acts));
-    let acts = "2s.crash.M4~3s.restart.M4";
-    let trace = back(acts);
+fn a_restarted_member_rejoins() {
+    let link = |script: &str| format!("detector=swim&members=4&skip=all&do={script}");
+    let back = |script: &str| run::<L>(&link(script));
+    let script = "2s.crash.M4~3s.restart.M4";
+    let trace = back(script);
     assert!(badges(&trace).iter().all(|badge| badge == "4 up"), "{:?}", badges(&trace));
     assert_eq!(count(&trace, "lets-in"), 1);
-    assert!(said(&link(acts), |note| matches!(note, Note::Begins { of } if of.life == 2)));
-    let acts = "2s.crash.M4~2s.crash.M1~2s.crash.M2~30s.restart.M4";
-    assert!(said(&link(acts), |note| matches!(note, Note::Joined { known: 3 })));
+    assert!(has_note(&link(script), |note| matches!(note, Note::Begins { of } if of.life == 2)));
+    let script = "2s.crash.M4~2s.crash.M1~2s.crash.M2~30s.restart.M4";
+    assert!(has_note(&link(script), |note| matches!(note, Note::Joined { known: 3 })));
     let trace =
         back("2s.crash.M1~2s.crash.M2~2s.crash.M3~2s.crash.M4~3s.restart.M2~20s.restart.M4");
     assert_eq!(count(&trace, "starts-a-group"), 1);
     let all = badges(&trace);
     assert_eq!((&*all[1], &*all[3]), ("2 up", "2 up"));
-    let acts = "2s.crash.M4~3s.restart.M4~20s.crash.M4~40s.restart.M4";
-    assert!(said(&link(acts), |note| matches!(note, Note::Begins { of } if of.life == 3)));
+    let script = "2s.crash.M4~3s.restart.M4~20s.crash.M4~40s.restart.M4";
+    assert!(has_note(&link(script), |note| matches!(note, Note::Begins { of } if of.life == 3)));
 }
 
-/// Who leaves says so: nobody suspects it or declares it dead, and it may join again.
+/// A member that leaves is neither suspected nor declared dead, and it can rejoin.
 #[test]
 fn a_member_leaves_and_joins_again() {
     let trace = run::<L>("detector=swim&skip=all&do=2s.leave.M8");
@@ -240,7 +244,7 @@ fn a_member_leaves_and_joins_again() {
     assert_eq!(count(&trace, "no-effect"), 2);
 }
 
-/// Every broken rule breaks what it should and nothing that it should not.
+/// Each broken rule violates its own guarantee and leaves the listed others intact.
 #[test]
 fn every_mistake_breaks_its_property() {
     for (id, property, others) in [

@@ -1,4 +1,4 @@
-//! A member takes a late timer for a pause only if it was paused.
+//! Tests that a member treats a late timer as a pause only if it really was paused.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;
@@ -32,7 +32,7 @@ fn a_confirmation_after_the_shortened_deadline_ends_the_suspicion_at_once() {
 }
 
 #[test]
-fn a_moved_deadline_is_no_overlooked_pause_either() {
+fn a_moved_deadline_is_not_reported_as_an_ignored_pause() {
     let trace = run(&format!("{CRASH}&off=blame-no-other"));
     assert_eq!(count(&trace, "overlooks-its-pause"), 0);
     keeps_its_promises(&trace);

@@ -1,4 +1,4 @@
-//! Whatever breaks and whenever: the guarantees stand, and afterwards the group is whole again.
+//! Randomized fault injection: the guarantees hold, and the group recovers afterward.
 
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -12,25 +12,26 @@ use rand_pcg::Pcg32;
 
 type L = FailureDetector;
 
-fn of<'w>(rng: &mut Pcg32, words: &[&'w str]) -> &'w str {
+fn choose<'w>(rng: &mut Pcg32, words: &[&'w str]) -> &'w str {
     words[below(rng, words.len() as u64) as usize]
 }
 
-/// Parameters, and acts until 40 s; some of what breaks is mended, some is not.
-fn storm(number: u64, loss: &[&str]) -> (String, u64) {
+/// Returns a query with random settings and random faults in the first 40 s, and the group size.
+/// Only some of the faults are repaired.
+fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
     let rng = &mut Random::stream(number, Tag::Test, [77, 0, 0]);
     let members = 3 + below(rng, 8);
-    let (k, suspicion) = (of(rng, &["0", "1", "3"]), of(rng, &["0", "1", "4", "5"]));
-    let (gossip, probe) = (of(rng, &["0", "1", "4"]), of(rng, &["round-robin", "random"]));
-    let latency = of(rng, &["constant", "uniform", "exponential", "pareto"]);
-    let (delay, loss) = (of(rng, &["1ms", "20ms", "200ms"]), of(rng, loss));
-    let dup = of(rng, &["0", "0", "20"]);
-    let mut acts = Vec::new();
+    let (k, suspicion) = (choose(rng, &["0", "1", "3"]), choose(rng, &["0", "1", "4", "5"]));
+    let (gossip, probe) = (choose(rng, &["0", "1", "4"]), choose(rng, &["round-robin", "random"]));
+    let latency = choose(rng, &["constant", "uniform", "exponential", "pareto"]);
+    let (delay, loss) = (choose(rng, &["1ms", "20ms", "200ms"]), choose(rng, loss));
+    let dup = choose(rng, &["0", "0", "20"]);
+    let mut faults = Vec::new();
     for _ in 0..3 + below(rng, 9) {
         let time = 1 + below(rng, 40_000);
         let who = 1 + below(rng, members);
         let other = 1 + (who + below(rng, members - 1)) % members;
-        acts.push(match below(rng, 11) {
+        faults.push(match below(rng, 11) {
             9 => format!("{time}ms.leave.M{who}"),
             10 => format!("{time}ms.join.M{who}"),
             0 | 1 => format!("{time}ms.crash.M{who}"),
@@ -47,17 +48,17 @@ fn storm(number: u64, loss: &[&str]) -> (String, u64) {
         "detector=swim&members={members}&k={k}&suspicion={suspicion}&gossip={gossip}\
          &probe={probe}&latency={latency}&delay={delay}&loss={loss}&dup={dup}&seed={number}\
          &skip=all&do={}",
-        acts.join("~")
+        faults.join("~")
     );
     (query, members)
 }
 
-/// 1,200 storms: nothing that is promised breaks, and often enough it is really judged.
+/// No guarantee is violated in 1,200 random runs, and enough of the runs exercise completeness.
 #[test]
-fn promises_stand_any_fault() {
+fn guarantees_hold_under_random_faults() {
     let (mut judged, mut deaths) = (0, 0);
     for number in 0..1_200 {
-        let (query, _) = storm(number, &["0", "0", "5", "30"]);
+        let (query, _) = random_faults(number, &["0", "0", "5", "30"]);
         let trace = run::<L>(&query);
         for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
             let broken = matches!(verdict.standing, Standing::Broken(..));
@@ -71,11 +72,11 @@ fn promises_stand_any_fault() {
     assert!(judged > 300 && deaths > 500, "{judged} {deaths}");
 }
 
-/// When everything is mended and nothing is lost, everybody takes everybody for alive.
+/// Once all faults are repaired and no messages are lost, all members list each other as alive.
 #[test]
-fn afterwards_the_group_is_whole() {
+fn the_group_recovers_after_faults_are_repaired() {
     for number in 0..300 {
-        let (mut query, members) = storm(number, &["0"]);
+        let (mut query, members) = random_faults(number, &["0"]);
         for who in 1..=members {
             query.push_str(&format!(
                 "~60s.clock.M{who}.0s,100%~60s.resume.M{who}~60s.restart.M{who}~60s.join.M{who}\
@@ -92,9 +93,9 @@ fn afterwards_the_group_is_whole() {
     }
 }
 
-/// The bound of completeness is the one that the formula gives, and no run needs longer.
+/// The completeness bound matches the formula, and no run exceeds it.
 #[test]
-fn the_bound_is_kept_and_is_not_far_off() {
+fn the_completeness_bound_holds_and_is_tight() {
     let config = |query: &str| {
         let link = Link::parse(&format!("failure-detector?{query}"));
         L::new(&L::params().resolve(&link.params).0).swim
@@ -113,6 +114,6 @@ fn the_bound_is_kept_and_is_not_far_off() {
         let known = trace.metrics.iter().find(|metric| metric.name == "known");
         longest = longest.max(known.and_then(|known| known.value).expect("everybody knows"));
     }
-    // 2 · 3 + 1 periods of rounds and two to refute.
+    // The bound is 2 · 3 + 1 periods of probing plus a suspicion timeout of two periods.
     assert!((8.0..=9.0).contains(&longest), "{longest}");
 }

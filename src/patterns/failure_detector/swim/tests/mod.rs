@@ -1,4 +1,4 @@
-//! SWIM in runs: what is claimed, what breaks when a rule is left out, and what stands any fault.
+//! Tests of SWIM: its claims, its broken rules and its fault tolerance.
 
 mod accusers;
 mod claims;

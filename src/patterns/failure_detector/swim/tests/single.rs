@@ -1,4 +1,4 @@
-//! Single handlers: one member, one input, what it wants done.
+//! Unit tests of the handlers: each gives inputs to one member and checks the effects.
 
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -22,25 +22,25 @@ fn swim(query: &str) -> FailureDetector {
     FailureDetector::new(&values)
 }
 
-/// Member 1 of a group, under its parameters.
-struct Alone {
-    rules: FailureDetector,
+/// Member 1 of a group, driven without a simulator.
+struct Fixture {
+    detector: FailureDetector,
     member: Member,
     random: Random,
     now: LocalTime,
 }
 
-impl Alone {
-    fn new(query: &str) -> Alone {
-        let rules = swim(query);
-        let member = boot(&rules, ME, None);
+impl Fixture {
+    fn new(query: &str) -> Fixture {
+        let detector = swim(query);
+        let member = boot(&detector, ME, None);
         let random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
-        Alone { rules, member, random, now: LocalTime(0) }
+        Fixture { detector, member, random, now: LocalTime(0) }
     }
 
     fn take(&mut self, input: Input) -> Vec<Effect<FailureDetector>> {
         let mut io = Context::new(ME, self.now, &mut self.random);
-        step(&self.rules, &mut self.member, input, &mut io);
+        step(&self.detector, &mut self.member, input, &mut io);
         io.finish().0
     }
 
@@ -60,7 +60,7 @@ fn sent(effects: &[Effect<FailureDetector>]) -> Vec<(NodeId, Message)> {
     sent.collect()
 }
 
-fn said(effects: &[Effect<FailureDetector>], wanted: fn(&Note) -> bool) -> bool {
+fn has_note(effects: &[Effect<FailureDetector>], wanted: fn(&Note) -> bool) -> bool {
     effects
         .iter()
         .any(|effect| matches!(effect, Effect::Note(message::Note::Swim(note)) if wanted(note)))
@@ -75,117 +75,120 @@ fn number(life: u32, number: u32) -> Incarnation {
 }
 
 #[test]
-fn a_suspicion_of_itself_is_refuted_in_the_very_answer() {
-    let mut alone = Alone::new("");
-    let effects = alone.hear(YOU, &[news(ME, Standing::suspect(number(1, 0)), THIRD)]);
-    assert!(said(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
+fn a_suspicion_is_refuted_in_the_ack() {
+    let mut fixture = Fixture::new("");
+    let effects = fixture.hear(YOU, &[news(ME, Standing::suspect(number(1, 0)), THIRD)]);
+    assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
     let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((*to, *of), (YOU, number(1, 1)));
     assert_eq!(news[0].standing, Standing::alive(number(1, 1)));
-    // Older suspicions, and those of another life, say nothing new.
+    // Suspicions of an older incarnation or of another instance are ignored.
     for old in [number(1, 0), number(0, 7)] {
-        let effects = alone.hear(YOU, &[self::news(ME, Standing::suspect(old), THIRD)]);
-        assert!(!said(&effects, |note| matches!(note, Note::Refutes { .. })), "{old}");
+        let effects = fixture.hear(YOU, &[self::news(ME, Standing::suspect(old), THIRD)]);
+        assert!(!has_note(&effects, |note| matches!(note, Note::Refutes { .. })), "{old}");
     }
-    let effects = alone.hear(YOU, &[self::news(ME, Standing::suspect(number(1, 1)), THIRD)]);
-    assert!(said(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 2)));
+    let effects = fixture.hear(YOU, &[self::news(ME, Standing::suspect(number(1, 1)), THIRD)]);
+    assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 2)));
 }
 
 #[test]
-fn its_death_makes_it_write_a_new_life_once() {
-    let mut alone = Alone::new("");
+fn a_member_declared_dead_persists_one_new_instance() {
+    let mut fixture = Fixture::new("");
     let dead = [news(ME, Standing::dead(number(1, 0)), THIRD)];
-    let effects = alone.hear(YOU, &dead);
+    let effects = fixture.hear(YOU, &dead);
     assert!(effects.contains(&Effect::Force(2)), "{effects:?}");
-    assert_eq!(alone.member.incarnation, number(1, 0), "not before it is on the disk");
-    let again = alone.hear(THIRD, &dead);
+    assert_eq!(fixture.member.incarnation, number(1, 0), "not before it is on the disk");
+    let again = fixture.hear(THIRD, &dead);
     assert!(!again.contains(&Effect::Force(2)), "asked for twice");
-    alone.take(Input::Forced(2));
-    assert_eq!((alone.member.incarnation, alone.member.life_on_disk), (number(2, 0), 2));
-    let late = alone.hear(THIRD, &dead);
-    assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old life");
+    fixture.take(Input::Forced(2));
+    assert_eq!((fixture.member.incarnation, fixture.member.life_on_disk), (number(2, 0), 2));
+    let late = fixture.hear(THIRD, &dead);
+    assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old instance");
 }
 
-/// A crash leaves the life on the disk and nothing else.
+/// Only the instance number on disk survives a crash.
 #[test]
-fn a_crash_leaves_the_life_alone() {
-    let mut alone = Alone::new("");
-    alone.hear(YOU, &[news(THIRD, Standing::suspect(number(1, 0)), YOU)]);
-    let back = boot(&alone.rules, ME, Some(&alone.member));
+fn only_the_instance_number_survives_a_crash() {
+    let mut fixture = Fixture::new("");
+    fixture.hear(YOU, &[news(THIRD, Standing::suspect(number(1, 0)), YOU)]);
+    let back = boot(&fixture.detector, ME, Some(&fixture.member));
     assert_eq!((back.life_on_disk, back.phase, back.roster.len()), (1, Phase::Starting, 0));
-    alone.member = back;
-    assert_eq!(alone.take(Input::Boot), [Effect::Force(2)], "silent until that is written");
-    assert_eq!(alone.hear(YOU, &[]), [], "nor does it answer");
-    let effects = alone.take(Input::Forced(2));
+    fixture.member = back;
+    assert_eq!(fixture.take(Input::Boot), [Effect::Force(2)], "silent until that is written");
+    assert_eq!(fixture.hear(YOU, &[]), [], "nor does it answer");
+    let effects = fixture.take(Input::Forced(2));
     assert_eq!(sent(&effects), [(YOU, Message::Join { of: number(2, 0) })]);
 }
 
-/// Each of the others, once; and who told is not who found out.
+/// Each accuser counts once, regardless of which member relayed its update.
 #[test]
 fn confirmations_count_accusers() {
-    let mut alone = Alone::new("members=8");
+    let mut fixture = Fixture::new("members=8");
     let suspect = |by| [news(THIRD, Standing::suspect(number(1, 0)), NodeId(by))];
-    alone.hear(YOU, &suspect(3));
-    let confirmed = |alone: &Alone| alone.member.suspicions[&THIRD].confirmations();
-    assert_eq!(confirmed(&alone), 0);
-    assert_eq!(alone.member.suspicions[&THIRD].timeout().0, 24_000_000);
-    alone.hear(NodeId(4), &suspect(3));
-    assert_eq!(confirmed(&alone), 0, "the same accuser through another member");
-    alone.hear(YOU, &suspect(4));
-    assert_eq!(confirmed(&alone), 1);
-    alone.hear(YOU, &suspect(5));
-    assert_eq!(alone.member.suspicions[&THIRD].timeout().0, 4_000_000);
-    alone.hear(YOU, &suspect(6));
-    assert_eq!(confirmed(&alone), 2, "more do not make it shorter");
-    alone.hear(YOU, &[news(THIRD, Standing::alive(number(1, 1)), THIRD)]);
-    assert!(alone.member.suspicions.is_empty(), "refuted");
+    fixture.hear(YOU, &suspect(3));
+    let confirmed = |fixture: &Fixture| fixture.member.suspicions[&THIRD].confirmations();
+    assert_eq!(confirmed(&fixture), 0);
+    assert_eq!(fixture.member.suspicions[&THIRD].timeout().0, 24_000_000);
+    fixture.hear(NodeId(4), &suspect(3));
+    assert_eq!(confirmed(&fixture), 0, "the same accuser through another member");
+    fixture.hear(YOU, &suspect(4));
+    assert_eq!(confirmed(&fixture), 1);
+    fixture.hear(YOU, &suspect(5));
+    assert_eq!(fixture.member.suspicions[&THIRD].timeout().0, 4_000_000);
+    fixture.hear(YOU, &suspect(6));
+    assert_eq!(confirmed(&fixture), 2, "more do not make it shorter");
+    fixture.hear(YOU, &[news(THIRD, Standing::alive(number(1, 1)), THIRD)]);
+    assert!(fixture.member.suspicions.is_empty(), "refuted");
 }
 
-/// A member that was asleep when the time was up gives the suspect another period.
+/// A member that was paused when the timeout expired gives the suspect another period.
 #[test]
-fn who_was_asleep_convicts_nobody() {
-    let mut alone = Alone::new("members=3");
-    alone.hear(YOU, &[news(THIRD, Standing::suspect(number(1, 0)), YOU)]);
+fn a_paused_member_extends_the_suspicion_timeout() {
+    let mut fixture = Fixture::new("members=3");
+    fixture.hear(YOU, &[news(THIRD, Standing::suspect(number(1, 0)), YOU)]);
     let up = Input::Timer(Timer::Suspicion(THIRD));
-    alone.now = LocalTime(9_000_000);
-    let effects = alone.take(up.clone());
-    assert!(said(&effects, |note| matches!(note, Note::Asleep { late } if late.0 == 5_000_000)));
-    assert!(alone.member.roster[&THIRD].is_living());
-    alone.now = LocalTime(10_000_000);
-    alone.take(up);
-    assert!(!alone.member.roster[&THIRD].is_living());
+    fixture.now = LocalTime(9_000_000);
+    let effects = fixture.take(up.clone());
+    assert!(has_note(
+        &effects,
+        |note| matches!(note, Note::Asleep { late } if late.0 == 5_000_000)
+    ));
+    assert!(fixture.member.roster[&THIRD].is_living());
+    fixture.now = LocalTime(10_000_000);
+    fixture.take(up);
+    assert!(!fixture.member.roster[&THIRD].is_living());
 }
 
-/// A ping through others is answered through them.
+/// The ack of an indirect probe is relayed to the sender of the ping-req.
 #[test]
-fn an_errand_is_done_for_who_asked() {
-    let mut alone = Alone::new("members=4");
+fn a_ping_req_is_forwarded_and_its_ack_relayed() {
+    let mut fixture = Fixture::new("members=4");
     let ask = Message::PingReq { number: 9, target: THIRD, news: Vec::new() };
-    let effects = alone.take(Input::Message { from: YOU, message: ask });
+    let effects = fixture.take(Input::Message { from: YOU, message: ask });
     let (to, Message::Ping { number: own, .. }) = sent(&effects).remove(0) else {
         panic!("no ping")
     };
     assert_eq!(to, THIRD);
     let of = number(1, 3);
     let ack = Message::Ack { number: own, by: THIRD, of, news: Vec::new() };
-    let effects = alone.take(Input::Message { from: THIRD, message: ack.clone() });
+    let effects = fixture.take(Input::Message { from: THIRD, message: ack.clone() });
     let [(YOU, Message::Ack { number: 9, by: THIRD, of: passed, .. })] = &sent(&effects)[..] else {
         panic!("not passed on: {effects:?}")
     };
     assert_eq!(*passed, of);
-    let twice = alone.take(Input::Message { from: THIRD, message: ack });
+    let twice = fixture.take(Input::Message { from: THIRD, message: ack });
     assert_eq!(sent(&twice), [], "once is enough");
 }
 
-/// What a suspect must know rides on every message to it, even when nothing is told.
+/// Every message to a suspect carries the suspicion, even when gossip is off.
 #[test]
-fn a_suspect_is_told() {
-    let mut alone = Alone::new("gossip=0");
+fn messages_to_a_suspect_carry_the_suspicion() {
+    let mut fixture = Fixture::new("gossip=0");
     let suspect = news(THIRD, Standing::suspect(number(1, 0)), YOU);
-    alone.hear(YOU, &[suspect]);
-    let effects = alone.hear(THIRD, &[]);
+    fixture.hear(YOU, &[suspect]);
+    let effects = fixture.hear(THIRD, &[]);
     let (_, Message::Ack { news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((news.len(), news[0].standing), (1, suspect.standing));
-    let effects = alone.hear(NodeId(5), &[]);
-    assert_eq!(sent(&effects)[0].1.news(), [], "nobody else is");
+    let effects = fixture.hear(NodeId(5), &[]);
+    assert_eq!(sent(&effects)[0].1.news(), [], "other members get no update");
 }

@@ -1,4 +1,4 @@
-//! Messages on their tracks: how they look, and where they rest between two events.
+//! Capsules: the appearance of messages on their tracks, and their placement between two events.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -16,14 +16,14 @@ const TIP: f64 = 17.0;
 /// Number of resting places that are tried along a track.
 const PLACES: u32 = 24;
 
-/// How far a message has come.
+/// The delivery status of a message.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Progress {
-    /// In flight, with this share of its travel time behind it.
+    /// In flight, with the elapsed fraction of its travel time.
     Moving(f64),
     /// Held by the user.
     Held,
-    /// At a receiver that is paused.
+    /// Queued at a paused receiver.
     Waiting,
     /// Delivered by the current event.
     Arrived,
@@ -38,7 +38,7 @@ pub struct Flight {
     pub id: u32,
     /// Whether it answers a request. Requests are filled and replies are outlined.
     pub is_reply: bool,
-    /// How far it has come.
+    /// Its delivery status.
     pub progress: Progress,
 }
 
@@ -76,14 +76,14 @@ impl Cargo {
     }
 }
 
-/// How much of its cargo a capsule has room for.
+/// A capsule's level of detail, which depends on the available space.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Form {
     /// The full label and the cells.
     Full,
     /// The short label.
     Short,
-    /// Nothing: a dot.
+    /// A dot without a label.
     Dot,
 }
 
@@ -96,9 +96,9 @@ pub struct Capsule {
     pub track: Track,
     /// Its content.
     pub cargo: Cargo,
-    /// How much of the content is shown.
+    /// Its level of detail.
     pub form: Form,
-    /// Its position, as a share of the track's length.
+    /// Its position, as a fraction of the track's length.
     pub share: f64,
     /// From 0 (invisible) to 1.
     pub opacity: f64,
@@ -117,13 +117,15 @@ impl Capsule {
         Capsule { flight, track, cargo, form, share, opacity: 1.0 }
     }
 
-    /// Returns whether its receiver has absorbed it, so that it is seen only while it arrives.
+    /// Returns whether the message has disappeared into its receiver. It is then visible only
+    /// during the arrival animation.
     pub fn is_absorbed(&self) -> bool {
         self.opacity == 0.0
     }
 
-    /// Moves to the nearest free position on the track in the first of `forms` that has one.
-    /// Returns whether there was one; otherwise the capsule becomes a dot where it is.
+    /// Moves the capsule to the nearest free position on its track, in the first of `forms` that
+    /// fits anywhere. If none fits, the capsule becomes a dot near its preferred position and the
+    /// result is false.
     pub(super) fn settle(&mut self, forms: &[Form], is_free: impl Fn(Rect) -> bool) -> bool {
         let preferred = self.share;
         let steps = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES));

@@ -10,7 +10,7 @@ pub enum Color {
     Soft,
     /// Thin lines and idle tracks. Too pale for text.
     Edge,
-    /// The surface of a thing.
+    /// The background of a box or other object.
     Panel,
     /// Text on a filled shape.
     On,

@@ -62,7 +62,7 @@ pub struct Rect {
     pub height: f64,
 }
 
-/// Rectangles that share less than this only touch.
+/// Rectangles that overlap by less than this count as merely touching.
 const TOLERANCE: f64 = 0.5;
 
 impl Rect {

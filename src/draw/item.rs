@@ -17,9 +17,10 @@ pub enum Subject {
 
 /// A group of shapes with a stable key. All coordinates are those of the scene.
 ///
-/// When two scenes have an item with the same key, its shapes move and resize in order, and its
-/// children are matched by key in turn. Other items fade in or out. So anything that comes and
-/// goes should be a child, and a key should change when its item becomes a different thing.
+/// When two scenes have an item with the same key, the animation pairs its shapes by position in
+/// the list and its children by key. Unmatched items fade in or out. So anything that appears or
+/// disappears should be a child, and an item's key should change when it starts to represent
+/// something else.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     /// Identifies the item among its siblings.

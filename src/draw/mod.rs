@@ -1,4 +1,5 @@
-//! The building blocks of a scene: keyed shapes, the shared things, tracks and capsules.
+//! The building blocks of a scene: keyed shapes, shared objects such as servers, and the tracks and
+//! capsules of messages.
 //!
 //! A [`Scene`] is plain data about one moment. A pattern builds it in
 //! [`Lesson::scene`](crate::lesson::Lesson::scene) and contains no animation code:

@@ -16,13 +16,14 @@ const LABELED_MAX: usize = 16;
 /// Only this many messages are drawn at all.
 const CAPSULES_MAX: usize = 80;
 
-/// A larger room is not used where it would shrink its text below this size.
+/// Minimum rendered text size. A large layout is not used if scaling would shrink its text below
+/// this.
 const LEGIBLE_PX: f64 = 9.0;
 
 /// The area of a [poster](crate::lesson::Lesson::poster).
 pub const POSTER: Rect = Rect::new(0.0, 0.0, 312.0, 136.0);
 
-/// The space that a scene is laid out for. The page scales it to fit.
+/// The canvas size that a scene is laid out for. The page scales the scene to fit.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Room {
     /// A laptop or a monitor: 1040 × 440.
@@ -51,8 +52,9 @@ impl Room {
         (width / self.area().width).min(height / self.area().height)
     }
 
-    /// Returns the rooms that can be read in a box, best first: the largest ones whose text is at
-    /// least `text_px` high, then the others by the size of their text.
+    /// Returns the rooms that are legible when scaled into `width` × `height`, best first. Rooms
+    /// whose text is at least `text_px` high come first, largest first. The others follow by
+    /// descending text size.
     pub fn fitting(width: f64, height: f64, text_px: f64) -> Vec<Room> {
         let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
         let mut rooms = Room::ALL.to_vec();
@@ -149,7 +151,7 @@ impl Scene {
     }
 
     /// Moves every message to a place on its track where it covers no item and no other message.
-    /// Where space is short, labels get shorter, and then messages become dots.
+    /// If space is short, labels get shorter, and then messages become dots.
     pub fn place_capsules(&mut self) {
         sort_by_key(&mut self.capsules, |capsule| match capsule.flight.progress {
             _ if capsule.form == Form::Dot => (3, 0),
@@ -158,7 +160,8 @@ impl Scene {
             _ => (2, u32::MAX - capsule.flight.id),
         });
         self.capsules.truncate(CAPSULES_MAX);
-        // Short labels for all say more than full labels for some and dots for the others.
+        // Short labels on all messages are more useful than full labels on some and dots for the
+        // rest.
         let full = self.placed(&[Form::Full, Form::Short, Form::Dot]);
         let dots = |all: &[Capsule]| all.iter().filter(|one| one.form == Form::Dot).count();
         self.capsules = if dots(&full) > dots(&self.capsules) {

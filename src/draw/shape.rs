@@ -109,7 +109,7 @@ impl Shape {
             let command = if d.is_empty() { 'M' } else { 'L' };
             d.push_str(&format!("{command}{} {}", tenths(point.x), tenths(point.y)));
         }
-        // Whole tenths, scaled down, keep float formatting out of the page.
+        // Integer tenths, scaled back down, keep float formatting out of the WebAssembly binary.
         Shape::path(Point::default(), d).scaled(0.1)
     }
 

@@ -1,4 +1,5 @@
-//! The things that scenes share: people, speech bubbles, servers, chips, log records and insets.
+//! Objects that several scenes draw: people, speech bubbles, servers, chips, log records and
+//! insets.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -130,7 +131,8 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
         .child(status_light(frame.at(frame.width, TITLE_HEIGHT / 2.0), free, status))
 }
 
-/// Returns the right end of a title bar, in at most `room` units left of `end`.
+/// Returns the status indicator at the right end of a title bar. It takes at most `room` units to
+/// the left of `end`.
 fn status_light(end: Point, room: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
     let Some((word, color, sign)) = outage(status) else {
@@ -155,7 +157,7 @@ pub fn chip_width(words: &str, sign: Option<Sign>) -> f64 {
     text::width(words, MIN_SIZE) + if sign.is_some() { 34.0 } else { 16.0 }
 }
 
-/// Returns a state in words, with an optional sign, centered on `center`.
+/// Returns a small status label with an optional sign, centered on `center`.
 pub fn chip(key: &str, center: Point, words: &str, color: Color, sign: Option<Sign>) -> Item {
     let frame = Rect::around(center, chip_width(words, sign), CHIP_HEIGHT);
     let shift = if sign.is_some() { 9.0 } else { 0.0 };
@@ -165,7 +167,7 @@ pub fn chip(key: &str, center: Point, words: &str, color: Color, sign: Option<Si
         .shapes(sign.map(|sign| sign.shape(frame.at(14.0, CHIP_HEIGHT / 2.0), color, 0.8)))
 }
 
-/// Where a log record is stored.
+/// The storage location of a log record.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Storage {
     /// On disk: drawn solid.

@@ -14,7 +14,7 @@ pub struct Track {
     points: Vec<Point>,
     /// The distance of each point from the start, along the track.
     distances: Vec<f64>,
-    /// The share of its length at which messages in flight rest.
+    /// The fraction of the length at which in-flight messages are drawn between events.
     rest: Option<f64>,
 }
 
@@ -43,14 +43,14 @@ impl Track {
         self
     }
 
-    /// Makes messages in flight rest at this distance from its end, whatever their progress. Where
-    /// tracks fan out, their capsules then stand side by side.
+    /// Places in-flight messages at this distance from the end of the track, whatever their
+    /// progress. Capsules on tracks that fan out then line up side by side.
     pub fn resting_before_end(mut self, distance: f64) -> Track {
         self.rest = Some(1.0 - distance / self.length());
         self
     }
 
-    /// Returns the share of its length at which messages in flight rest, if it has such a place.
+    /// Returns the fraction of the length at which in-flight messages are placed, if one is set.
     pub fn rest(&self) -> Option<f64> {
         self.rest
     }
@@ -69,19 +69,19 @@ impl Track {
         self.distances[self.distances.len() - 1]
     }
 
-    /// Returns the point at this share of its length.
+    /// Returns the point at the fraction `share` of the track's length.
     pub fn at(&self, share: f64) -> Point {
         self.locate(share).1
     }
 
-    /// Returns the unit vector of the direction of travel at this share of its length.
+    /// Returns the unit tangent at the fraction `share` of the track's length.
     pub fn direction(&self, share: f64) -> Point {
         let (from, to) = (self.at(share - 0.02), self.at(share + 0.02));
         let length = from.distance(to).max(1e-6);
         Point::new((to.x - from.x) / length, (to.y - from.y) / length)
     }
 
-    /// Returns a solid line from its start to this share of its length.
+    /// Returns a solid line from the start to the fraction `share` of the track's length.
     pub fn trail(&self, share: f64, color: Color) -> Shape {
         let (passed, end) = self.locate(share);
         Shape::line(&[&self.points[..passed], &[end]].concat()).stroke(color, 2.5)
@@ -102,7 +102,8 @@ impl Track {
         Item::new(key, dots.reduce(Rect::union).unwrap_or_default()).shape(shape).backdrop()
     }
 
-    /// Returns the number of vertices before this share of the length, and the point there.
+    /// Returns the number of vertices before the fraction `share` of the length, and the point
+    /// there.
     fn locate(&self, share: f64) -> (usize, Point) {
         let distance = self.length() * share.clamp(0.0, 1.0);
         let passed = self.distances.partition_point(|before| *before <= distance);

@@ -1,4 +1,4 @@
-//! What the tests of every pattern ask of a run: open a link or a what-if, look at what it says.
+//! Test helpers for all patterns: run a link or an experiment, and inspect the result.
 
 pub(crate) mod rules;
 #[path = "../../tests/support/mod.rs"]
@@ -10,7 +10,7 @@ use crate::run::trace::{Standing, Trace, Verdict};
 use crate::run::watch;
 use crate::sim::{NodeId, Time};
 
-/// The run of `L` under this query, which may hold nothing that cannot be used.
+/// Runs `L` with `query`, and asserts that the query has no errors.
 #[track_caller]
 pub(crate) fn run<L: Lesson>(query: &str) -> Trace {
     let link = Link::parse(&format!("{}?{query}", L::about().name));
@@ -19,24 +19,25 @@ pub(crate) fn run<L: Lesson>(query: &str) -> Trace {
     trace
 }
 
-/// What is measured of that run; quicker than the run where a test makes thousands.
+/// Returns only the measurements of a run. Faster than `run`, for tests that make thousands of
+/// runs.
 #[track_caller]
 pub(crate) fn measure<L: Lesson>(query: &str) -> Measured {
     Entry::<L>::new().measure(&Link::parse(&format!("{}?{query}", L::about().name)))
 }
 
-/// The query of the experiment of this id.
+/// Returns the query of the experiment `id`.
 #[track_caller]
 pub(crate) fn experiment<L: Lesson>(id: &str) -> &'static str {
     Entry::<L>::new().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
 }
 
-/// Shows every moment of that run to `see`, with its types.
+/// Calls `see` with every moment of a run, typed for `L`.
 pub(crate) fn moments<L: Lesson>(query: &str, see: impl FnMut(&Moment<'_, L>)) {
     watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), see);
 }
 
-/// What was announced in that run: when, by whom and what.
+/// Returns every note of a run, with its time and node.
 pub(crate) fn notes<L: Lesson>(query: &str) -> Vec<(Time, NodeId, L::Note)> {
     let mut all = Vec::new();
     moments::<L>(query, |now| {
@@ -45,7 +46,7 @@ pub(crate) fn notes<L: Lesson>(query: &str) -> Vec<(Time, NodeId, L::Note)> {
     all
 }
 
-/// The mean of a metric over `seeds` seeds; runs that have no such figure do not count.
+/// Returns the mean of a metric over `seeds` seeds, ignoring runs where it has no value.
 pub(crate) fn mean<L: Lesson>(query: &str, name: &str, seeds: u64) -> f64 {
     let one = |seed| figure(&measure::<L>(&format!("{query}&seed={seed}")).metrics, name);
     let values: Vec<f64> = (0..seeds).filter_map(one).collect();
@@ -69,13 +70,13 @@ pub(crate) fn promised(trace: &Trace, property: &str) -> Result<(), String> {
     verdict(trace, property).promised.clone()
 }
 
-/// The property held from the start to the end of the run.
+/// Asserts that the property held throughout the run.
 #[track_caller]
 pub(crate) fn holds(trace: &Trace, property: &str) {
     assert_eq!(*standing(trace, property), Standing::Held, "{property}");
 }
 
-/// The property is broken; the sentence that says why.
+/// Asserts that the property was violated, and returns the explanation.
 #[track_caller]
 pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
     match standing(trace, property) {
@@ -84,7 +85,7 @@ pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
     }
 }
 
-/// Nothing that was promised is broken.
+/// Asserts that no promised property was violated.
 #[track_caller]
 pub(crate) fn keeps_its_promises(trace: &Trace) {
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
@@ -93,25 +94,26 @@ pub(crate) fn keeps_its_promises(trace: &Trace) {
     }
 }
 
-/// A figure of the run; `None` when the run has none.
+/// Returns a metric of the run, or `None` if it has no value.
 #[track_caller]
 pub(crate) fn metric(trace: &Trace, name: &str) -> Option<f64> {
     figure(&trace.metrics, name)
 }
 
-/// The one called `name`.
+/// Returns the value of the metric `name`.
 #[track_caller]
 pub(crate) fn figure(metrics: &[Metric], name: &str) -> Option<f64> {
     let metric = metrics.iter().find(|metric| metric.name == name);
     metric.unwrap_or_else(|| panic!("no metric is called {name}")).value
 }
 
-/// The badges of all nodes at the end.
+/// Returns the badges of all nodes at the end of the run.
 pub(crate) fn badges(trace: &Trace) -> Vec<String> {
     trace.stage().cards(trace.last()).into_iter().map(|card| card.badge).collect()
 }
 
-/// Every run that a pattern names for another answer gives it, at the moment that asks.
+/// Checks that each run that a pattern lists for an alternative answer produces that answer, and
+/// opens at the event where the question is asked.
 #[track_caller]
 pub(crate) fn answers_are_elsewhere<L: Lesson>() {
     let mut wrong = Vec::new();

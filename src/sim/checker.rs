@@ -1,82 +1,85 @@
-//! The world out of time: every enabled event next. Finds the shortest run that breaks a property.
+//! Untimed model checker: tries every enabled event to find the shortest run that violates a
+//! property.
 //!
-//! Breadth-first over the same [`World::apply`] the simulation uses. Messages may arrive in any
-//! order and timers go off at any moment, so whatever is proved here holds for every timing.
+//! The search is breadth-first and uses the same [`World::apply`] as the simulation. Messages may
+//! arrive in any order and timers may fire at any moment, so a result holds for every timing.
 //!
 //! [`World::apply`]: super::World::apply
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol, Routine};
-use super::search::letter::{Letter, add, take};
+use super::search::in_flight::{Letter, add, take};
 pub use super::search::{Explored, Move, Search, Violation};
-use super::search::{Local, Place, Recalling, Space, Start, worked_out};
+use super::search::{Local, Place, Recalling, Space, Start, compute_successors};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::{Applied, Event, Status};
 use std::rc::Rc;
 
-/// What shall be explored, and how far.
+/// A protocol to model check, and the bounds of the search.
 #[derive(Clone, Debug)]
 pub struct Checker<P: Protocol> {
     /// The protocol.
     pub protocol: P,
-    /// What people ask for, each once, in this order but at any moment.
+    /// User commands. Each is issued once, in this order, at any moment.
     pub commands: Vec<(NodeId, P::Command)>,
-    /// Where it begins, other than at the start: what has happened before, move by move, each by
-    /// its [`Move::code`] or in the words of [`Move::words`]. It uses up nothing of what is bounded
+    /// A fixed prefix of moves that leads to the state where the search starts. Each move is given
+    /// by its [`Move::code`] or its [`Move::words`]. The prefix does not count against the bounds
     /// below.
     pub opening: &'static [&'static str],
-    /// At most so many crashes in all.
+    /// Maximum total number of crashes.
     pub crashes: u8,
-    /// At most so many crashes of one node.
+    /// Maximum number of crashes per node.
     pub crashes_each: u8,
-    /// At most so many restarts in all.
+    /// Maximum total number of restarts.
     pub restarts: u8,
-    /// At most so many messages lost.
+    /// Maximum number of dropped messages.
     pub drops: u8,
-    /// At most so many messages doubled.
+    /// Maximum number of duplicated messages.
     pub duplicates: u8,
-    /// What becomes of a message that has arrived.
+    /// Whether a delivered message stays in the network.
     pub mail: Mail,
-    /// Whether timers may go off.
+    /// Whether timers may fire.
     pub timers: bool,
-    /// At most so many timers go off in all; what they repeat for ever would have no end.
+    /// Maximum total number of timer firings. Periodic timers would otherwise make the search
+    /// infinite.
     pub timeouts: u8,
-    /// Give up after so many distinct states.
+    /// Maximum number of distinct states to explore.
     pub states_max: u32,
 }
 
-/// What becomes of a message that has arrived.
+/// The network model: whether delivery consumes a message.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Mail {
-    /// It is gone. What is lost or doubled is counted.
+    /// Delivery removes the message. Drops and duplicates are explicit moves, and are counted.
     Taken,
-    /// It may arrive again at any time, as what was once sent always may: any loss, any number of
-    /// copies, any delay. Makes finite what timers repeat for ever. Nothing ever falls quiet.
+    /// A sent message stays in the network and may be delivered at any time, which models any loss,
+    /// duplication and delay. Keeps the state space finite when timers resend forever. The system
+    /// never becomes quiescent.
     Kept,
 }
 
-/// What is on its way from whom to whom, and how often.
-type Letters<P> = SortedMap<Letter<<P as Protocol>::Message>, u8>;
+/// The multiset of messages in flight.
+type InFlight<P> = SortedMap<Letter<<P as Protocol>::Message>, u8>;
 
-type State<P> = Place<P, Letters<P>, Spent>;
+type State<P> = Place<P, InFlight<P>, Spent>;
 
-/// What has been used up.
+/// The commands issued so far, and the used part of each fault and timeout budget.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Spent {
     commands: u8,
     crashes: u8,
-    /// Of each node, where that is bounded.
+    /// Crashes per node. Tracked only if `crashes_each` is bounded.
     crashed: SortedMap<NodeId, u8>,
     restarts: u8,
     drops: u8,
     duplicates: u8,
-    /// Where that is bounded.
+    /// Tracked only if the number of timeouts is bounded.
     timeouts: u8,
 }
 
 impl<P: Protocol> Checker<P> {
-    /// No faults, timers on, a million states.
+    /// Creates a checker with no faults, timers enabled and a limit of one million states.
     pub fn new(protocol: P, commands: Vec<(NodeId, P::Command)>) -> Self {
         Checker {
             protocol,
@@ -94,10 +97,11 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Every state to which the opening leads from `start`, with its moves.
+    /// Returns every state that the opening can reach from `start`, with the moves that lead to it.
     ///
     /// # Panics
-    /// When a move of it is not possible where it stands.
+    ///
+    /// If a move of the opening is not enabled when its turn comes.
     fn opened(&self, start: State<P>) -> Vec<Start<Self>> {
         let any = u8::MAX;
         let free =
@@ -105,16 +109,16 @@ impl<P: Protocol> Checker<P> {
         let mut all = vec![(Vec::new(), start)];
         for code in self.opening {
             let mut next = Vec::new();
-            for (mut ways, state) in all {
+            for (mut prefix, state) in all {
                 let mut moves = free.moves(&state).into_iter();
-                let way = moves.find(|way| {
+                let mv = moves.find(|mv| {
                     let protocol = &self.protocol;
-                    way.code(protocol) == *code || way.words(protocol) == *code
+                    mv.code(protocol) == *code || mv.words(protocol) == *code
                 });
-                let way = way.unwrap_or_else(|| panic!("now there is no move {code}"));
-                let states = free.successors(&state, &way);
-                ways.push(way);
-                next.extend(states.into_iter().map(|state| (ways.clone(), state)));
+                let mv = mv.unwrap_or_else(|| panic!("now there is no move {code}"));
+                let states = free.successors(&state, &mv);
+                prefix.push(mv);
+                next.extend(states.into_iter().map(|state| (prefix.clone(), state)));
             }
             all = next;
         }
@@ -125,7 +129,7 @@ impl<P: Protocol> Checker<P> {
         all
     }
 
-    /// Books what `event` uses up.
+    /// Counts `event` against the budgets.
     fn spend(&self, spent: &mut Rc<Spent>, event: &Event<P>) {
         match event {
             Event::Command { .. } => Rc::make_mut(spent).commands += 1,
@@ -142,7 +146,8 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Explores; judges the properties in `only`, or every promised one when it is empty.
+    /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
+    /// is empty.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
         Search::new(Recalling::new(self.clone()), only).finish()
     }
@@ -150,7 +155,7 @@ impl<P: Protocol> Checker<P> {
 
 impl<P: Protocol> Space for Checker<P> {
     type Protocol = P;
-    type Mail = Letters<P>;
+    type Mail = InFlight<P>;
     type Rest = Spent;
 
     fn protocol(&self) -> &P {
@@ -163,9 +168,9 @@ impl<P: Protocol> Space for Checker<P> {
         all.into_iter().flat_map(|state| self.opened(state)).collect()
     }
 
-    /// A timer that comes round for ever is waiting.
-    fn is_idle(&self, way: &Move<P>) -> bool {
-        let Move::Event(Event::Timer { timer, .. }) = way else { return false };
+    /// Firing a background (periodic) timer counts as idle.
+    fn is_idle(&self, mv: &Move<P>) -> bool {
+        let Move::Event(Event::Timer { timer, .. }) = mv else { return false };
         self.protocol.background(Routine::Timer(timer))
     }
 
@@ -192,34 +197,34 @@ impl<P: Protocol> Space for Checker<P> {
                 moves.push(Move::Duplicate(from, to, message.clone()));
             }
         }
-        for (id, seat) in (0..).map(NodeId).zip(world.slots()) {
-            if let Some(token) = seat.forcing.front() {
+        for (id, slot) in (0..).map(NodeId).zip(world.slots()) {
+            if let Some(token) = slot.forcing.front() {
                 moves.push(Move::Event(Event::Forced { node: id, token: *token }));
             }
-            let may_go_off = self.timers && spent.timeouts < self.timeouts;
-            let timers = seat.timers.iter().filter(|_| may_go_off);
+            let may_fire = self.timers && spent.timeouts < self.timeouts;
+            let timers = slot.timers.iter().filter(|_| may_fire);
             moves.extend(timers.map(|t| Move::Event(Event::Timer { node: id, timer: *t })));
             let mine = spent.crashed.get(&id).copied().unwrap_or(0);
             let may_crash = spent.crashes < self.crashes && mine < self.crashes_each;
-            if may_crash && seat.status != Status::Down {
+            if may_crash && slot.status != Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Crash(id))));
             }
-            if spent.restarts < self.restarts && seat.status == Status::Down {
+            if spent.restarts < self.restarts && slot.status == Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Restart(id))));
             }
         }
         moves
     }
 
-    fn successors(&self, state: &State<P>, way: &Move<P>) -> Vec<State<P>> {
-        worked_out(self, state, way)
+    fn successors(&self, state: &State<P>, mv: &Move<P>) -> Vec<State<P>> {
+        compute_successors(self, state, mv)
     }
 }
 
 impl<P: Protocol> Local for Checker<P> {
-    /// Requests come in one order, so a clock that tells the later one makes no more states.
-    fn when(&self, state: &State<P>, way: &Move<P>) -> Time {
-        match way {
+    /// Commands have a fixed order, so using a command's index as its time adds no states.
+    fn when(&self, state: &State<P>, mv: &Move<P>) -> Time {
+        match mv {
             Move::Event(Event::Command { .. }) if self.protocol.goes_by_clocks() => {
                 Time(state.rest.commands.into())
             }
@@ -227,13 +232,14 @@ impl<P: Protocol> Local for Checker<P> {
         }
     }
 
-    fn spends(&self, way: &Move<P>, _: &Applied<P>) -> bool {
-        !matches!(way, Move::Event(Event::Deliver { .. } | Event::Forced { .. }))
+    fn spends(&self, mv: &Move<P>, _: &Applied<P>) -> bool {
+        !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Forced { .. }))
     }
 
-    /// Takes what has arrived out of the mail, and puts in what was sent then.
-    fn post(&self, state: &mut State<P>, way: &Move<P>, applied: &Applied<P>) {
-        match way {
+    /// Removes the delivered message from the network, adds the messages that the step sent, and
+    /// updates the budgets.
+    fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
+        match mv {
             Move::Drop(from, to, message) => {
                 take(state.mail_mut(), |letter| letter.is(*from, *to, message));
                 state.rest_mut().drops += 1;
@@ -245,7 +251,7 @@ impl<P: Protocol> Local for Checker<P> {
             Move::Event(event) => self.spend(&mut state.rest, event),
             Move::Tick(_) => unreachable!("here no time passes"),
         }
-        if let (Move::Event(Event::Deliver { from, to, message }), Mail::Taken) = (way, self.mail) {
+        if let (Move::Event(Event::Deliver { from, to, message }), Mail::Taken) = (mv, self.mail) {
             take(state.mail_mut(), |letter| letter.is(*from, *to, message));
         }
         for (from, effect) in &applied.effects {

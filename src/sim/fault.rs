@@ -1,4 +1,4 @@
-//! What a person may do to a cluster, at any moment.
+//! Faults and other interventions that a user can apply to a cluster at any moment.
 
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};
@@ -6,67 +6,69 @@ use super::time::{NodeId, Span};
 /// A fault of nodes, links, clocks or disks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
-    /// The node stops. What `boot` does not copy is lost.
+    /// The node stops. Any state that `boot` does not copy is lost.
     Crash(NodeId),
-    /// The node stops right after its next `sends`-th message leaves, in the middle of a step;
-    /// with 0, right before the next one would.
+    /// The node crashes mid-step, right after sending the given number of further messages. With 0,
+    /// it crashes right before its next send.
     CrashAfter(NodeId, u32),
     /// A crashed node boots again.
     Restart(NodeId),
-    /// The node does nothing, while its clock runs on and its mail waits.
+    /// The node stops processing. Its clock keeps running and its incoming messages are queued.
     Pause(NodeId),
-    /// A paused node goes on and finds what waited.
+    /// A paused node continues and processes the queued events.
     Resume(NodeId),
-    /// Every directed pair of these is cut: nothing sent or arriving on it gets through.
+    /// Cuts these directed links. A message is lost if its link is cut when it is sent or when it
+    /// would arrive.
     Cut(Vec<(NodeId, NodeId)>),
-    /// Every cut ends.
+    /// Restores all cut links.
     Heal,
-    /// The clock gets this offset (µs) and rate (parts per million; 1,000,000 is true).
+    /// Sets the clock's offset (µs) and rate (parts per million; 1,000,000 is the true rate).
     Clock(NodeId, i64, u32),
-    /// A forced write takes so long; with `None`, as long as the network says. A write under way is
-    /// counted from when it was asked for: where that has passed, it is durable now.
+    /// Sets the node's fsync latency; `None` restores the network's default. A pending write is
+    /// timed from its request, and becomes durable now if the new latency has already elapsed.
     Disk(NodeId, Option<Span>),
 }
 
-/// Names a message: the `ordinal`-th (from 1) that `from` sent to `to` in this run.
+/// Identifies a message: the `ordinal`-th (from 1) that `from` sent to `to` in this run.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Who shall get it.
+    /// The receiver.
     pub to: NodeId,
-    /// Its number on that directed link, from 1.
+    /// The sequence number on this directed link, starting at 1.
     pub ordinal: u32,
 }
 
-/// What becomes of one message. An order for a message not yet sent waits for it.
+/// A fault that affects one message. If the message has not been sent yet, the fault applies when
+/// it is sent.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MessageFault {
-    /// It never arrives.
+    /// The message never arrives.
     Drop,
-    /// A second copy arrives, as long after sending again as the first.
+    /// A second copy is sent, with the same latency as the original.
     Duplicate,
-    /// It stays on the way until it is let go.
+    /// The message stays in flight until it is released.
     Hold,
-    /// It arrives now.
+    /// The message arrives now.
     Deliver,
-    /// It arrives so long from now.
+    /// The message arrives after this delay, counted from now.
     Delay(Span),
 }
 
-/// An intervention: something a person does at a moment of a run.
+/// A user's action at one moment of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Intervention<P: Protocol> {
-    /// Ask a node for something.
+    /// Sends a command to a node.
     Command(NodeId, P::Command),
-    /// Break or mend something.
+    /// Injects or repairs a fault.
     Fault(Fault),
-    /// Decide what becomes of a message.
+    /// Applies a fault to one message.
     Fate(MessageName, MessageFault),
 }
 
 impl Fault {
-    /// The node it befalls; `None` for faults of links.
+    /// Returns the affected node, or `None` for a link fault.
     pub fn node(&self) -> Option<NodeId> {
         match self {
             Fault::Crash(node)

@@ -1,83 +1,85 @@
-//! Is there an order? Linearizability of a recorded history, and the smallest set of operations
-//! that has none.
+//! Linearizability checker for recorded histories. Also finds the smallest set of operations that
+//! cannot be linearized.
 //!
-//! The search is Wing and Gong's (1993) with Lowe's memory of visited configurations (2017): take
-//! any operation that nothing unfinished precedes, apply it to the model, go on; remember the pair
-//! (operations taken, state) so that no dead end is walked twice.
+//! The search is Wing and Gong's (1993), with Lowe's memoization of visited configurations (2017).
+//! It picks an operation that no remaining operation precedes, applies it to the model and
+//! continues. Each pair (linearized operations, state) is cached, so no dead end is explored twice.
 
 use super::sorted::SortedSet;
 use crate::sim::sorted::sort_by_key;
 use std::collections::BTreeSet;
 
-/// What the object should do, one call at a time.
+/// The sequential specification of an object.
 pub trait Model {
     /// The object's state.
     type State: Clone + Ord;
-    /// What is asked of it.
+    /// A request to the object.
     type Call: Clone;
-    /// What it answers.
+    /// The object's response.
     type Answer: Clone + PartialEq;
 
-    /// The state before any call.
+    /// Returns the initial state.
     fn start(&self) -> Self::State;
-    /// The state after `call`, and the right answer.
+    /// Returns the state after `call`, and the correct answer.
     fn step(&self, state: &Self::State, call: &Self::Call) -> (Self::State, Self::Answer);
-    /// Whether `call` can be the reason for `answer`. A call of unknown outcome that explains no
-    /// answer need not be tried; saying `true` too often costs time, nothing else.
+    /// Whether `call` could be the cause of `answer`. The search skips a call with an unknown
+    /// outcome if it explains no answer. Returning `true` is always correct, only slower.
     fn explains(&self, _call: &Self::Call, _answer: &Self::Answer) -> bool {
         true
     }
-    /// Whether `call` changes nothing in any state. The search is much quicker where it is told so;
-    /// saying `false` too often costs time, nothing else.
+    /// Whether `call` is read-only in every state, which makes the search much faster. Returning
+    /// `false` is always correct, only slower.
     fn only_looks(&self, _call: &Self::Call) -> bool {
         false
     }
 }
 
-/// A call that was made, and what came of it.
+/// An invocation and its response, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<C, A> {
-    /// What was asked.
+    /// The request.
     pub call: C,
-    /// Its place in the order of all invocations and responses.
+    /// The invocation's position in the order of all invocations and responses.
     pub invoked: u32,
-    /// The place of its response, and the answer; `None` if nobody knows whether it took effect.
+    /// The response's position and its answer. `None` if it is unknown whether the call took
+    /// effect.
     pub returned: Option<(u32, A)>,
 }
 
-/// What the search found.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// Some order explains everything.
+    /// Some sequential order explains every answer.
     Linearizable,
-    /// None does. These operations, by index, have none whatever the others did; without any one
-    /// of them there is one.
+    /// The history is not linearizable. Holds the indices of a minimal counterexample: these
+    /// operations have no valid order whatever the others did, but removing any one of them allows
+    /// one.
     Not(Vec<usize>),
-    /// The bound on configurations was reached first.
+    /// The search reached its step limit without a result.
     Unknown,
 }
 
 /// A history of operations on `M`.
 pub type History<M> = [Operation<<M as Model>::Call, <M as Model>::Answer>];
 
-/// Judges `history`, trying at most `bound` steps for the verdict and a few times as many for the
-/// smallest set; when those run out, the set is right but may not be the smallest.
+/// Checks whether `history` is linearizable, in at most `bound` steps. Minimizing a counterexample
+/// may take a few times as many. If those steps run out, the counterexample is valid but may not be
+/// the smallest.
 pub fn judge<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
-    if history.len() <= bound as usize && is_in_turn(model, history) {
+    if history.len() <= bound as usize && is_valid_sequential(model, history) {
         return Verdict::Linearizable;
     }
     let every = vec![true; history.len()];
     let mut left = bound;
-    match orderable(model, history, &every, &mut left) {
+    match is_linearizable(model, history, &every, &mut left) {
         Some(true) => Verdict::Linearizable,
-        Some(false) => Verdict::Not(smallest(model, history, bound.saturating_mul(5))),
+        Some(false) => Verdict::Not(minimize(model, history, bound.saturating_mul(5))),
         None => Verdict::Unknown,
     }
 }
 
-/// Whether every call was over before the next was made, and all answers are right: then there is
-/// no order to be looked for.
-fn is_in_turn<M: Model>(model: &M, history: &History<M>) -> bool {
+/// Fast path: whether no calls overlap and every answer is correct, so that no search is needed.
+fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
     let (mut state, mut over) = (model.start(), None);
     history.iter().all(|op| {
         let Some((returned, seen)) = &op.returned else { return false };
@@ -88,9 +90,9 @@ fn is_in_turn<M: Model>(model: &M, history: &History<M>) -> bool {
     })
 }
 
-/// Whether the `kept` operations have an order when every other one may have taken effect at any
-/// time or never. `None` when no steps are `left`.
-fn orderable<M: Model>(
+/// Whether the `kept` operations are linearizable, given that every other operation may have taken
+/// effect at any time or never. Returns `None` if the step budget `left` runs out.
+fn is_linearizable<M: Model>(
     model: &M,
     history: &History<M>,
     kept: &[bool],
@@ -111,7 +113,7 @@ fn orderable<M: Model>(
     }
     sort_by_key(&mut ops, |op| op.invoked);
     let mut states = SortedSet::from([model.start()]);
-    for ops in stretches(&ops) {
+    for ops in segments(&ops) {
         let mut after = SortedSet::new();
         for state in states {
             let mut search = Search { model, ops, seen: BTreeSet::new(), left: &mut *left };
@@ -122,9 +124,9 @@ fn orderable<M: Model>(
     Some(!states.is_empty())
 }
 
-/// Cuts operations, sorted by invocation, wherever everything before has returned before anything
-/// after was invoked. An order of the whole is an order of every stretch, one after the other.
-fn stretches<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C, A>]> {
+/// Splits operations, sorted by invocation, at quiescent points, where no operation is pending. A
+/// linearization of the whole history is a concatenation of linearizations of the segments.
+fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C, A>]> {
     let mut left = ops;
     std::iter::from_fn(move || {
         let mut open_until = 0;
@@ -134,25 +136,26 @@ fn stretches<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<
             is_cut
         };
         let cut = left.iter().enumerate().position(is_cut).unwrap_or(left.len());
-        let (stretch, rest) = left.split_at(cut);
+        let (segment, rest) = left.split_at(cut);
         left = rest;
-        (!stretch.is_empty()).then_some(stretch)
+        (!segment.is_empty()).then_some(segment)
     })
 }
 
 struct Search<'s, M: Model> {
     model: &'s M,
     ops: &'s [Operation<M::Call, M::Answer>],
-    /// Many thousands when it takes long, in no order: a tree.
+    /// Visited configurations. A B-tree, because a long search inserts many thousands in no
+    /// particular order.
     seen: BTreeSet<(Vec<u64>, M::State)>,
     left: &'s mut u32,
 }
 
 impl<M: Model> Search<'_, M> {
-    /// Every state in which some order of these operations can end, starting from `state`.
+    /// Returns the final states of all linearizations of these operations that start in `state`.
     fn run(&mut self, state: M::State) -> Option<SortedSet<M::State>> {
         if let [Operation { call, returned: Some((_, seen)), .. }] = self.ops {
-            // Most calls are over before the next is made. Then there is nothing to choose.
+            // Fast path: most calls overlap no other call, so there is only one order.
             *self.left = self.left.checked_sub(1)?;
             let (after, answer) = self.model.step(&state, call);
             return Some(Some(after).filter(|_| answer == *seen).into_iter().collect());
@@ -165,7 +168,7 @@ impl<M: Model> Search<'_, M> {
             if finished {
                 ends.insert(state.clone());
             }
-            let mut ways = Vec::new();
+            let mut branches = Vec::new();
             for at in next {
                 *self.left = self.left.checked_sub(1)?;
                 let op = &self.ops[at];
@@ -176,24 +179,26 @@ impl<M: Model> Search<'_, M> {
                 let mut taken = taken.clone();
                 taken[at / 64] |= 1 << (at % 64);
                 if op.returned.is_some() && self.model.only_looks(&op.call) {
-                    // It fits here and leaves no trace, so no order needs it later. A write of what
-                    // is there already may be needed later all the same: to undo another.
-                    ways = vec![(taken, after)];
+                    // A read-only call that is valid here can be linearized now without losing any
+                    // order. A write of the current value does not qualify: it may be needed later,
+                    // to undo another write.
+                    branches = vec![(taken, after)];
                     break;
                 }
-                ways.push((taken, after));
+                branches.push((taken, after));
             }
             // Last in, first out: push in reverse so that the earliest call is tried first.
-            for way in ways.into_iter().rev() {
-                if self.seen.insert(way.clone()) {
-                    open.push(way);
+            for branch in branches.into_iter().rev() {
+                if self.seen.insert(branch.clone()) {
+                    open.push(branch);
                 }
             }
         }
         Some(ends)
     }
 
-    /// What may come next, and whether everything that returned has been taken.
+    /// Returns the operations that may be linearized next, and whether all completed operations are
+    /// already linearized.
     fn candidates(&self, taken: &[u64]) -> (Vec<usize>, bool) {
         let mut first_return = u32::MAX;
         let mut next = Vec::new();
@@ -216,10 +221,11 @@ impl<M: Model> Search<'_, M> {
     }
 }
 
-/// The smallest set without an order: first a set that cannot be made smaller by leaving out any
-/// one operation, then, while that is affordable, every smaller set.
-fn smallest<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usize> {
-    let mut broken = |kept: &[bool]| orderable(model, history, kept, &mut left) == Some(false);
+/// Finds the smallest set of operations that is not linearizable. First removes operations one at a
+/// time to get a minimal set, then tries all smaller sets while there are few enough of them.
+fn minimize<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usize> {
+    let mut broken =
+        |kept: &[bool]| is_linearizable(model, history, kept, &mut left) == Some(false);
     let mut kept = vec![true; history.len()];
     for at in 0..history.len() {
         kept[at] = false;
@@ -243,7 +249,8 @@ fn smallest<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usi
     best
 }
 
-/// The first set of `size` out of `count` for which `broken` is true, in lexicographic order.
+/// Returns the first subset of `0..count`, in lexicographic order, that has `size` elements and
+/// satisfies `broken`.
 fn subset(
     count: usize,
     size: usize,
@@ -267,23 +274,23 @@ fn subset(
 /// A register that holds one value, for histories of reads and writes.
 #[derive(Copy, Clone, Debug)]
 pub struct Register<V> {
-    /// What it holds at first.
+    /// The initial value.
     pub start: V,
 }
 
-/// What is asked of a register.
+/// An operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegisterCall<V> {
-    /// What does it hold?
+    /// Reads the value.
     Read,
-    /// Hold this.
+    /// Writes this value.
     Write(V),
 }
 
 impl<V: Clone + Ord> Model for Register<V> {
     type State = V;
     type Call = RegisterCall<V>;
-    /// What a read saw; a write answers nothing.
+    /// The value that a read returned; `None` for a write.
     type Answer = Option<V>;
 
     fn start(&self) -> V {
@@ -344,13 +351,13 @@ mod tests {
         check("w1 1-4, w2 2-3, r1 5-6, r2 7-8", Not(vec![1, 2, 3]));
         check("r7 1-2", Not(vec![0]));
         check("w1 1-4, w2 2-3, r1 5-6, r1 7-8", Linearizable);
-        // The first write of 1 changes nothing the second time, and is needed there.
+        // The second write of 1 is a no-op if linearized first, but is needed after the write of 2.
         check("w1 0-1, w2 2-5, w1 3-6, r1 7-8", Linearizable);
         check("w0 1-4, w1 2-3, r0 5-6", Linearizable);
     }
 
     #[test]
-    fn registers_are_judged_as_by_trying_every_order() {
+    fn register_verdicts_match_brute_force() {
         let call = |rng: &mut _| match below(rng, 5) {
             0..3 => RegisterCall::Read,
             _ => RegisterCall::Write(below(rng, 3) as u8),
@@ -360,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bound_is_an_outcome() {
+    fn reaching_the_step_limit_gives_unknown() {
         let write = |value: u8| Operation {
             call: RegisterCall::Write(value),
             invoked: 1,

@@ -1,46 +1,48 @@
-//! The lines of an algorithm: which of them a step has run, and which are switched off.
+//! Sets of pseudocode lines, used for the lines that a step executed and the lines that are
+//! switched off.
 
 use std::fmt;
 
-/// A set of lines of an algorithm, each a number below 64. A single line is a set as well, so that
-/// a pattern that numbers its lines in an enum can ask by name.
+/// A bit set of pseudocode lines, each numbered below 64. A single line is also a set, so a pattern
+/// that numbers its lines in an enum can refer to them by name.
 #[derive(Copy, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lines(u64);
 
 impl Lines {
-    /// No line.
+    /// The empty set.
     pub const NONE: Lines = Lines(0);
 
-    /// The line of this number.
+    /// Returns the set that contains only line `number`.
     ///
     /// # Panics
-    /// When the number is above 63.
+    ///
+    /// If `number` is above 63.
     pub const fn at(number: u8) -> Lines {
         assert!(number < 64, "an algorithm has at most 64 lines");
         Lines(1 << number)
     }
 
-    /// These and `others`.
+    /// Returns the union with `others`.
     pub const fn with(self, others: Lines) -> Lines {
         Lines(self.0 | others.0)
     }
 
-    /// These but for `others`.
+    /// Returns this set minus `others`.
     pub const fn without(self, others: Lines) -> Lines {
         Lines(self.0 & !others.0)
     }
 
-    /// Whether a line is in both.
+    /// Whether the two sets intersect.
     pub const fn meets(self, others: Lines) -> bool {
         self.0 & others.0 != 0
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Their numbers, the lowest first.
+    /// Returns the line numbers in ascending order.
     pub fn numbers(self) -> impl DoubleEndedIterator<Item = u8> {
         (0..64).filter(move |number| self.meets(Lines::at(*number)))
     }

@@ -1,11 +1,12 @@
-//! The kernel: a deterministic cluster. No DOM, no lesson, and nothing in it can fail.
+//! The kernel: a deterministic cluster simulator and its model checkers. It has no DOM access,
+//! knows no lesson and has no fallible operations.
 //!
 //! ```text
 //! Protocol ── step(node, input) ─▶ effects          a pure function, written once
-//! World    ── apply(event) ──────▶ effects          what one event does to a cluster
-//! Simulation: the earliest event next               one story, from a seed
-//! Checker:    every enabled event next              every story, within bounds
-//! TimedChecker: every event that may be due next      every story of clocks that drift
+//! World    ── apply(event) ──────▶ effects          the effect of one event on a cluster
+//! Simulation: the earliest event next               one run, from a seed
+//! Checker:    every enabled event next              all runs, within bounds
+//! TimedChecker: every event that may be due next    all runs, with drifting clocks
 //! ```
 
 pub mod checker;
@@ -37,7 +38,7 @@ pub use timed_checker::TimedChecker;
 pub use vector::{Dot, Listed, VectorClock};
 pub use world::{Applied, Event, NodeSlot, Outcome, Status, World};
 
-/// The old names of what is above.
+/// Deprecated aliases of the items above.
 #[allow(deprecated, reason = "programs that say them keep working")]
 pub use {
     fault::{Act, Fate},

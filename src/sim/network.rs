@@ -1,4 +1,4 @@
-//! How long a message takes and whether it arrives at all.
+//! The network model: message delay, loss and duplication, and disk latency.
 
 use super::random::{below, unit};
 use super::time::Span;
@@ -7,25 +7,25 @@ use rand_pcg::Pcg32;
 /// A distribution of one-way delays. Draws are rounded to whole microseconds.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Delay {
-    /// Always the same.
+    /// A fixed delay.
     Constant(Span),
-    /// Equally likely anywhere between the two, both included.
+    /// Uniform between the two bounds, inclusive.
     Uniform(Span, Span),
     /// Exponential with this mean.
     Exponential(Span),
-    /// Pareto: at least `least`, tail index `alpha` (> 0).
+    /// Pareto with minimum `least` and tail index `alpha` (> 0).
     Pareto { least: Span, alpha: f64 },
-    /// With probability `share` (0 to 1) the first, otherwise the second.
+    /// A mixture: the first distribution with the given probability (0 to 1), otherwise the second.
     Mix(f64, Box<Delay>, Box<Delay>),
-    /// The same, and so much on top.
+    /// A constant plus a draw from the inner distribution.
     Plus(Span, Box<Delay>),
 }
 
-/// No message takes longer than an hour.
-const LONGEST_US: f64 = 3.6e9;
+/// Cap on exponential and Pareto delays: one hour.
+const MAX_DELAY_US: f64 = 3.6e9;
 
 impl Delay {
-    /// One draw. Uses `libm` only, so it is the same natively and in every browser.
+    /// Draws one delay. Uses only `libm`, so the result is the same natively and in every browser.
     pub fn draw(&self, rng: &mut Pcg32) -> Span {
         match self {
             Delay::Constant(span) => *span,
@@ -47,14 +47,14 @@ impl Delay {
         }
     }
 
-    /// Makes each of `spans` a draw, as if they were drawn one after the other. Many logarithms are
-    /// quicker side by side.
+    /// Fills `spans` with the same delays that consecutive draws would give. Faster, because it
+    /// computes logarithms in batches.
     pub fn fill(&self, spans: &mut [Span], rng: &mut Pcg32) {
         let Delay::Exponential(mean) = self else {
             return spans.fill_with(|| self.draw(rng));
         };
-        for spans in spans.chunks_mut(ABREAST) {
-            let draws = &mut [0.0; ABREAST][..spans.len()];
+        for spans in spans.chunks_mut(BATCH) {
+            let draws = &mut [0.0; BATCH][..spans.len()];
             draws.fill_with(|| unit(rng));
             draws.iter_mut().for_each(|draw| *draw = exponential(*mean, *draw));
             spans.iter_mut().zip(draws).for_each(|(it, draw)| *it = span(*draw));
@@ -62,40 +62,41 @@ impl Delay {
     }
 }
 
-/// How many draws are made side by side.
-const ABREAST: usize = 16;
+/// Number of draws per batch.
+const BATCH: usize = 16;
 
-/// The exponential that `unit`, uniform in (0, 1), stands for.
+/// Inverse transform sampling: maps `unit`, uniform in (0, 1), to an exponential variate.
 fn exponential(mean: Span, unit: f64) -> f64 {
     -libm::log(unit) * mean.0 as f64
 }
 
 fn span(us: f64) -> Span {
-    Span((us.min(LONGEST_US) + 0.5) as u64)
+    Span((us.min(MAX_DELAY_US) + 0.5) as u64)
 }
 
-/// The weather between nodes, and the speed of their disks.
+/// Network conditions between nodes, and their disk latency.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Network {
-    /// A delay for every leg a protocol names ([`Protocol::leg`](super::Protocol::leg)).
-    /// A leg beyond the end takes the last.
+    /// The delay distribution of each leg (class of message) that
+    /// [`Protocol::leg`](super::Protocol::leg) returns. An index past the end uses the last entry.
     pub legs: Vec<Delay>,
-    /// Chance that a message is lost, in parts per million.
+    /// Probability that a message is lost, in parts per million.
     pub loss_ppm: u32,
-    /// Chance that a message arrives twice, in parts per million.
+    /// Probability that a message arrives twice, in parts per million.
     pub duplication_ppm: u32,
-    /// How long a forced write takes.
+    /// Latency of a forced write (fsync).
     pub force: Delay,
 }
 
 impl Network {
-    /// One delay for everything; nothing lost, nothing doubled, an instant disk.
+    /// Creates a network with one delay distribution, no loss, no duplication and zero disk
+    /// latency.
     pub fn calm(delay: Delay) -> Network {
         let force = Delay::Constant(Span(0));
         Network { legs: vec![delay], loss_ppm: 0, duplication_ppm: 0, force }
     }
 
-    /// The delay of `leg`.
+    /// Returns the delay distribution of `leg`.
     pub fn leg(&self, leg: usize) -> &Delay {
         self.legs.get(leg).or(self.legs.last()).expect("a network has at least one leg")
     }
@@ -112,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn means_are_those_of_the_distributions() {
+    fn sample_means_match_the_distributions() {
         let pareto = Delay::Pareto { least: Span(235), alpha: 10.0 };
         let tail = Delay::Exponential(Span(602));
         for (delay, mean) in [
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn many_draws_are_those_that_come_one_after_the_other() {
+    fn batched_draws_equal_sequential_draws() {
         for delay in [Delay::Exponential(Span::ms(5)), Delay::Uniform(Span(0), Span::ms(9))] {
             let mut rng = Random::stream(1, Tag::Test, [0; 3]);
             let mut again = rng.clone();

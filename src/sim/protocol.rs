@@ -1,4 +1,5 @@
-//! THE CONTRACT: a distributed protocol is a pure function from (state, input) to (state, effects).
+//! The interface between protocols and the simulator: a protocol is a pure function from (state,
+//! input) to (state, effects).
 
 use super::fault::Fault;
 use super::lines::Lines;
@@ -9,80 +10,82 @@ use super::world::World;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
-/// A distributed protocol, configured. Handlers may look at nothing but their arguments.
+/// A distributed protocol with its configuration. Handlers must depend only on their arguments.
 ///
-/// State uses ordered collections ([`SortedMap`] and [`SortedSet`]) and derived `Hash` only, no
-/// floats and no `usize`, so that a run is the same byte for byte everywhere and the checker can
-/// tell states apart.
+/// State must use only ordered collections ([`SortedMap`] and [`SortedSet`]) and derived `Hash`,
+/// and no floats or `usize`. This makes runs byte-identical on every platform and lets the checker
+/// distinguish states.
 ///
 /// [`SortedMap`]: super::SortedMap
 /// [`SortedSet`]: super::SortedSet
 pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// A node's state; may be an enum with a variant per role. Clients are nodes too.
     type Node: Clone + Eq + Hash + Debug;
-    /// `Display` is what canvas, log and golden text show.
+    /// A message between nodes. Its `Display` output appears on the canvas, in the log and in
+    /// golden files.
     type Message: Clone + Ord + Hash + Debug + Display;
-    /// A timer is its name: arming it again replaces it.
+    /// A timer's identity. Arming a timer that is already armed replaces it.
     type Timer: Copy + Ord + Hash + Debug + Display;
-    /// What a person may ask of a node.
+    /// A request that a user can send to a node.
     type Command: Clone + Ord + Hash + Debug + Display;
-    /// What a node announces.
+    /// An observation that a node announces during a step.
     type Note: Clone + Debug + Display;
-    /// What properties must remember; `()` for most.
+    /// The history (ghost state) that properties need; `()` for most protocols.
     type History: Clone + Default + Eq + Hash + Debug;
 
-    /// Who is on stage, in order of ids.
+    /// Returns the nodes of the cluster, in id order.
     fn cast(&self) -> Vec<Role>;
 
-    /// The state at first boot, or what survives of `before` after a crash.
+    /// Returns a node's state at first boot, or the part of `before` that survives a crash.
     fn boot(&self, me: NodeId, before: Option<&Self::Node>) -> Self::Node;
 
-    /// The whole protocol.
+    /// Handles one input at one node. This is the protocol's transition function.
     fn step(&self, node: &mut Self::Node, input: Input<Self>, io: &mut Context<'_, Self>);
 
-    /// A step is about to announce something: what the history keeps only to have the step before
-    /// judged may go. A property that looks at what a step announced looks at all of it so.
+    /// Called once before the notes of a step are added to the history. Use it to discard data that
+    /// was kept only for checking the previous step. A property can then see all notes of the
+    /// latest step together.
     fn announces(_history: &mut Self::History) {}
 
-    /// Adds what `who` announced at true time `now` to the history the properties judge.
+    /// Records in the history that `who` announced `note` at true time `now`.
     fn remember(_history: &mut Self::History, _now: Time, _who: NodeId, _note: &Self::Note) {}
 
-    /// Adds a fault that had its effect at true time `now` to the history. A node cannot announce
-    /// its own crash; a crash in the middle of a step comes here as [`Fault::Crash`] too.
+    /// Records in the history a fault that took effect at true time `now`. A node cannot announce
+    /// its own crash, so a mid-step crash also arrives here, as [`Fault::Crash`].
     fn befalls(_history: &mut Self::History, _now: Time, _fault: &Fault) {}
 
-    /// The lines of the algorithm that a learner has switched off.
+    /// Returns the pseudocode lines that the learner has switched off.
     fn switched_off(&self) -> Lines {
         Lines::NONE
     }
 
-    /// A number that tells this state from others. The digests of shared links are made of it, so a
-    /// state that is laid out anew keeps the number of the old layout.
+    /// Returns a hash of a node's state. The digests in shared links depend on it, so a state whose
+    /// layout changes must keep the hash of the old layout.
     fn fingerprint(node: &Self::Node) -> u64 {
         hash(node)
     }
 
-    /// How the clock of `node` is set at the start.
+    /// Returns the initial clock of `node`.
     fn dial(&self, _node: NodeId) -> Clock {
         Clock::default()
     }
 
-    /// Whether nodes compare what their clocks showed when people asked them for something. For the
-    /// [`Checker`](super::Checker), where no time passes but from one request to the next, and only
-    /// if this says so.
+    /// Whether nodes compare the timestamps that their clocks gave to user commands. If so, the
+    /// [`Checker`](super::Checker) advances time from one command to the next. Otherwise no time
+    /// passes there.
     fn goes_by_clocks(&self) -> bool {
         false
     }
 
-    /// Why the promise of `property` does not bind in a run that came to `world`: a fault went
-    /// beyond what the parameters speak of.
+    /// Returns the reason why `property` is not guaranteed in a run that reached `world`, if a
+    /// fault exceeded the assumptions of the settings.
     fn excuse(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
         None
     }
 
     /// Whether `message`, in flight to `to`, may still restore `property`, which does not hold in
     /// `world`. A violation is reported only once no such message is left: money that a message
-    /// carries is not missing. Applies to properties that look at the whole world at all times.
+    /// carries is not missing. Applies to invariants over the whole world.
     fn may_restore(
         &self,
         _world: &World<Self>,
@@ -93,95 +96,97 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         false
     }
 
-    /// What shall hold, and under which parameters it is promised.
+    /// Returns the properties to check, each with the settings under which it is promised.
     fn properties(&self) -> Vec<Property<Self>>;
 
-    /// Which leg of the network `message` takes: an index into [`Network::legs`].
+    /// Returns the leg of the network that `message` takes: an index into [`Network::legs`].
     ///
     /// [`Network::legs`]: super::Network::legs
     fn leg(&self, _message: &Self::Message) -> usize {
         0
     }
 
-    /// For how long after the last act a run goes on when nothing is left to be done in `world` and
-    /// only what comes round for ever comes round. `None` while something may follow.
+    /// Returns how long to keep running after the last intervention, once `world` has no work left
+    /// and only periodic events remain. `None` while further progress is possible.
     fn rests(&self, _world: &World<Self>) -> Option<Span> {
         None
     }
 
-    /// What comes round for ever, such as heartbeats and gossip: a run may end while nothing else
-    /// is armed or on its way.
+    /// Whether a timer or message is periodic background activity, such as a heartbeat or gossip. A
+    /// run may end when only background activity is pending.
     fn background(&self, _routine: Routine<'_, Self>) -> bool {
         false
     }
 }
 
-/// What may be background.
+/// A pending timer or message, which may be background activity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Routine<'a, P: Protocol> {
-    /// A timer that is armed.
+    /// An armed timer.
     Timer(&'a P::Timer),
-    /// A message that is on its way.
+    /// A message in flight.
     Message(&'a P::Message),
 }
 
-/// A participant as the audience sees it.
+/// A node's display name and kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Role {
     /// Short name used in links: letters and digits only, unique in the cast.
     pub code: String,
     /// Full name: "Clinic A".
     pub name: String,
-    /// What kind of participant it is: "clinic". Kinds are placed together on the stage.
+    /// The kind of node, such as "clinic". Nodes of one kind are drawn together.
     pub kind: &'static str,
 }
 
-/// Names an operation that a person asked for: the `number`-th that node `at` was asked.
+/// Identifies a user's operation: the `number`-th that node `at` received.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpId {
-    /// Who was asked.
+    /// The node that received the request.
     pub at: NodeId,
-    /// Counted from 1. Keep the count durable, or an old answer is taken for a new one.
+    /// Starts at 1. Keep the counter durable, or a reply from before a crash is mistaken for a new
+    /// one.
     pub number: u32,
 }
 
-/// What reaches a node.
+/// An input to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Input<P: Protocol> {
-    /// It has just booted, for the first time or again.
+    /// The node has just started or restarted.
     Boot,
     /// A message arrived.
     Message { from: NodeId, message: P::Message },
-    /// A timer it armed went off.
+    /// One of the node's timers fired.
     Timer(P::Timer),
-    /// A forced write it asked for is durable.
+    /// A forced write (fsync) that the node requested is durable.
     Forced(u64),
-    /// A person asks for something.
+    /// A user issued a command.
     Command(P::Command),
 }
 
-/// What a node wants done.
+/// A side effect that a node requests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect<P: Protocol> {
-    /// Send a message; to itself is allowed and takes the network's time too.
+    /// Sends a message. A node may send to itself, with the usual network delay.
     Send { to: NodeId, message: P::Message },
-    /// Set a timer to go off between `least` and `most` from now on its own clock.
+    /// Sets a timer to fire between `least` and `most` from now, on the node's own clock.
     Arm { timer: P::Timer, least: Span, most: Span },
-    /// Take a timer back.
+    /// Cancels a timer.
     Disarm(P::Timer),
-    /// Write to stable storage; [`Input::Forced`] says when it is durable.
+    /// Writes to stable storage (fsync). The node receives [`Input::Forced`] once the write is
+    /// durable.
     Force(u64),
-    /// Say something to the audience and to the history.
+    /// Announces an observation, which is shown to the user and recorded in the history.
     Note(P::Note),
 }
 
-/// A node's only door to the world.
+/// A node's interface to the simulator.
 pub struct Context<'a, P: Protocol> {
     me: NodeId,
     now: LocalTime,
     ran: LocalTime,
     random: &'a mut Random,
-    /// Each with this node, as [`Applied`](super::Applied) has them.
+    /// Each effect is paired with this node's id, the form that [`Applied`](super::Applied) uses.
     effects: Vec<(NodeId, Effect<P>)>,
     rolls: Vec<u32>,
     off: Lines,
@@ -189,13 +194,14 @@ pub struct Context<'a, P: Protocol> {
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
-    /// A door for one step of `me` whose clock was never set; tests of a single handler open it.
+    /// Creates a context for one step of `me`, with a clock that has no offset. For testing a
+    /// single handler.
     pub fn new(me: NodeId, now: LocalTime, random: &'a mut Random) -> Self {
         let (off, lines) = (Lines::NONE, Lines::NONE);
         Context { me, now, ran: now, random, effects: Vec::new(), rolls: Vec::new(), off, lines }
     }
 
-    /// A door for one step of `me` in `protocol`, at true time `now`; the world opens it.
+    /// Creates the context that the world uses for one step of `me` at true time `now`.
     pub(super) fn at(
         protocol: &P,
         me: NodeId,
@@ -207,132 +213,135 @@ impl<'a, P: Protocol> Context<'a, P> {
         Context { ran, off, ..Context::new(me, clock.local(now), random) }
     }
 
-    /// What was asked for, in order, and the rolls that were drawn.
+    /// Returns the requested effects in order, and the random values that were drawn.
     pub fn finish(self) -> (Vec<Effect<P>>, Vec<u32>) {
         (self.effects.into_iter().map(|(_, effect)| effect).collect(), self.rolls)
     }
 
-    /// The same, each effect with this node.
+    /// Like `finish`, but pairs each effect with this node's id.
     pub(super) fn close(self) -> (Vec<(NodeId, Effect<P>)>, Vec<u32>) {
         (self.effects, self.rolls)
     }
 
-    /// Runs a line of the algorithm: it is lit beside the run. False when the learner has switched
-    /// it off, and then what it says is not to be done.
+    /// Marks a pseudocode line as reached, which highlights it in the lab. Returns false if the
+    /// learner has switched the line off; the caller must then skip the line's action.
     pub fn line(&mut self, line: impl Into<Lines>) -> bool {
         let line = line.into();
         self.lines = self.lines.with(line);
         !self.off.meets(line)
     }
 
-    /// The lines that this step has come to so far, also those that are switched off.
+    /// Returns the lines that this step has reached so far, including those that are switched off.
     pub fn lines(&self) -> Lines {
         self.lines
     }
 
-    /// Who this node is.
+    /// Returns this node's id.
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// What this node's clock shows, right or wrong.
+    /// Returns this node's wall-clock time, which may be wrong.
     pub fn now(&self) -> LocalTime {
         self.now
     }
 
-    /// How long this node's clock has run: for durations, because setting the clock to another time
-    /// does not move it. A clock that runs too fast or too slowly does so here, too.
+    /// Returns this node's monotonic time. Use it for durations: it does not jump when the clock is
+    /// set. It does drift with the clock's rate.
     pub fn stopwatch(&self) -> LocalTime {
         self.ran
     }
 
-    /// A whole number from `0` to `sides − 1`: the only chance a protocol may use.
+    /// Returns a random integer from `0` to `sides − 1`. This is the only source of randomness that
+    /// a protocol may use.
     pub fn roll(&mut self, sides: u32) -> u32 {
         let value = self.random.roll(sides);
         self.rolls.push(value);
         value
     }
 
-    fn want(&mut self, effect: Effect<P>) {
+    fn push_effect(&mut self, effect: Effect<P>) {
         self.effects.push((self.me, effect));
     }
 
     /// Sends `message` to `to`.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
-        self.want(Effect::Send { to, message });
+        self.push_effect(Effect::Send { to, message });
     }
 
-    /// Sets `timer` to go off after `wait` on this node's stopwatch.
+    /// Sets `timer` to fire after `wait` on this node's monotonic clock.
     pub fn arm(&mut self, timer: P::Timer, wait: Span) {
         self.arm_between(timer, wait, wait);
     }
 
-    /// Sets `timer` to go off between `least` and `most` from now; the world draws when.
+    /// Sets `timer` to fire at a random time between `least` and `most` from now.
     pub fn arm_between(&mut self, timer: P::Timer, least: Span, most: Span) {
-        self.want(Effect::Arm { timer, least, most });
+        self.push_effect(Effect::Arm { timer, least, most });
     }
 
-    /// Takes `timer` back.
+    /// Cancels `timer`.
     pub fn disarm(&mut self, timer: P::Timer) {
-        self.want(Effect::Disarm(timer));
+        self.push_effect(Effect::Disarm(timer));
     }
 
-    /// Asks for a forced write, called `token` until it is durable. No two that are under way at
-    /// one node may share a name.
+    /// Requests a forced write (fsync), identified by `token`. Tokens must be unique among a node's
+    /// pending writes.
     pub fn force(&mut self, token: u64) {
-        self.want(Effect::Force(token));
+        self.push_effect(Effect::Force(token));
     }
 
     /// Announces `note`.
     pub fn note(&mut self, note: P::Note) {
-        self.want(Effect::Note(note));
+        self.push_effect(Effect::Note(note));
     }
 }
 
-/// When a property is judged.
+/// The temporal kind of a property, which determines when it is checked.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum When {
-    /// At every event.
+    /// An invariant: checked after every event.
     Always,
-    /// It must be reached at least once.
+    /// Reachability: must hold at least once.
     Sometimes,
-    /// When the run has fallen quiet.
+    /// Checked once the run is quiescent.
     Finally,
 }
 
-/// What a property looks at; one that looks at the history alone is judged only when that grew.
+/// The state that a property reads. A property that reads only the history is checked only when the
+/// history changes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// Nodes, links and history.
     World,
-    /// The history alone.
+    /// Only the history.
     History,
 }
 
-/// Something that shall hold.
+/// A correctness property (a guarantee, in the lab).
 pub struct Property<P: Protocol> {
     /// A sentence: "No read returns an older version".
     pub name: &'static str,
-    /// One or two sentences for the curious.
+    /// An explanation in one or two sentences.
     pub about: &'static str,
-    /// When it is judged.
+    /// The temporal kind: always, sometimes or finally.
     pub when: When,
-    /// What it looks at.
+    /// The state that the property reads.
     pub scope: Scope,
-    /// Whether these parameters promise it, and if not, why.
+    /// Whether the protocol's settings guarantee the property. The error says why not.
     pub promised: fn(&P) -> Result<(), String>,
-    /// Whether it holds; if not, a sentence that says what is wrong.
+    /// Whether the property holds. The error is a sentence that describes the violation.
     pub holds: fn(&P, &World<P>) -> Result<(), String>,
-    /// Whether it could be judged to the end of the run; if not, which bound was reached.
+    /// Whether the property could be checked to the end of the run. The error names the bound that
+    /// was reached.
     pub judged: fn(&P, &World<P>) -> Result<(), String>,
 }
 
-/// For properties that can always be judged.
+/// The `judged` function of a property that can always be checked.
 pub fn judged<P: Protocol>(_: &P, _: &World<P>) -> Result<(), String> {
     Ok(())
 }
 
-/// For properties that every choice of parameters promises.
+/// The `promised` function of a property that is guaranteed under all settings.
 pub fn promised<P>(_: &P) -> Result<(), String> {
     Ok(())
 }

@@ -1,16 +1,16 @@
-//! Chance, in three readings: one story from a seed, every story in turn, or a story once told.
+//! Randomness: seeded, exhaustive or replayed.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-/// Where a node's rolls come from.
+/// The source of a node's random values (rolls).
 #[derive(Clone, Debug)]
 pub enum Random {
-    /// One story: a value-stable generator (PCG-XSH-RR 64/32).
+    /// Pseudorandom values from a value-stable generator (PCG-XSH-RR 64/32).
     Seeded(Pcg32),
-    /// Every story: an odometer over the rolls, most significant first.
+    /// Every possible sequence of rolls in turn. The first roll is the most significant digit.
     Exhaustive(Odometer),
-    /// A story once told: the rolls of a recorded step, in order.
+    /// A replay of the rolls of a recorded step, in order.
     Recorded(std::vec::IntoIter<u32>),
 }
 
@@ -31,7 +31,7 @@ impl Odometer {
         value
     }
 
-    /// Turns to the next sequence; false when every sequence has been shown.
+    /// Advances to the next sequence. Returns false once all sequences have been enumerated.
     pub fn turn(&mut self) -> bool {
         self.next = 0;
         while let Some((value, sides)) = self.wheels.pop() {
@@ -45,10 +45,10 @@ impl Odometer {
 }
 
 impl Random {
-    /// The stream that belongs to `(seed, tag, a, b, k)` and to nothing else.
+    /// Returns the random stream that is dedicated to `(seed, tag, key)`.
     ///
-    /// Streams are independent of the order in which they are used, so an intervention changes
-    /// only the luck of what it causally touches.
+    /// Streams do not depend on the order in which they are used, so an intervention changes only
+    /// the random choices that it causally affects.
     pub fn stream(seed: u64, tag: Tag, key: [u64; 3]) -> Pcg32 {
         let mut state = mix(seed ^ 0x9e37_79b9_7f4a_7c15);
         for part in [tag as u64, key[0], key[1], key[2]] {
@@ -57,10 +57,10 @@ impl Random {
         Pcg32::new(state, mix(state))
     }
 
-    /// A whole number from `0` to `sides − 1`, each equally likely; `0` when `sides < 2`.
+    /// Returns a uniformly random integer from `0` to `sides − 1`, or `0` if `sides < 2`.
     pub fn roll(&mut self, sides: u32) -> u32 {
         match self {
-            // A roll with one outcome is in the record, too.
+            // Rolls with only one outcome are recorded too, so they must be consumed.
             Random::Recorded(rolls) => rolls.next().unwrap_or(0),
             _ if sides < 2 => 0,
             Random::Seeded(pcg) => below(pcg, u64::from(sides)) as u32,
@@ -69,34 +69,35 @@ impl Random {
     }
 }
 
-/// What a stream is for; part of its seed.
+/// The purpose of a stream, which is mixed into its seed.
 #[derive(Copy, Clone, Debug)]
 pub enum Tag {
-    /// The fate of the k-th message on a directed link.
+    /// Loss, duplication and delay of the k-th message on a directed link.
     Message = 1,
     /// A node's own rolls.
     Node = 2,
-    /// The k-th time a node arms a timer.
+    /// The duration of a randomized timer.
     Timer = 3,
-    /// The k-th forced write of a node.
+    /// The latency of a forced write.
     Force = 4,
     /// Draws made by tests and generators.
     Test = 5,
 }
 
-/// SplitMix64's finaliser (Steele, Lea, Flood 2014).
+/// SplitMix64's finalizer (Steele, Lea, Flood 2014).
 fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     z ^ (z >> 31)
 }
 
-/// Uniform in `0..limit`; 0 when `limit` is 0. The bias is below `limit / 2^64`.
+/// Returns a uniform integer in `0..limit`, or 0 if `limit` is 0. The bias is below `limit / 2^64`.
 pub fn below(rng: &mut Pcg32, limit: u64) -> u64 {
     ((u128::from(rng.next_u64()) * u128::from(limit)) >> 64) as u64
 }
 
-/// Uniform in (0, 1): never 0, so its logarithm is finite. 53 bits.
+/// Returns a uniform float in (0, 1) from 53 random bits. It is never 0, so its logarithm is
+/// finite.
 pub fn unit(rng: &mut Pcg32) -> f64 {
     ((rng.next_u64() >> 11) as f64 + 0.5) * (1.0 / 9_007_199_254_740_992.0)
 }
@@ -122,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_rolled_is_rolled_again_however_many_sides() {
+    fn recorded_rolls_replay_for_any_number_of_sides() {
         let sides = [6, 1, 0, 2, 1, 100];
         let mut seeded = Random::Seeded(Random::stream(3, Tag::Test, [0; 3]));
         let rolls: Vec<u32> = sides.iter().map(|sides| seeded.roll(*sides)).collect();

@@ -1,71 +1,73 @@
-//! Breadth first through everything that can happen: the shortest way to what is broken.
+//! Breadth-first search of a state space, which finds the shortest counterexample to a property.
 //!
 //! ```text
-//! Checker   messages in any order, timers at any moment        no time
-//! Counted   messages and timers when they are due              time in ticks
-//!     └── a Space: where it starts, what may happen next ──▶ Search
+//! Checker        messages in any order, timers at any moment   untimed
+//! TimedChecker   messages and timers when they are due         time in ticks
+//!     └── a Space: initial states and enabled moves ──▶ Search
 //! ```
 
+pub(super) mod in_flight;
 mod index;
-pub(super) mod letter;
+mod memoize;
 mod parts;
-mod recalling;
 
 pub use index::hash;
+pub(super) use memoize::compute_successors;
+pub use memoize::{Local, Recalling};
 pub use parts::{Place, State};
-pub(super) use recalling::worked_out;
-pub use recalling::{Local, Recalling};
 
 use super::fault::Fault;
 use super::protocol::{Property, Protocol, Scope, When};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::Event;
-use index::{Index, hash_of_numbers, same};
+use index::{Index, hash_key, keys_equal};
 use parts::Parts;
 use std::cell::LazyCell;
 use std::fmt::{self, Display};
 use std::hash::Hash;
 
-/// A state in which a space starts, and the choices that led there.
+/// An initial state, with the moves that led to it.
 pub type Start<S> = (Vec<Move<<S as Space>::Protocol>>, State<S>);
 
-/// What can happen, one choice after the other.
+/// A state space: initial states and the moves between states.
 pub trait Space: Sized {
-    /// The protocol it happens to.
+    /// The protocol under test.
     type Protocol: Protocol;
-    /// What is on its way.
+    /// The messages in flight.
     type Mail: Clone + Eq + Hash;
-    /// What has been used up, and whatever else tells two states apart.
+    /// The remaining state: used budgets, and anything else that distinguishes two states.
     type Rest: Clone + Eq + Hash;
 
-    /// The protocol.
+    /// Returns the protocol.
     fn protocol(&self) -> &Self::Protocol;
-    /// Where it starts, after every node has booted, and the choices that led there.
+    /// Returns the initial states, in which every node has booted, each with the moves that led to
+    /// it.
     fn starts(&self) -> Vec<Start<Self>>;
-    /// What may happen next, without repetition; the same, in the same order, whenever asked.
+    /// Returns the enabled moves, without duplicates. The result and its order must be
+    /// deterministic.
     fn moves(&self, state: &State<Self>) -> Vec<Move<Self::Protocol>>;
-    /// Every state that `way` can lead to, one for each sequence of rolls.
-    fn successors(&self, state: &State<Self>, way: &Move<Self::Protocol>) -> Vec<State<Self>>;
-    /// Puts every state that follows from the one that is `key` into `next`; whether that one has
-    /// fallen quiet.
+    /// Returns every state that the move `mv` can lead to, one for each sequence of rolls.
+    fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
+    /// Adds all successors of the interned state `key` to `next`. Returns whether that state is
+    /// quiescent.
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Following) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
-        for (number, way) in (0..).zip(&moves) {
-            for after in self.successors(&state, way) {
-                next.add(number, &parts.number(&after, Some(key)));
+        for (number, mv) in (0..).zip(&moves) {
+            for after in self.successors(&state, mv) {
+                next.add(number, &parts.intern(&after, Some(key)));
             }
         }
-        moves.iter().all(|way| self.is_idle(way))
+        moves.iter().all(|mv| self.is_idle(mv))
     }
-    /// Whether a move is no more than waiting. With nothing else left a story has fallen quiet.
-    fn is_idle(&self, way: &Move<Self::Protocol>) -> bool;
-    /// How many distinct states are looked at at most.
+    /// Whether a move only amounts to waiting. A state is quiescent if all of its moves are idle.
+    fn is_idle(&self, mv: &Move<Self::Protocol>) -> bool;
+    /// Returns the maximum number of distinct states to explore.
     fn states_max(&self) -> u32;
 }
 
-/// States that follow from another one, in numbers, each with the number of the move to it.
+/// The interned successors of a state, each with the index of the move that leads to it.
 #[derive(Default)]
 pub struct Following {
     moves: Vec<u32>,
@@ -73,86 +75,86 @@ pub struct Following {
 }
 
 impl Following {
-    /// Adds the state that is `key`, which may still be changed.
-    fn add(&mut self, way: u32, key: &[u32]) -> &mut [u32] {
+    /// Adds a successor as a copy of `key`, and returns the copy for the caller to modify.
+    fn add(&mut self, mv: u32, key: &[u32]) -> &mut [u32] {
         let from = self.keys.len();
-        self.moves.push(way);
+        self.moves.push(mv);
         self.keys.extend(key);
         &mut self.keys[from..]
     }
 }
 
-/// One choice on a path.
+/// A transition between two states.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Move<P: Protocol> {
     /// An event of the cluster.
     Event(Event<P>),
     /// A message is lost.
     Drop(NodeId, NodeId, P::Message),
-    /// A message is doubled.
+    /// A message is duplicated.
     Duplicate(NodeId, NodeId, P::Message),
-    /// Time passes: it is this time now.
+    /// Time advances to this value.
     Tick(Time),
 }
 
-/// What was found.
+/// The result of a search.
 #[derive(Debug)]
 pub struct Explored<P: Protocol> {
-    /// Distinct states seen.
+    /// Number of distinct states visited.
     pub states: u32,
-    /// The longest shortest path, in moves.
+    /// Greatest search depth reached, in moves.
     pub depth: u32,
-    /// Whether everything within the bounds was seen.
+    /// Whether every state within the bounds was visited.
     pub complete: bool,
-    /// The first promised property found broken, by a shortest path.
+    /// The first violation found, with a shortest path to it.
     pub violation: Option<Violation<P>>,
     /// The `Sometimes` properties that some state satisfies.
     pub reached: Vec<&'static str>,
 }
 
-/// A broken property and the shortest way there.
+/// A violated property and its shortest counterexample.
 #[derive(Debug)]
 pub struct Violation<P: Protocol> {
     /// The property's name.
     pub property: &'static str,
-    /// What is wrong.
+    /// A description of the violation.
     pub why: String,
-    /// From the start, without the booting.
+    /// The moves from the initial state, excluding the boot.
     pub path: Vec<Move<P>>,
 }
 
-/// An exploration under way.
+/// A resumable search in progress.
 pub struct Search<S: Space> {
     space: S,
     properties: Vec<Property<S::Protocol>>,
     parts: Parts<S>,
     index: Index,
-    /// The numbers of all states, one after the other.
+    /// The keys of all visited states, concatenated.
     keys: Vec<u32>,
-    known: Vec<Known>,
+    known: Vec<Visited>,
     starts: SortedMap<u32, Vec<Move<S::Protocol>>>,
-    /// The next state to go on from.
+    /// The id of the next state to expand.
     next: u32,
-    /// How many histories have been judged: as they are numbered.
+    /// Number of histories checked so far. Ids are sequential, so any lower id has been checked.
     judged: u32,
-    /// Room for the states that follow from one.
+    /// Reused buffer for the successors of a state.
     following: Following,
-    /// How many distinct states are looked at at most.
+    /// Maximum number of distinct states to explore.
     states_max: u32,
-    /// What has been found so far.
+    /// The results so far.
     pub explored: Explored<S::Protocol>,
 }
 
-/// How a state was met first.
-struct Known {
-    /// Of which state, and by which of its moves; `None` for a start.
+/// A state's entry in the BFS tree.
+struct Visited {
+    /// The parent state's id and the index of the move from it; `None` for an initial state.
     from: Option<(u32, u32)>,
     depth: u32,
 }
 
 impl<S: Space> Search<S> {
-    /// An exploration of `space` at its start; judges the properties in `only`, or every promised
-    /// one when it is empty.
+    /// Starts a search of `space`. Checks the properties named in `only`, or all promised
+    /// properties if `only` is empty.
     pub fn new(space: S, only: &[&str]) -> Self {
         let mut properties = space.protocol().properties();
         properties.retain(|property| match only {
@@ -176,26 +178,27 @@ impl<S: Space> Search<S> {
             following: Following::default(),
             explored,
         };
-        for (ways, state) in starts {
-            search.starts.insert(search.index.len(), ways);
-            let key = search.parts.number(&state, None);
-            search.meet(&key, None, 0);
+        for (prefix, state) in starts {
+            search.starts.insert(search.index.len(), prefix);
+            let key = search.parts.intern(&state, None);
+            search.visit(&key, None, 0);
         }
         search
     }
 
-    /// Looks at up to so many distinct states, whatever the space says.
+    /// Overrides the space's limit on distinct states.
     pub fn allow(&mut self, states: u32) {
         self.states_max = states;
     }
 
-    /// Goes to the end.
+    /// Runs the search to completion.
     pub fn finish(mut self) -> Explored<S::Protocol> {
         while !self.go(u32::MAX) {}
         self.explored
     }
 
-    /// Goes on until about so many more states are known; true when there is nothing left to do.
+    /// Continues until about `more` new states have been visited. Returns true if the search has
+    /// finished.
     pub fn go(&mut self, more: u32) -> bool {
         let enough = self.explored.states.saturating_add(more);
         while self.explored.violation.is_none() {
@@ -211,20 +214,20 @@ impl<S: Space> Search<S> {
                 return true;
             }
             self.next += 1;
-            self.go_on_from(self.next - 1);
+            self.expand(self.next - 1);
         }
         true
     }
 
-    fn go_on_from(&mut self, id: u32) {
+    fn expand(&mut self, id: u32) {
         let (width, depth) = (self.parts.width(), self.known[id as usize].depth + 1);
         let mut next = std::mem::take(&mut self.following);
         let key = &self.keys[id as usize * width..][..width];
         if self.space.follow(&mut self.parts, key, &mut next) {
-            self.judge(When::Finally, Scope::World, id);
+            self.check_properties(When::Finally, Scope::World, id);
         }
         for (number, key) in next.moves.drain(..).zip(next.keys.chunks(width)) {
-            self.meet(key, Some((id, number)), depth);
+            self.visit(key, Some((id, number)), depth);
         }
         next.keys.clear();
         self.following = next;
@@ -235,30 +238,30 @@ impl<S: Space> Search<S> {
         &self.keys[id as usize * width..][..width]
     }
 
-    fn meet(&mut self, key: &[u32], from: Option<(u32, u32)>, depth: u32) {
-        // Much of what may happen changes nothing.
-        let is_same = from.is_some_and(|(from, _)| same(self.key(from), key));
+    fn visit(&mut self, key: &[u32], from: Option<(u32, u32)>, depth: u32) {
+        // Many moves are self-loops, which need no hashing.
+        let is_same = from.is_some_and(|(from, _)| keys_equal(self.key(from), key));
         if is_same || self.explored.violation.is_some() {
             return;
         }
-        let hash = hash_of_numbers(key);
-        if self.index.find(hash, |id| same(self.key(id), key)).is_some() {
+        let hash = hash_key(key);
+        if self.index.find(hash, |id| keys_equal(self.key(id), key)).is_some() {
             return;
         }
         let id = self.index.add(hash);
         self.keys.extend(key);
-        self.known.push(Known { from, depth });
+        self.known.push(Visited { from, depth });
         self.explored.states += 1;
         self.explored.depth = self.explored.depth.max(depth);
         let history = key[key.len() - 3];
         let scope = if history < self.judged { Scope::World } else { Scope::History };
         self.judged = self.judged.max(history + 1);
-        self.judge(When::Always, scope, id);
+        self.check_properties(When::Always, scope, id);
     }
 
-    /// Judges the properties that are due `when`. With a history that was met before, `scope` is
-    /// the world: what looks at the history alone is judged once for every history.
-    fn judge(&mut self, when: When, scope: Scope, id: u32) {
+    /// Checks the properties of kind `when` in state `id`. `scope` is `World` if the state's
+    /// history was seen before: history-only properties are checked just once per distinct history.
+    fn check_properties(&mut self, when: When, scope: Scope, id: u32) {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];
         let world = LazyCell::new(|| self.parts.world(key));
@@ -289,7 +292,7 @@ impl<S: Space> Search<S> {
     /// Whether a message in flight in the state `key` may still restore `property`.
     fn may_be_restored(&self, property: &'static str, key: &[u32]) -> bool {
         let state = self.parts.state(key);
-        self.space.moves(&state).iter().any(|way| match way {
+        self.space.moves(&state).iter().any(|mv| match mv {
             Move::Event(Event::Deliver { to, message, .. }) => {
                 self.space.protocol().may_restore(&state.world, property, *to, message)
             }
@@ -311,7 +314,7 @@ impl<S: Space> Search<S> {
 }
 
 impl<P: Protocol> Move<P> {
-    /// The node that it concerns alone, if there is one.
+    /// Returns the single node that the move affects, if there is one.
     fn node(&self) -> Option<NodeId> {
         match self {
             Move::Event(event) => event.node(),
@@ -319,8 +322,8 @@ impl<P: Protocol> Move<P> {
         }
     }
 
-    /// The move by codes of nodes and the name of its message, for
-    /// [openings](super::Checker::opening): `deliver.A-B.VOTE`, `drop.A-C.APPEND`, `timer.A`.
+    /// Returns a short code for use in [openings](super::Checker::opening), made of node codes and
+    /// the message name: `deliver.A-B.VOTE`, `drop.A-C.APPEND`, `timer.A`.
     pub fn code(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let code = |id: &NodeId| cast[id.index()].code.clone();
@@ -346,7 +349,7 @@ impl<P: Protocol> Move<P> {
         }
     }
 
-    /// The move in words, with the names of `cast`.
+    /// Describes the move in prose, with the nodes' full names.
     pub fn words(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();

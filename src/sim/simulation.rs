@@ -1,8 +1,8 @@
-//! The world in time: a queue of events, the earliest first. One seed, one story.
+//! Discrete-event simulation: processes events in time order. The seed determines the run.
 
 mod delivery;
-mod doors;
 mod event_queue;
+mod node_events;
 
 pub use delivery::{Envelope, Journey, Loss};
 
@@ -17,64 +17,65 @@ use super::random::{Random, Tag};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
 use super::world::{Applied, Event, Outcome, Status, World};
-use event_queue::{EventQueue, Key, ROOM};
+use event_queue::{EventQueue, INITIAL_CAPACITY, Key};
 use rand_pcg::Pcg32;
 
-/// How far a run may go.
+/// Limits on the length of a run.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// At most so many steps.
+    /// Maximum number of steps.
     pub events: u32,
-    /// At most so many messages, copies included.
+    /// Maximum number of messages, including duplicates.
     pub messages: u32,
-    /// Not beyond this time.
+    /// Maximum simulated time.
     pub time: Time,
-    /// With only background left, go on for so long after the last act.
+    /// How long to keep running after the last intervention once only background activity remains.
     pub settle: Span,
 }
 
-/// Why a run ended.
+/// The reason why a run ended.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Nothing more can happen.
+    /// No event is pending.
     Quiet,
     /// Only background timers and messages are left, and the cluster had time to settle.
     Settled,
-    /// Messages are held or wait at a paused node, and nothing else can happen.
+    /// No event is pending, but some messages are held or queued at a paused node.
     Waiting,
-    /// The bound on steps was reached.
+    /// The step limit was reached.
     Events,
-    /// The bound on messages was reached.
+    /// The message limit was reached.
     Messages,
-    /// The bound on time was reached.
+    /// The time limit was reached.
     Time,
 }
 
 /// One step of a run.
 #[derive(Clone, Debug)]
 pub struct Step<P: Protocol> {
-    /// Its number, from 0 (the start).
+    /// The step's index. Step 0 boots the cluster.
     pub index: u32,
-    /// When it happened.
+    /// The true time of the step.
     pub time: Time,
-    /// What happened; `None` when the step concerns only a message's fate.
+    /// The event; `None` if the step only applies a message fault.
     pub event: Option<Event<P>>,
-    /// A decision about a message.
+    /// The message fault that the step applied, if any.
     pub fate: Option<(MessageName, MessageFault)>,
-    /// The message that arrived or was lost.
+    /// The index of the message that arrived, was lost or was the target of the message fault.
     pub flight: Option<u32>,
-    /// The step without which this one would not be: the sending, the arming, the asking.
+    /// The step that caused this one, by sending the message, arming the timer or making the
+    /// request.
     pub cause: Option<u32>,
-    /// The act that this step is, by the number [`Simulation::post`] was given.
+    /// For an intervention, the number that was passed to [`Simulation::post`].
     pub act: Option<u32>,
-    /// What it brought about.
+    /// The step's effects and outcome.
     pub applied: Applied<P>,
-    /// The messages it sent, in order, copies included.
+    /// The indices of the messages that the step sent, in order, including duplicates.
     pub sent: Vec<u32>,
 }
 
 impl<P: Protocol> Step<P> {
-    /// Whether it may have changed the cluster: a message that the network lost never touched it.
+    /// Whether the step may have changed the cluster. A lost message never reaches a node.
     pub(crate) fn touched(&self) -> bool {
         let lost = matches!(self.applied.outcome, Outcome::Lost(_));
         match &self.event {
@@ -84,15 +85,15 @@ impl<P: Protocol> Step<P> {
     }
 }
 
-/// Which of several things at one time comes first: a person comes last, so that an intervention
-/// made at a moment finds everything done that is seen at that moment.
+/// The order of events that are due at the same time. User interventions come last, so they apply
+/// to the state that the user sees at that moment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Priority {
-    /// What the protocol and the network do.
+    /// Events of the protocol and the network.
     Protocol,
-    /// A line of the story's script.
+    /// An intervention from the story's script.
     Script,
-    /// A person's intervention.
+    /// A user's intervention.
     Person,
 }
 
@@ -104,14 +105,14 @@ enum Item<P: Protocol> {
     Intervention { act: Intervention<P>, number: u32, cause: Option<u32> },
 }
 
-/// A forced write under way.
+/// A pending forced write (fsync).
 #[derive(Copy, Clone, Debug)]
 struct Write {
     node: NodeId,
     token: u64,
     cause: u32,
     asked: Time,
-    /// How long it takes, as the network says.
+    /// The latency drawn from the network model. It applies unless a disk fault overrides it.
     usual: Span,
 }
 
@@ -137,20 +138,20 @@ pub struct Simulation<'p, P: Protocol> {
     timers: SortedMap<(NodeId, P::Timer), Armed>,
     flights: Vec<Envelope<P>>,
     ordinals: SortedMap<(NodeId, NodeId), u32>,
-    orders: SortedMap<MessageName, Vec<MessageFault>>,
-    waiting: Vec<Vec<Item<P>>>,
-    dice: Vec<Random>,
+    pending_faults: SortedMap<MessageName, Vec<MessageFault>>,
+    backlogs: Vec<Vec<Item<P>>>,
+    node_rngs: Vec<Random>,
     draws: Vec<u64>,
-    /// Whether messages are held of which nobody has decided anything.
+    /// Whether to hold every sent message that has no message fault of its own.
     holds_rest: bool,
 }
 
 impl<'p, P: Protocol> Simulation<'p, P> {
-    /// A cluster before its first step; the first [`step`](Self::step) boots every node.
+    /// Creates a simulation. The first [`step`](Self::step) boots every node.
     pub fn new(protocol: &'p P, network: Network, seed: u64, limits: Limits) -> Self {
         let world = World::new(protocol);
-        let dice = dice(seed, world.slots().len());
-        let draws = vec![0; dice.len()];
+        let node_rngs = node_rngs(seed, world.slots().len());
+        let draws = vec![0; node_rngs.len()];
         Simulation {
             protocol,
             network,
@@ -162,18 +163,18 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             steps: 0,
             queue: EventQueue::new(),
             timers: SortedMap::new(),
-            flights: Vec::with_capacity(ROOM),
+            flights: Vec::with_capacity(INITIAL_CAPACITY),
             ordinals: SortedMap::new(),
-            orders: SortedMap::new(),
-            waiting: dice.iter().map(|_| Vec::new()).collect(),
-            dice,
+            pending_faults: SortedMap::new(),
+            backlogs: node_rngs.iter().map(|_| Vec::new()).collect(),
+            node_rngs,
             draws,
             holds_rest: false,
         }
     }
 
-    /// Goes back to before the first step, when the cluster was `first`, with the luck of another
-    /// seed. The room that was needed stays.
+    /// Resets the simulation to the initial cluster `first`, with a new seed. Keeps its
+    /// allocations.
     pub(crate) fn restart(&mut self, first: &World<P>, seed: u64) {
         self.seed = seed;
         self.world.clone_from(first);
@@ -182,47 +183,47 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.timers.clear();
         self.flights.clear();
         self.ordinals.values_mut().for_each(|ordinal| *ordinal = 0);
-        self.orders.clear();
-        self.waiting.iter_mut().for_each(Vec::clear);
-        self.dice = dice(seed, self.dice.len());
+        self.pending_faults.clear();
+        self.backlogs.iter_mut().for_each(Vec::clear);
+        self.node_rngs = node_rngs(seed, self.node_rngs.len());
         self.draws.fill(0);
     }
 
-    /// Whether messages are held from now on of which nobody has decided anything when they are
-    /// sent.
+    /// Sets whether, from now on, a sent message is held if it has no message fault of its own.
     pub(crate) fn hold_rest(&mut self, holds: bool) {
         self.holds_rest = holds;
     }
 
-    /// The cluster as it is now.
+    /// Returns the current state of the cluster.
     pub fn world(&self) -> &World<P> {
         &self.world
     }
 
-    /// The time of the last step.
+    /// Returns the time of the last step.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// When `timer` of `node` was armed, and when it is due; what waits at the door of a paused
-    /// node is due now.
+    /// Returns the time at which `timer` of `node` was armed, and the time at which it is due. A
+    /// timer that is queued at a paused node is due now.
     pub fn armed(&self, node: NodeId, timer: P::Timer) -> Option<(Time, Time)> {
         let armed = self.timers.get(&(node, timer))?;
         Some((armed.start, armed.key.map_or(self.now, |key| key.0)))
     }
 
-    /// Every message sent so far.
+    /// Returns every message sent so far.
     pub fn flights(&self) -> &[Envelope<P>] {
         &self.flights
     }
 
-    /// Gives up the messages when the run is over.
+    /// Consumes the simulation and returns its messages.
     pub fn into_flights(self) -> Vec<Envelope<P>> {
         self.flights
     }
 
-    /// Plans `act` for `time`, at its `priority` among what happens then. A time that has passed
-    /// means now. `number` comes back in [`Step::act`]; `cause` is the step that prompted it.
+    /// Schedules the intervention `act` at `time`, with `priority` among simultaneous events. A
+    /// time in the past means now. `number` is reported back in [`Step::act`]. `cause` is the step
+    /// that triggered the intervention.
     pub fn post(
         &mut self,
         (time, priority): (Time, Priority),
@@ -230,10 +231,10 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         number: u32,
         cause: Option<u32>,
     ) {
-        self.plan(time.max(self.now), priority, Item::Intervention { act, number, cause });
+        self.schedule(time.max(self.now), priority, Item::Intervention { act, number, cause });
     }
 
-    /// The next step, or why there is none.
+    /// Executes the next step, or returns the reason why the run has ended.
     pub fn step(&mut self) -> Result<Step<P>, End> {
         if self.steps == 0 {
             let applied = self.apply(&Event::Start, NodeId(0));
@@ -242,14 +243,14 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         loop {
             let (key, item) = self.next()?;
             self.now = key.0;
-            if let Some(step) = self.take(item) {
+            if let Some(step) = self.dispatch(item) {
                 return Ok(step);
             }
         }
     }
 
-    /// Lets a node do in a copy of the cluster what it will do in the next [`step`](Self::step),
-    /// and forgets it. A protocol that keeps what takes it long is quick then.
+    /// Dry-runs the next [`step`](Self::step) on a copy of the cluster and discards the result.
+    /// This warms the cache of a protocol that memoizes expensive work, so the real step is fast.
     pub fn rehearse(&mut self) {
         let Some((key, item)) = self.queue.first() else { return };
         let (node, event) = match item {
@@ -263,7 +264,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             Item::Timer { node, timer } => (*node, Event::Timer { node: *node, timer: *timer }),
             Item::Forced(_) | Item::Intervention { .. } => return,
         };
-        let random = &mut self.dice[node.index()].clone();
+        let random = &mut self.node_rngs[node.index()].clone();
         self.world.clone().apply(self.protocol, &event, key.0, random);
     }
 
@@ -292,24 +293,25 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         Ok(self.queue.pop().expect("looked at above"))
     }
 
-    /// Until when the run goes on although only background is left.
+    /// Returns the time at which the run ends if only background activity remains.
     fn settled(&self) -> Time {
         let rests = self.protocol.rests(&self.world).unwrap_or(self.limits.settle);
         self.last_act.after(rests.min(self.limits.settle))
     }
 
-    /// Lets one item of the queue happen; `None` when it only moved to a paused node's door.
-    fn take(&mut self, item: Item<P>) -> Option<Step<P>> {
-        let door = match &item {
+    /// Processes one item from the queue. Returns `None` if the item was deferred because its node
+    /// is paused.
+    fn dispatch(&mut self, item: Item<P>) -> Option<Step<P>> {
+        let target = match &item {
             Item::Message(id) => Some(self.flights[*id as usize].name.to),
             Item::Timer { node, .. } | Item::Forced(Write { node, .. }) => Some(*node),
             Item::Intervention { act: Intervention::Command(node, _), .. } => Some(*node),
             Item::Intervention { .. } => None,
         };
-        if let Some(node) = door
+        if let Some(node) = target
             && self.world.slot(node).status == Status::Paused
         {
-            self.wait_at(node, item);
+            self.defer(node, item);
             return None;
         }
         Some(match item {
@@ -335,7 +337,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             Intervention::Command(node, command) => Event::Command { node, command },
             Intervention::Fault(fault) => Event::Fault(fault),
             Intervention::Fate(name, fate) => {
-                let (outcome, sent) = self.decide(name, fate);
+                let (outcome, sent) = self.apply_message_fault(name, fate);
                 let applied = Applied::nothing(outcome);
                 let mut step = self.finish(None, None, cause, Some(number), applied);
                 step.fate = Some((name, fate));
@@ -351,32 +353,32 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         };
         let applied = self.apply(&event, node);
         if let (Event::Fault(fault), Outcome::Done) = (&event, applied.outcome) {
-            self.follow(fault);
+            self.reschedule_after(fault);
         }
         self.finish(Some(event), None, cause, Some(number), applied)
     }
 
-    /// What a fault means for the queue.
-    fn follow(&mut self, fault: &Fault) {
+    /// Updates the event queue after `fault` has taken effect.
+    fn reschedule_after(&mut self, fault: &Fault) {
         match fault {
-            Fault::Crash(node) => self.silence(*node),
-            Fault::Resume(node) => self.open_door(*node),
-            Fault::Clock(node, ..) => self.wind(*node),
-            Fault::Disk(node, _) => self.spin(*node),
+            Fault::Crash(node) => self.cancel_pending(*node),
+            Fault::Resume(node) => self.requeue_backlog(*node),
+            Fault::Clock(node, ..) => self.reschedule_timers(*node),
+            Fault::Disk(node, _) => self.reschedule_writes(*node),
             _ => {}
         }
     }
 
-    fn plan(&mut self, time: Time, priority: Priority, item: Item<P>) -> Key {
-        self.queue.plan(time, priority, item)
+    fn schedule(&mut self, time: Time, priority: Priority, item: Item<P>) -> Key {
+        self.queue.schedule(time, priority, item)
     }
 
     fn apply(&mut self, event: &Event<P>, node: NodeId) -> Applied<P> {
-        let random = &mut self.dice[node.index()];
+        let random = &mut self.node_rngs[node.index()];
         self.world.apply(self.protocol, event, self.now, random)
     }
 
-    /// Turns effects into plans and closes the step.
+    /// Schedules the step's effects and builds its `Step`.
     fn finish(
         &mut self,
         event: Option<Event<P>>,
@@ -398,14 +400,14 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             }
         }
         if let Some(node) = applied.crashed {
-            self.silence(node);
+            self.cancel_pending(node);
         }
         let index = self.steps;
         self.steps += 1;
         Step { index, time: self.now, event, fate: None, flight, cause, act, applied, sent }
     }
 
-    /// A stream for the next draw the world makes on behalf of `node`.
+    /// Returns a fresh random stream for the simulator's next draw on behalf of `node`.
     fn draw(&mut self, tag: Tag, node: NodeId) -> Pcg32 {
         let count = &mut self.draws[node.index()];
         *count += 1;
@@ -413,8 +415,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 }
 
-/// What every node rolls.
-fn dice(seed: u64, nodes: usize) -> Vec<Random> {
+/// Creates one random stream per node.
+fn node_rngs(seed: u64, nodes: usize) -> Vec<Random> {
     let stream = |id| Random::Seeded(Random::stream(seed, Tag::Node, [id, 0, 0]));
     (0..nodes as u64).map(stream).collect()
 }

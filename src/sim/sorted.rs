@@ -1,14 +1,14 @@
-//! Ordered maps and sets as sorted vectors: what state is made of.
+//! Ordered maps and sets backed by sorted vectors, for use in protocol state.
 //!
 //! ```text
-//! {A: 3, C: 1}   =   [(A, 3), (C, 1)]      found by halving, put in by moving the rest along
+//! {A: 3, C: 1}   =   [(A, 3), (C, 1)]      binary search to find, shift to insert
 //! ```
 //!
 //! A node's collections hold a handful of entries, and a run clones, compares and hashes them far
-//! more often than it changes them. One block of memory does that sooner than a tree, and its code
-//! is a tenth of a B-tree's, which every pair of types pays for again in the page. The names are
-//! those of [`std::collections::BTreeMap`], which is the better choice for thousands of entries
-//! that come in no order.
+//! more often than it changes them. A contiguous vector does this faster than a tree. Its code is
+//! also a tenth the size of a B-tree's, which is monomorphized into the WebAssembly binary for
+//! every pair of types. The API follows [`std::collections::BTreeMap`], which is the better choice
+//! for thousands of entries inserted in random order.
 
 use std::borrow::Borrow;
 use std::fmt::{self, Debug};
@@ -17,96 +17,96 @@ use std::ops::Index;
 use std::slice::{Iter, IterMut};
 use std::vec::IntoIter;
 
-mod numbers;
 mod order;
+mod radix;
 mod set;
 #[cfg(test)]
 mod tests;
 
-pub use numbers::sort_numbers;
 pub use order::{sort_by, sort_by_key};
+pub use radix::sort_numbers;
 pub use set::SortedSet;
 
-/// A map in the order of its keys.
+/// A map that is sorted by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SortedMap<K, V> {
     entries: Vec<(K, V)>,
 }
 
 impl<K, V> SortedMap<K, V> {
-    /// A map without entries.
+    /// Creates an empty map.
     pub const fn new() -> Self {
         SortedMap { entries: Vec::new() }
     }
 
-    /// How many entries there are.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether there is none.
+    /// Whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Takes every entry out.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.entries.clear();
     }
 
-    /// The entries, in order.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> + ExactSizeIterator + Clone {
         self.into_iter()
     }
 
-    /// The entries, in order; the values can be changed.
+    /// Iterates over the entries in key order, with mutable values.
     pub fn iter_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> {
         self.into_iter()
     }
 
-    /// The keys, in order.
+    /// Iterates over the keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(key, _)| key)
     }
 
-    /// The values, in the order of their keys.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(_, value)| value)
     }
 
-    /// The values, in the order of their keys, to be changed.
+    /// Iterates mutably over the values in key order.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> {
         self.entries.iter_mut().map(|(_, value)| value)
     }
 
-    /// The values themselves, in the order of their keys.
+    /// Consumes the map and iterates over its values in key order.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
         self.entries.into_iter().map(|(_, value)| value)
     }
 
-    /// Takes the entry with the smallest key out.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.is_empty()).then(|| self.entries.remove(0))
     }
 
-    /// The entry with the smallest key.
+    /// Returns the entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.entries.first().map(pair)
     }
 
-    /// The entry with the largest key.
+    /// Returns the entry with the largest key.
     pub fn last_key_value(&self) -> Option<(&K, &V)> {
         self.entries.last().map(pair)
     }
 
-    /// Keeps the entries of which `keep` is true.
+    /// Keeps only the entries for which `keep` returns true.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.entries.retain_mut(|(key, value)| keep(key, value));
     }
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    /// Where `key` is, or where it belongs.
+    /// Binary search: returns the index of `key`, or the index at which to insert it.
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -114,7 +114,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))
     }
 
-    /// The value of `key`.
+    /// Returns the value of `key`.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -122,7 +122,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| &self.entries[at].1)
     }
 
-    /// The value of `key`, to be changed.
+    /// Returns a mutable reference to the value of `key`.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -138,7 +138,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).is_ok()
     }
 
-    /// Gives `key` this value; the one it had.
+    /// Sets the value of `key` and returns the previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.entries[at].1, value)),
@@ -149,7 +149,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// Takes the entry of `key` out; its value.
+    /// Removes `key` and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -157,13 +157,13 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| self.entries.remove(at).1)
     }
 
-    /// The place of `key`, which may be empty.
+    /// Returns the entry of `key`, which may be vacant.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { at: self.find(&key), map: self, key }
     }
 }
 
-/// The place of a key in a map.
+/// An occupied or vacant entry of a map.
 pub struct Entry<'m, K, V> {
     map: &'m mut SortedMap<K, V>,
     at: Result<usize, usize>,
@@ -171,12 +171,12 @@ pub struct Entry<'m, K, V> {
 }
 
 impl<'m, K, V> Entry<'m, K, V> {
-    /// The value there; this one if there was none.
+    /// Returns the entry's value, after inserting `value` if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'m mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value there; the one made by `make` if there was none.
+    /// Returns the entry's value, after inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'m mut V {
         let at = match self.at {
             Ok(at) => at,
@@ -188,7 +188,7 @@ impl<'m, K, V> Entry<'m, K, V> {
         &mut self.map.entries[at].1
     }
 
-    /// The value there; the default one if there was none.
+    /// Returns the entry's value, after inserting the default if the entry is vacant.
     pub fn or_default(self) -> &'m mut V
     where
         V: Default,
@@ -235,7 +235,8 @@ impl<K: Ord + Borrow<Q>, Q: Ord + ?Sized, V> Index<&Q> for SortedMap<K, V> {
     type Output = V;
 
     /// # Panics
-    /// When the key has no entry.
+    ///
+    /// If the key is not in the map.
     fn index(&self, key: &Q) -> &V {
         self.get(key).expect("the key has an entry")
     }

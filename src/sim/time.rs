@@ -1,14 +1,14 @@
-//! Time in whole microseconds, and clocks that are wrong in the two ways clocks are wrong.
+//! Simulated time in whole microseconds, and node clocks with offset and drift.
 
 use serde::Serialize;
 use std::fmt;
 
-/// A participant, by its place in [`Protocol::cast`](super::Protocol::cast).
+/// Identifies a node by its index in [`Protocol::cast`](super::Protocol::cast).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct NodeId(pub u16);
 
 impl NodeId {
-    /// The place in the cast, for indexing.
+    /// Returns the id as a `usize` index.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
@@ -18,72 +18,72 @@ impl NodeId {
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Time(pub u64);
 
-/// A length of time in microseconds.
+/// A duration in microseconds.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Span(pub u64);
 
-/// What a node's own clock shows, in microseconds. Negative before its own zero.
+/// A reading of a node's own clock, in microseconds. A negative offset can make it negative.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct LocalTime(pub i64);
 
 impl Time {
-    /// The latest time there is; nothing is scheduled there.
+    /// The latest representable time. Nothing is scheduled at it.
     pub const MAX: Time = Time(u64::MAX);
 
-    /// How long after `earlier` this is; zero when it is not after.
+    /// Returns the time elapsed since `earlier`, saturating at zero.
     pub fn since(self, earlier: Time) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
 
-    /// This time, `span` later.
+    /// Returns this time plus `span`.
     pub fn after(self, span: Span) -> Time {
         Time(self.0.saturating_add(span.0))
     }
 }
 
 impl Span {
-    /// Whole milliseconds.
+    /// Creates a duration from whole milliseconds.
     pub const fn ms(ms: u64) -> Span {
         Span(ms * 1_000)
     }
 
-    /// Whole seconds.
+    /// Creates a duration from whole seconds.
     pub const fn seconds(s: u64) -> Span {
         Span(s * 1_000_000)
     }
 
-    /// `times` as long.
+    /// Returns this duration multiplied by `times`.
     pub fn times(self, times: u64) -> Span {
         Span(self.0.saturating_mul(times))
     }
 
-    /// The length in milliseconds, for statistics and axes.
+    /// Returns the duration in milliseconds, for statistics and axes.
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1_000.0
     }
 }
 
 impl LocalTime {
-    /// How long after `earlier` this is on the same clock; zero when it is not after.
+    /// Returns the time elapsed since `earlier` on the same clock, saturating at zero.
     pub fn since(self, earlier: LocalTime) -> Span {
         Span(u64::try_from(self.0.saturating_sub(earlier.0)).unwrap_or(0))
     }
 }
 
-/// A number of microseconds to the last one: `12ms`, `20.6ms`, `1.599933s`, `0`. What links say,
-/// and what [`parse_us`] reads back.
+/// Displays microseconds without rounding: `12ms`, `20.6ms`, `1.599933s`, `0`. Links use this
+/// format, and [`parse_us`] parses it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Exact(pub u64);
 
 impl Time {
-    /// To the microsecond, as links say it.
+    /// Returns a wrapper that displays this time without rounding, as in links.
     pub fn exact(self) -> Exact {
         Exact(self.0)
     }
 }
 
 impl Span {
-    /// To the microsecond, as links say it.
+    /// Returns a wrapper that displays this duration without rounding, as in links.
     pub fn exact(self) -> Exact {
         Exact(self.0)
     }
@@ -109,8 +109,8 @@ impl fmt::Display for Exact {
     }
 }
 
-/// As a person says it: `12 ms`, `20.6 ms`, `350 µs`, `1.2 s`. What would take more digits is
-/// rounded, and then shows all that are left: `1.60 s` is about 1.6 seconds, `1.6 s` exactly.
+/// Formats a time for people: `12 ms`, `20.6 ms`, `350 µs`, `1.2 s`. A rounded value keeps its
+/// trailing zeros: `1.60 s` means about 1.6 seconds, and `1.6 s` means exactly 1.6.
 fn write_us(f: &mut fmt::Formatter<'_>, us: u64) -> fmt::Result {
     let (scale, digits, unit) = match us {
         0 => return f.pad("0"),
@@ -121,8 +121,8 @@ fn write_us(f: &mut fmt::Formatter<'_>, us: u64) -> fmt::Result {
         _ => (1_000_000, 2, "s"),
     };
     let last = scale / 10_u64.pow(digits);
-    let said = us.saturating_add(last / 2) / last;
-    let (whole, rest) = (said * last / scale, said * last % scale / last);
+    let rounded = us.saturating_add(last / 2) / last;
+    let (whole, rest) = (rounded * last / scale, rounded * last % scale / last);
     let mut text = match digits {
         0 => whole.to_string(),
         _ => format!("{whole}.{rest:0width$}", width = digits as usize),
@@ -155,9 +155,9 @@ impl fmt::Display for LocalTime {
     }
 }
 
-/// Reads `12ms`, `20.6ms`, `350us`, `1.2s`, `2min`, `3h` or `0` as microseconds.
+/// Parses `12ms`, `20.6ms`, `350us`, `1.2s`, `2min`, `3h` or `0` as microseconds.
 ///
-/// `None` for anything else, for more than microsecond precision, and for overflow.
+/// Returns `None` for any other format, for sub-microsecond precision and on overflow.
 pub fn parse_us(text: &str) -> Option<u64> {
     let text = text.trim();
     let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
@@ -190,7 +190,7 @@ pub fn parse_us(text: &str) -> Option<u64> {
 
 /// A clock with an offset and a rate: `local = anchor + (now − since) · rate`.
 ///
-/// A change of rate bends the clock without a jump; a change of offset is a jump.
+/// The clock stays continuous when its rate changes, and jumps when its offset changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Clock {
     since: Time,
@@ -209,24 +209,24 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// A clock that has been off by `offset_us` from the start and runs at `rate_ppm`.
+    /// Creates a clock that starts with the offset `offset_us` and runs at `rate_ppm`.
     pub fn new(offset_us: i64, rate_ppm: u32) -> Clock {
         let mut clock = Clock::default();
         clock.set(Time(0), offset_us, rate_ppm);
         clock
     }
 
-    /// What this clock shows at true time `now`.
+    /// Returns the wall-clock reading at true time `now`.
     pub fn local(&self, now: Time) -> LocalTime {
         let ran = match (now.since(self.since).0, self.rate_ppm) {
-            // Most clocks are true, and wide numbers take long.
+            // Fast path: most clocks run at the true rate, and 128-bit division is slow.
             (ran, TRUE_RATE_PPM) => u128::from(ran),
             (ran, rate) => u128::from(ran) * u128::from(rate) / u128::from(TRUE_RATE_PPM),
         };
         LocalTime(self.anchor.0.saturating_add(i64::try_from(ran).unwrap_or(i64::MAX)))
     }
 
-    /// The true time at which this clock will first show `local`; `now` if it already does.
+    /// Returns the true time at which the wall clock reaches `local`, or `now` if it already has.
     pub fn reaches(&self, local: LocalTime, now: Time) -> Time {
         let wait = match (local.since(self.local(now)).0, self.rate_ppm.max(1)) {
             (wait, TRUE_RATE_PPM) => u128::from(wait),
@@ -235,23 +235,25 @@ impl Clock {
         now.after(Span(u64::try_from(wait).unwrap_or(u64::MAX)))
     }
 
-    /// How long it has run, by itself: what it would show had nobody ever set its offset. Durations
-    /// are measured with this, so that a clock that is set does not stretch them.
+    /// Returns the monotonic reading at true time `now`: the wall clock without its offset.
+    /// Durations use this reading, so that setting the clock does not distort them.
     pub fn stopwatch(&self, now: Time) -> LocalTime {
         LocalTime(self.local(now).0.saturating_sub(self.offset_us))
     }
 
-    /// The true time at which its stopwatch will first show `ran`; `now` if it already does.
+    /// Returns the true time at which the monotonic clock reaches `ran`, or `now` if it already
+    /// has.
     pub fn passes(&self, ran: LocalTime, now: Time) -> Time {
         self.reaches(LocalTime(ran.0.saturating_add(self.offset_us)), now)
     }
 
-    /// The true time at which its stopwatch shows `ran` for the first time since it was last set.
+    /// Returns the earliest true time, since the clock was last set, at which the monotonic clock
+    /// has reached `ran`.
     pub fn when(&self, ran: LocalTime) -> Time {
         self.passes(ran, self.since)
     }
 
-    /// The same clock from `now` on with another offset (µs) and rate (parts per million).
+    /// Changes the offset (µs) and the rate (parts per million) from `now` on.
     pub fn set(&mut self, now: Time, offset_us: i64, rate_ppm: u32) {
         let jump = offset_us.saturating_sub(self.offset_us);
         self.anchor = LocalTime(self.local(now).0.saturating_add(jump));
@@ -260,12 +262,12 @@ impl Clock {
         self.rate_ppm = rate_ppm.max(1);
     }
 
-    /// The offset it was last set to, in microseconds.
+    /// Returns the most recently set offset, in microseconds.
     pub fn offset_us(&self) -> i64 {
         self.offset_us
     }
 
-    /// Its rate in parts per million: 1,000,000 is true.
+    /// Returns the rate in parts per million; 1,000,000 is the true rate.
     pub fn rate_ppm(&self) -> u32 {
         self.rate_ppm
     }
@@ -276,7 +278,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_of_times() {
+    fn exact_times_round_trip() {
         for (us, text) in [
             (0, "0"),
             (350, "350us"),
@@ -293,9 +295,9 @@ mod tests {
         }
     }
 
-    /// As many digits as a person reads, and none that is wrong.
+    /// Times are rounded to a readable number of digits, all of which are significant.
     #[test]
-    fn times_in_sentences() {
+    fn displayed_times_are_rounded() {
         for (us, text) in [
             (0, "0"),
             (350, "350 µs"),
@@ -318,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_bends_and_jumps() {
+    fn rate_changes_are_continuous_and_offset_changes_jump() {
         let mut clock = Clock::default();
         clock.set(Time(100), 0, 1_500_000);
         assert_eq!(clock.local(Time(300)), LocalTime(400));

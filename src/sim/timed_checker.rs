@@ -1,68 +1,72 @@
-//! The world in counted time: every event that may be due, on clocks that drift.
+//! Timed model checker: explores every schedule in discrete time, with bounded delays and drifting
+//! clocks.
 //!
 //! ```text
 //! tick        0     1     2     3     4     5     6         true time, in equal steps
 //! slow clock  0        1        2        3        4         its timers are due later
-//! message     ├── arrives at any tick until the longest delay is over, or is lost ──┤
+//! message     ├── arrives at any tick up to the maximum delay, or is lost ──┤
 //! ```
 //!
-//! Time passes only when nothing is overdue: a timer goes off at the tick at which its node's clock
-//! has reached it, a message arrives at the latest after the longest delay, a forced write as well.
-//! What one tick holds happens in every order. A paused node lets its timers and its mail wait. So
-//! what is proved here holds for protocols that rest on time, within bounds on delays and on rates,
-//! up to the last tick that is looked at. The cluster is the same [`World`], and so is its meaning
-//! of an event.
+//! Time advances only when nothing is overdue. A timer fires at the tick at which its node's clock
+//! reaches the deadline. Messages and forced writes complete within the maximum delay. The events
+//! of one tick are tried in every order. A paused node defers its timers and messages.
+//!
+//! Results therefore apply to protocols that depend on timing, within the bounds on delays and
+//! clock rates, up to the last tick. The checker uses the same [`World`], and so the same event
+//! semantics, as the simulation.
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
-use super::search::letter::{Letter, add, take};
-use super::search::{Explored, Local, Move, Place, Recalling, Search, Space, Start, worked_out};
+use super::search::in_flight::{Letter, add, take};
+use super::search::{
+    Explored, Local, Move, Place, Recalling, Search, Space, Start, compute_successors,
+};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
 use super::world::{Applied, Event, Status, World};
 
-/// What shall be explored, and how far.
+/// A protocol to model check in discrete time, and the bounds of the search.
 #[derive(Clone, Debug)]
 pub struct TimedChecker<P: Protocol> {
     /// The protocol.
     pub protocol: P,
-    /// What people ask for, each once, in this order but at any tick.
+    /// User commands. Each is issued once, in this order, at any tick.
     pub commands: Vec<(NodeId, P::Command)>,
-    /// A step of true time.
+    /// The length of one tick, in true time.
     pub tick: Span,
     /// The last tick.
     pub ticks: u32,
-    /// A message takes at most so many ticks, and so does a forced write.
+    /// Maximum delay of a message or a forced write, in ticks.
     pub longest: u32,
-    /// Clocks whose rate (parts per million) may be any of these; all others are as the protocol
-    /// sets them.
+    /// The clock rates to try for each listed node, in parts per million. Other nodes keep the
+    /// clock that the protocol gives them.
     pub rates: Vec<(NodeId, Vec<u32>)>,
-    /// Who may crash and pause; everybody, when nobody is named.
+    /// The nodes that may crash or pause. Empty means all nodes.
     pub failing: Vec<NodeId>,
-    /// At most so many crashes in all.
+    /// Maximum total number of crashes.
     pub crashes: u8,
-    /// At most so many restarts in all.
+    /// Maximum total number of restarts.
     pub restarts: u8,
-    /// At most so many messages lost.
+    /// Maximum number of dropped messages.
     pub drops: u8,
-    /// At most so many pauses in all; a paused node goes on at any later tick.
+    /// Maximum total number of pauses. A paused node may resume at any later tick.
     pub pauses: u8,
-    /// Give up after so many distinct states.
+    /// Maximum number of distinct states to explore.
     pub states_max: u32,
 }
 
-/// What is on its way, each with the last tick at which it may arrive, and how often.
-type Letters<P> = SortedMap<(Letter<<P as Protocol>::Message>, u32), u8>;
+/// The multiset of messages in flight, each with the last tick at which it may arrive.
+type InFlight<P> = SortedMap<(Letter<<P as Protocol>::Message>, u32), u8>;
 
-type State<P> = Place<P, Letters<P>, Due<<P as Protocol>::Timer>>;
+type State<P> = Place<P, InFlight<P>, Due<<P as Protocol>::Timer>>;
 
-/// The tick, what is due at which, and what has been used up.
+/// The current tick, the pending deadlines and the used part of each budget.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Due<T> {
     tick: u32,
-    /// Armed timers, and the first and the last tick at which each goes off.
+    /// Armed timers, with the first and last tick at which each may fire.
     timers: SortedMap<(NodeId, T), (u32, u32)>,
-    /// Forced writes, and the last tick at which each is durable.
+    /// Pending forced writes, with the tick by which each must be durable.
     forcing: SortedMap<(NodeId, u64), u32>,
     commands: u8,
     crashes: u8,
@@ -80,7 +84,7 @@ impl<T> Default for Due<T> {
 }
 
 impl<P: Protocol> TimedChecker<P> {
-    /// True clocks, no faults, messages that take no time, ten ticks of a second.
+    /// Creates a checker with true clocks, no faults, no message delay and ten ticks of one second.
     pub fn new(protocol: P, commands: Vec<(NodeId, P::Command)>) -> Self {
         TimedChecker {
             protocol,
@@ -98,7 +102,8 @@ impl<P: Protocol> TimedChecker<P> {
         }
     }
 
-    /// Explores; judges the properties in `only`, or every promised one when it is empty.
+    /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
+    /// is empty.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
         Search::new(Recalling::new(self.clone()), only).finish()
     }
@@ -107,12 +112,13 @@ impl<P: Protocol> TimedChecker<P> {
         Time(self.tick.0.saturating_mul(u64::from(tick)))
     }
 
-    /// The first tick at which it is `time` or later.
+    /// Returns the first tick at or after `time`.
     fn tick_at(&self, time: Time) -> u32 {
         u32::try_from(time.0.div_ceil(self.tick.0.max(1))).unwrap_or(u32::MAX)
     }
 
-    /// Every choice of rates, as faults at the start. The rate that a clock has anyway is no fault.
+    /// Returns every combination of clock rates, each as a list of initial faults. A clock's
+    /// existing rate needs no fault.
     fn clocks(&self, world: &World<P>) -> Vec<Vec<Fault>> {
         let mut all = vec![Vec::new()];
         for (node, rates) in &self.rates {
@@ -131,8 +137,8 @@ impl<P: Protocol> TimedChecker<P> {
         all
     }
 
-    /// Whether nothing has to happen before time passes.
-    fn may_wait(&self, state: &State<P>) -> bool {
+    /// Whether time may advance: ticks remain and nothing is overdue.
+    fn may_advance(&self, state: &State<P>) -> bool {
         let up = |node: &NodeId| state.world.is_up(*node);
         let awake = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
         let mail = state.mail.keys().any(|(sent, last)| *last <= state.rest.tick && awake(&sent.1));
@@ -149,26 +155,27 @@ impl<P: Protocol> TimedChecker<P> {
     fn faults(&self, state: &State<P>) -> Vec<Fault> {
         let mut all = Vec::new();
         let may = |id: NodeId| self.failing.is_empty() || self.failing.contains(&id);
-        let seats = (0..).map(NodeId).zip(state.world.slots());
-        for (id, seat) in seats.filter(|(id, _)| may(*id)) {
-            match seat.status {
+        let slots = (0..).map(NodeId).zip(state.world.slots());
+        for (id, slot) in slots.filter(|(id, _)| may(*id)) {
+            match slot.status {
                 Status::Paused => all.push(Fault::Resume(id)),
                 Status::Up if state.rest.pauses < self.pauses => all.push(Fault::Pause(id)),
                 _ => {}
             }
-            if state.rest.crashes < self.crashes && seat.status != Status::Down {
+            if state.rest.crashes < self.crashes && slot.status != Status::Down {
                 all.push(Fault::Crash(id));
             }
-            if state.rest.restarts < self.restarts && seat.status == Status::Down {
+            if state.rest.restarts < self.restarts && slot.status == Status::Down {
                 all.push(Fault::Restart(id));
             }
         }
         all
     }
 
-    /// Takes what `way` uses up out of the mail and of what is due.
-    fn spend(state: &mut State<P>, way: &Move<P>) {
-        let event = match way {
+    /// Removes the message, timer or write that the move consumes, and updates the tick and the
+    /// budgets.
+    fn spend(state: &mut State<P>, mv: &Move<P>) {
+        let event = match mv {
             Move::Tick(_) => {
                 state.rest_mut().tick += 1;
                 return;
@@ -205,7 +212,7 @@ impl<P: Protocol> TimedChecker<P> {
 
 impl<P: Protocol> Space for TimedChecker<P> {
     type Protocol = P;
-    type Mail = Letters<P>;
+    type Mail = InFlight<P>;
     type Rest = Due<P::Timer>;
 
     fn protocol(&self) -> &P {
@@ -217,13 +224,13 @@ impl<P: Protocol> Space for TimedChecker<P> {
         let mut all = Vec::new();
         for faults in self.clocks(&blank.world) {
             let mut start = blank.clone();
-            let ways: Vec<Move<P>> =
+            let prefix: Vec<Move<P>> =
                 faults.into_iter().map(|fault| Move::Event(Event::Fault(fault))).collect();
-            for way in &ways {
-                start = self.successors(&start, way).swap_remove(0);
+            for mv in &prefix {
+                start = self.successors(&start, mv).swap_remove(0);
             }
             for state in self.successors(&start, &Move::Event(Event::Start)) {
-                all.push((ways.clone(), state));
+                all.push((prefix.clone(), state));
             }
         }
         all
@@ -243,7 +250,7 @@ impl<P: Protocol> Space for TimedChecker<P> {
         let mut before: Option<&Letter<P::Message>> = None;
         for (letter, _) in state.mail.keys() {
             let (from, to, message) = &**letter;
-            // Of equal messages the one that is due first stands for all.
+            // Among identical messages, only the one with the earliest deadline needs a move.
             let again = before.replace(letter) == Some(letter);
             if again || state.world.slot(*to).status == Status::Paused {
                 continue;
@@ -261,18 +268,18 @@ impl<P: Protocol> Space for TimedChecker<P> {
             moves.push(Move::Event(Event::Command { node: *node, command }));
         }
         moves.extend(self.faults(state).into_iter().map(|it| Move::Event(Event::Fault(it))));
-        if self.may_wait(state) {
+        if self.may_advance(state) {
             moves.push(Move::Tick(self.time(state.rest.tick + 1)));
         }
         moves
     }
 
-    fn successors(&self, state: &State<P>, way: &Move<P>) -> Vec<State<P>> {
-        worked_out(self, state, way)
+    fn successors(&self, state: &State<P>, mv: &Move<P>) -> Vec<State<P>> {
+        compute_successors(self, state, mv)
     }
 
-    fn is_idle(&self, way: &Move<P>) -> bool {
-        matches!(way, Move::Tick(_))
+    fn is_idle(&self, mv: &Move<P>) -> bool {
+        matches!(mv, Move::Tick(_))
     }
 
     fn states_max(&self) -> u32 {
@@ -285,16 +292,16 @@ impl<P: Protocol> Local for TimedChecker<P> {
         self.time(state.rest.tick)
     }
 
-    fn spends(&self, way: &Move<P>, applied: &Applied<P>) -> bool {
+    fn spends(&self, mv: &Move<P>, applied: &Applied<P>) -> bool {
         let sets = |effect: &Effect<P>| !matches!(effect, Effect::Send { .. } | Effect::Note(_));
-        let arrives = matches!(way, Move::Event(Event::Deliver { .. }));
+        let arrives = matches!(mv, Move::Event(Event::Deliver { .. }));
         !arrives || applied.effects.iter().any(|(_, effect)| sets(effect))
     }
 
-    fn post(&self, state: &mut State<P>, way: &Move<P>, applied: &Applied<P>) {
+    fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
         let now = self.time(state.rest.tick);
         let last = state.rest.tick.saturating_add(self.longest);
-        Self::spend(state, way);
+        Self::spend(state, mv);
         for (from, effect) in &applied.effects {
             match effect {
                 Effect::Send { to, message } if state.world.reaches(*from, *to) => {
@@ -323,7 +330,7 @@ impl<P: Protocol> Local for TimedChecker<P> {
 }
 
 impl<P: Protocol> State<P> {
-    /// Takes the message that is due first.
+    /// Removes the copy of this message that has the earliest deadline.
     fn take(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
         take(self.mail_mut(), |(letter, _)| letter.is(from, to, message));
     }

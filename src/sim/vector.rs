@@ -1,8 +1,8 @@
-//! Vector clocks: how much of what everybody did has been heard of (Fidge 1988, Mattern 1989).
+//! Vector clocks, which track causality between events (Fidge 1988, Mattern 1989).
 //!
 //! ```text
-//! [S1:1, S2:0] ≤ [S1:1, S2:1]      whoever knows the second knows the first: it happened before
-//! [S1:1, S2:0] ∥ [S1:0, S2:1]      neither is ahead: concurrent
+//! [S1:1, S2:0] ≤ [S1:1, S2:1]      the first happened before the second
+//! [S1:1, S2:0] ∥ [S1:0, S2:1]      neither dominates: concurrent
 //! ```
 
 use super::sorted::SortedMap;
@@ -10,25 +10,26 @@ use super::time::NodeId;
 use std::cmp::Ordering;
 use std::fmt::{self, Debug, Display};
 
-/// A counter for each of those that count; a missing one is 0.
+/// A vector clock: one counter per participant. A missing entry counts as 0.
 ///
-/// Equality, order and hash look at values alone: an entry that is 0 is never kept. The order is
-/// partial: [`partial_cmp`](PartialOrd::partial_cmp) is `None` for concurrent clocks.
+/// Zero entries are never stored, so equality, order and hash depend only on the counters' values.
+/// The order is partial: [`partial_cmp`](PartialOrd::partial_cmp) returns `None` for concurrent
+/// clocks.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct VectorClock<K: Ord = NodeId>(SortedMap<K, u64>);
 
 impl<K: Ord + Copy> VectorClock<K> {
-    /// A clock that has counted nothing.
+    /// Creates a clock whose counters are all 0.
     pub fn new() -> Self {
         VectorClock(SortedMap::new())
     }
 
-    /// How far `who` has been counted; 0 when it was never heard of.
+    /// Returns the counter of `who`, or 0 if it has no entry.
     pub fn get(&self, who: K) -> u64 {
         self.0.get(&who).copied().unwrap_or(0)
     }
 
-    /// Sets the entry of `who`.
+    /// Sets the counter of `who`.
     pub fn set(&mut self, who: K, count: u64) {
         if count == 0 {
             self.0.remove(&who);
@@ -37,18 +38,19 @@ impl<K: Ord + Copy> VectorClock<K> {
         }
     }
 
-    /// Counts one event of `who`; the new count.
+    /// Increments the counter of `who` and returns the new value.
     #[doc(alias = "increment")]
     ///
     /// # Panics
-    /// When the count does not fit into 64 bits.
+    ///
+    /// If the counter overflows 64 bits.
     pub fn tick(&mut self, who: K) -> u64 {
         let count = self.get(who).checked_add(1).expect("a count fits into 64 bits");
         self.0.insert(who, count);
         count
     }
 
-    /// Takes the larger of every entry: the least clock that is not behind either.
+    /// Takes the entry-wise maximum, which is the least upper bound of the two clocks.
     pub fn merge(&mut self, other: &Self) {
         for (who, count) in &other.0 {
             let mine = self.0.entry(*who).or_insert(0);
@@ -56,28 +58,28 @@ impl<K: Ord + Copy> VectorClock<K> {
         }
     }
 
-    /// Whether no entry is behind `other`'s; equal clocks cover each other.
+    /// Whether every counter is at least as large as in `other`. Equal clocks cover each other.
     #[doc(alias = "descends")]
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(who, count)| self.get(*who) >= *count)
     }
 
-    /// Whether neither covers the other.
+    /// Whether neither clock covers the other.
     pub fn is_concurrent_with(&self, other: &Self) -> bool {
         !self.covers(other) && !other.covers(self)
     }
 
-    /// The entries above 0, in order.
+    /// Iterates over the nonzero entries in key order.
     pub fn entries(&self) -> impl Iterator<Item = (K, u64)> {
         self.0.iter().map(|(who, count)| (*who, *count))
     }
 
-    /// How many entries are above 0: what a clock costs to send grows with it.
+    /// Returns the number of nonzero entries, which determines the clock's size in a message.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether nothing has been counted.
+    /// Whether all counters are 0.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -90,7 +92,7 @@ impl<K: Ord + Copy> Default for VectorClock<K> {
 }
 
 impl<K: Ord + Copy> FromIterator<(K, u64)> for VectorClock<K> {
-    /// Of a key that comes twice the last counts.
+    /// If a key occurs twice, the last value wins.
     fn from_iter<I: IntoIterator<Item = (K, u64)>>(entries: I) -> Self {
         let mut clock = VectorClock::new();
         for (who, count) in entries {
@@ -101,14 +103,14 @@ impl<K: Ord + Copy> FromIterator<(K, u64)> for VectorClock<K> {
 }
 
 impl From<&[u64]> for VectorClock {
-    /// The entries of the nodes 0, 1, 2 …
+    /// `counts[i]` becomes the counter of node `i`.
     fn from(counts: &[u64]) -> Self {
         (0..).map(NodeId).zip(counts.iter().copied()).collect()
     }
 }
 
 impl<K: Ord + Copy> PartialOrd for VectorClock<K> {
-    /// `Less`: happened before. `None`: concurrent.
+    /// `Less` means happened-before, and `None` means concurrent.
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         match (other.covers(self), self.covers(other)) {
             (true, true) => Some(Ordering::Equal),
@@ -120,7 +122,7 @@ impl<K: Ord + Copy> PartialOrd for VectorClock<K> {
 }
 
 impl<K: Ord + Copy + Display> Display for VectorClock<K> {
-    /// `[S1:2, S2:1]`.
+    /// Formats the clock as `[S1:2, S2:1]`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("[")?;
         for (at, (who, count)) in self.0.iter().enumerate() {
@@ -137,22 +139,22 @@ impl<K: Ord + Debug> Debug for VectorClock<K> {
     }
 }
 
-/// Names one event for ever: the `count`-th of `who`.
+/// Uniquely identifies an event: the `count`-th event of `who`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot<K = NodeId> {
-    /// Whose event it is.
+    /// The participant at which the event occurred.
     pub who: K,
-    /// Counted from 1.
+    /// The event's sequence number, starting at 1.
     pub count: u64,
 }
 
-/// The entries of a clock side by side, in an order that is known: `[2, 0, 1]`.
+/// Formats counters without their keys, for an order that the reader knows: `[2, 0, 1]`.
 pub fn row<T: Display>(entries: impl IntoIterator<Item = T>) -> String {
     format!("[{}]", joined(entries, ", "))
 }
 
-/// The same in as few characters as it takes: `2·0·0·1` from four entries on, and `2001102` from
-/// seven on if each is a digit.
+/// Formats counters compactly: `[2, 0, 1]` for up to three, `2·0·0·1` for four or more, and
+/// `2001102` for seven or more single digits.
 pub fn short_row<T: Display>(entries: &[T]) -> String {
     let digits = || entries.iter().all(|entry| entry.to_string().len() == 1);
     match entries.len() {
@@ -167,8 +169,8 @@ fn joined<T: Display>(entries: impl IntoIterator<Item = T>, between: &str) -> St
     entries.join(between)
 }
 
-/// A clock as a mere value, for messages and keys: in the order of its entries, which is total and
-/// says nothing of what happened first. The clock inside compares as clocks do.
+/// A vector clock with a total, lexicographic order, for use in messages and keys. This order says
+/// nothing about causality; compare the inner clocks for that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Listed<K: Ord = NodeId>(pub VectorClock<K>);
 
@@ -198,9 +200,9 @@ mod tests {
         VectorClock::from(counts)
     }
 
-    /// Stateright's `vector_clock.rs`.
+    /// The cases come from Stateright's `vector_clock.rs`.
     #[test]
-    fn clocks_compare_as_stateright_says() {
+    fn comparison_matches_stateright() {
         const LESS: Option<Ordering> = Some(Ordering::Less);
         const EQUAL: Option<Ordering> = Some(Ordering::Equal);
         for (a, b, expected) in [
@@ -242,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_of_nothing_is_no_entry() {
+    fn zero_entries_are_not_stored() {
         let mut a = clock(&[1, 2]);
         a.set(NodeId(1), 0);
         assert_eq!((a.len(), a.get(NodeId(1)), a.tick(NodeId(1))), (1, 0, 1));
@@ -250,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn listed_clocks_are_in_one_order_whatever_happened_first() {
+    fn listed_clocks_are_totally_ordered() {
         let listed = |counts| Listed(clock(counts));
         assert!(listed(&[0, 1]) > listed(&[1, 0]), "node 0 has no entry in the first");
         assert_eq!(listed(&[1, 2, 0]).cmp(&listed(&[1, 2])), Ordering::Equal);

@@ -1,4 +1,5 @@
-//! What a cluster is now, and what one event does to it. No queue, no chance of its own.
+//! The state of a cluster, and the effect of one event on it. The caller supplies the event order
+//! and the randomness.
 
 use super::fault::Fault;
 use super::lines::Lines;
@@ -9,37 +10,37 @@ use super::time::{Clock, NodeId, Span, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Whether a node is working.
+/// Whether a node is running, paused or crashed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
-    /// It works.
+    /// Running.
     Up,
-    /// It does nothing; its mail waits.
+    /// Paused: incoming messages are queued.
     Paused,
-    /// It has crashed; its mail is lost.
+    /// Crashed: incoming messages are lost.
     Down,
 }
 
-/// A node and what the world knows of it.
+/// A node's protocol state, and the simulator's state for that node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NodeSlot<P: Protocol> {
-    /// Its state; while it is down, the state at the crash.
+    /// The protocol state. While the node is down, its state at the time of the crash.
     pub node: P::Node,
-    /// Whether it is working.
+    /// Whether the node is running, paused or crashed.
     pub status: Status,
-    /// Its clock.
+    /// The node's clock.
     pub clock: Clock,
-    /// How long a forced write takes; `None` when as long as the network says.
+    /// The latency of a forced write, if a fault overrides the network's default.
     pub disk: Option<Span>,
     /// The timers that are armed.
     pub timers: SortedSet<P::Timer>,
     /// Forced writes not yet durable, oldest first.
     pub forcing: VecDeque<u64>,
-    /// It will crash when so many more messages have left.
+    /// Countdown to a mid-step crash: the number of messages that the node may still send.
     pub fuse: Option<u32>,
 }
 
-/// The cluster. A copy shares what neither it nor the original changes.
+/// The state of the whole cluster. Clones share their slots and history (copy-on-write).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World<P: Protocol> {
     slots: Vec<Rc<NodeSlot<P>>>,
@@ -47,25 +48,25 @@ pub struct World<P: Protocol> {
     history: Rc<P::History>,
 }
 
-/// What can happen to a cluster.
+/// An event in a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event<P: Protocol> {
     /// Every node boots for the first time.
     Start,
     /// A message arrives.
     Deliver { from: NodeId, to: NodeId, message: P::Message },
-    /// A timer goes off.
+    /// A timer fires.
     Timer { node: NodeId, timer: P::Timer },
-    /// A forced write is durable.
+    /// A forced write (fsync) becomes durable.
     Forced { node: NodeId, token: u64 },
-    /// A person asks a node for something.
+    /// A user sends a command to a node.
     Command { node: NodeId, command: P::Command },
-    /// Something breaks or is mended.
+    /// A fault is injected or repaired.
     Fault(Fault),
 }
 
 impl<P: Protocol> Event<P> {
-    /// The node that it concerns alone, if there is one.
+    /// Returns the single node that the event affects, if there is one.
     pub(super) fn node(&self) -> Option<NodeId> {
         match self {
             Event::Start => None,
@@ -78,47 +79,47 @@ impl<P: Protocol> Event<P> {
     }
 }
 
-/// Whether an event had its effect.
+/// Whether an event took effect.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It had.
+    /// The event took effect.
     Done,
     /// A message, timer or command reached a node that is down, or a link that is cut.
     Lost(&'static str),
-    /// A fault that was already so, or cannot be.
+    /// The fault was redundant or not applicable.
     Void(&'static str),
 }
 
-/// What applying an event brought about.
+/// The result of applying an event.
 #[derive(Clone, Debug)]
 pub struct Applied<P: Protocol> {
-    /// Effects in order, each with the node that wants it.
+    /// The effects in order, each with the node that requested it.
     pub effects: Vec<(NodeId, Effect<P>)>,
-    /// The rolls drawn, for replay.
+    /// The random values that were drawn, for replay.
     pub rolls: Vec<u32>,
-    /// Whether it had its effect.
+    /// Whether the event took effect.
     pub outcome: Outcome,
-    /// A node that crashed in the middle of this step (a fuse burnt down).
+    /// The node that crashed in the middle of this step because its `fuse` reached zero.
     pub crashed: Option<NodeId>,
-    /// The lines of the algorithm that it came to, also those that are switched off.
+    /// The pseudocode lines that the step reached, including those that are switched off.
     pub lines: Lines,
 }
 
 impl<P: Protocol> Applied<P> {
-    /// Nothing but this outcome.
+    /// Creates a result with this outcome and no effects.
     pub(super) fn nothing(outcome: Outcome) -> Self {
         let (effects, rolls, lines) = (Vec::new(), Vec::new(), Lines::NONE);
         Applied { effects, rolls, outcome, crashed: None, lines }
     }
 
-    /// Whether there is something to [`tell`](Applied::tell).
-    pub(super) fn is_told(&self, event: &Event<P>) -> bool {
+    /// Whether [`update_history`](Applied::update_history) may have anything to record.
+    pub(super) fn affects_history(&self, event: &Event<P>) -> bool {
         let notes = self.effects.iter().any(|(_, effect)| matches!(effect, Effect::Note(_)));
         notes || self.crashed.is_some() || matches!(event, Event::Fault(_))
     }
 
-    /// Tells the history what was announced and what broke when `event` brought this about.
-    pub(super) fn tell(&self, event: &Event<P>, now: Time, history: &mut Rc<P::History>) {
+    /// Records in `history` the notes and faults that resulted from `event`.
+    pub(super) fn update_history(&self, event: &Event<P>, now: Time, history: &mut Rc<P::History>) {
         let mut notes = self.effects.iter().filter_map(|(who, effect)| match effect {
             Effect::Note(note) => Some((*who, note)),
             _ => None,
@@ -140,7 +141,7 @@ impl<P: Protocol> Applied<P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// A cluster whose nodes have been made but not yet booted: apply [`Event::Start`] next.
+    /// Creates a cluster whose nodes have not booted yet. Apply [`Event::Start`] next.
     pub fn new(protocol: &P) -> Self {
         let count = u16::try_from(protocol.cast().len()).expect("a cast of at most 65,535");
         let slot = |id| NodeSlot {
@@ -156,12 +157,12 @@ impl<P: Protocol> World<P> {
         World { slots, cuts: SortedSet::new(), history: Rc::default() }
     }
 
-    /// All slots, in order of ids.
+    /// Returns all slots, in id order.
     pub fn slots(&self) -> &[Rc<NodeSlot<P>>] {
         &self.slots
     }
 
-    /// The slot of `id`.
+    /// Returns the slot of `id`.
     pub fn slot(&self, id: NodeId) -> &NodeSlot<P> {
         &self.slots[id.index()]
     }
@@ -178,22 +179,23 @@ impl<P: Protocol> World<P> {
         self.slot(id)
     }
 
-    /// The state of `id`; of a node that is down, the state at the crash.
+    /// Returns the state of `id`. For a node that is down, this is its state at the time of the
+    /// crash.
     pub fn node(&self, id: NodeId) -> &P::Node {
         &self.slots[id.index()].node
     }
 
-    /// Every node with its id.
+    /// Iterates over all nodes with their ids.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &P::Node)> {
         (0..).map(NodeId).zip(self.slots.iter().map(|slot| &slot.node))
     }
 
-    /// The slots and the history, shared.
+    /// Returns the shared slots and history.
     pub(super) fn parts(&self) -> (&[Rc<NodeSlot<P>>], &Rc<P::History>) {
         (&self.slots, &self.history)
     }
 
-    /// This cluster with other slots and another history.
+    /// Returns a cluster with the same cuts, but the given slots and history.
     pub(super) fn with_parts(
         &self,
         slots: Vec<Rc<NodeSlot<P>>>,
@@ -206,28 +208,28 @@ impl<P: Protocol> World<P> {
         Rc::make_mut(&mut self.slots[id.index()])
     }
 
-    /// What the properties remember.
+    /// Returns the history that properties are checked against.
     pub fn history(&self) -> &P::History {
         &self.history
     }
 
-    /// The directed links that are cut.
+    /// Returns the directed links that are cut.
     pub fn cuts(&self) -> &SortedSet<(NodeId, NodeId)> {
         &self.cuts
     }
 
-    /// Whether the link from `from` to `to` is whole.
+    /// Whether the link from `from` to `to` is intact.
     pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from, to))
     }
 
-    /// Whether `id` is working (neither crashed nor paused).
+    /// Whether `id` is running (neither crashed nor paused).
     pub fn is_up(&self, id: NodeId) -> bool {
         self.slot(id).status == Status::Up
     }
 
-    /// Those of `members` that are up, in groups: who can reach each other both ways, directly or
-    /// by way of other members. `near` says whom a member talks to.
+    /// Returns the connected components of the `members` that are up. Only links that work in both
+    /// directions count. `near` returns a member's neighbors.
     pub fn groups(
         &self,
         members: impl Iterator<Item = NodeId>,
@@ -249,7 +251,8 @@ impl<P: Protocol> World<P> {
         groups
     }
 
-    /// The single meaning of an event. `now` is true time; rolls come from `random`.
+    /// Applies `event` at true time `now`, and draws rolls from `random`. This function defines the
+    /// semantics of events for the simulation and the checkers.
     pub fn apply(
         &mut self,
         protocol: &P,
@@ -260,14 +263,14 @@ impl<P: Protocol> World<P> {
         if *event == Event::Start {
             return self.start(protocol, now, random);
         }
-        let applied = self.happen(protocol, event, now, random);
-        applied.tell(event, now, &mut self.history);
+        let applied = self.apply_without_history(protocol, event, now, random);
+        applied.update_history(event, now, &mut self.history);
         applied
     }
 
-    /// What an event other than the start does to the nodes, which nobody tells the history yet. It
-    /// is up to the one node alone that it concerns.
-    pub(super) fn happen(
+    /// Applies any event other than `Start`, without updating the history. The result depends only
+    /// on the one node that the event affects.
+    pub(super) fn apply_without_history(
         &mut self,
         protocol: &P,
         event: &Event<P>,
@@ -294,7 +297,7 @@ impl<P: Protocol> World<P> {
             Event::Command { node, command } => {
                 self.step(protocol, *node, Input::Command(command.clone()), now, random)
             }
-            Event::Fault(fault) => self.strike(protocol, fault, now, random),
+            Event::Fault(fault) => self.apply_fault(protocol, fault, now, random),
         }
     }
 
@@ -303,7 +306,7 @@ impl<P: Protocol> World<P> {
         for id in 0..self.slots.len() {
             let id = NodeId(u16::try_from(id).expect("checked in new"));
             let one = self.step(protocol, id, Input::Boot, now, random);
-            one.tell(&Event::Start, now, &mut self.history);
+            one.update_history(&Event::Start, now, &mut self.history);
             all.effects.extend(one.effects);
             all.rolls.extend(one.rolls);
         }
@@ -328,16 +331,16 @@ impl<P: Protocol> World<P> {
         protocol.step(&mut slot.node, input, &mut io);
         let lines = io.lines();
         let (mut effects, mut rolls) = io.close();
-        let burnt = slot.burn(&mut effects);
+        let crashes = slot.count_down_fuse(&mut effects);
         effects.iter().for_each(|(_, effect)| slot.record(effect));
-        let crashed = burnt.then_some(id);
-        if burnt {
+        let crashed = crashes.then_some(id);
+        if crashes {
             rolls.extend(self.crash(protocol, id, now, random));
         }
         Applied { effects, rolls, outcome: Outcome::Done, crashed, lines }
     }
 
-    fn strike(
+    fn apply_fault(
         &mut self,
         protocol: &P,
         fault: &Fault,
@@ -388,8 +391,8 @@ impl<P: Protocol> World<P> {
         applied
     }
 
-    /// Stops a node. Of the forced writes under way the disk finishes the first few, as chance
-    /// has it; the node's own handler marks them durable, and whatever else it wants is unheard.
+    /// Crashes a node. A random prefix of its pending forced writes still reaches the disk. The
+    /// node's own handler runs to mark those writes durable, and its effects are discarded.
     fn crash(&mut self, protocol: &P, id: NodeId, now: Time, random: &mut Random) -> Vec<u32> {
         let slot = self.slot_mut(id);
         let forcing = std::mem::take(&mut slot.forcing);
@@ -411,9 +414,9 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Lets the fuse burn by the messages among `effects`; true when the node crashes, and then
-    /// `effects` ends where it did.
-    fn burn(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
+    /// Counts the sends in `effects` against the fuse. Returns true if the node crashes, in which
+    /// case `effects` is truncated at the point of the crash.
+    fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
         let Some(left) = self.fuse else { return false };
         let mut sent = 0;
         for at in 0..effects.len() {
@@ -434,7 +437,7 @@ impl<P: Protocol> NodeSlot<P> {
         false
     }
 
-    /// Books what `effect` means for this slot.
+    /// Updates the slot's armed timers and pending writes for `effect`.
     fn record(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::Arm { timer, .. } => {

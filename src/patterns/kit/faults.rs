@@ -1,9 +1,9 @@
-//! What broke or was mended in a step.
+//! Helpers that find the fault, crash or restart in the current step.
 
 use crate::lesson::Moment;
 use crate::sim::{Event, Fault, NodeId, Outcome, Protocol};
 
-/// The fault that has just had its effect.
+/// Returns the fault that took effect in this step.
 pub fn fault<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<&'m Fault> {
     match (&now.step.event, now.step.applied.outcome) {
         (Some(Event::Fault(fault)), Outcome::Done) => Some(fault),
@@ -11,7 +11,7 @@ pub fn fault<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<&'m Fault> {
     }
 }
 
-/// Who has just crashed, by itself or in the middle of a step.
+/// Returns the node that crashed in this step, whether by a crash fault or mid-step.
 pub fn crashed<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     match fault(now) {
         Some(Fault::Crash(node)) => Some(*node),
@@ -19,7 +19,7 @@ pub fn crashed<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     }
 }
 
-/// Who has just restarted.
+/// Returns the node that restarted in this step.
 pub fn restarted<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     match fault(now)? {
         Fault::Restart(node) => Some(*node),

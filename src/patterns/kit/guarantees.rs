@@ -1,4 +1,4 @@
-//! Guarantees, declared by what is special about each.
+//! A builder for guarantees, so that each states only how it differs from the defaults.
 //!
 //! ```text
 //! guarantee(FRESH, Always, fresh).of_history().given(quorums_meet)
@@ -7,8 +7,8 @@
 use crate::sim::protocol::{judged, promised};
 use crate::sim::{Property, Protocol, Scope, When, World};
 
-/// A guarantee under its id, for which `phrases` has the words. Every setting promises it, and it
-/// looks at the whole cluster, unless something else is said.
+/// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. By default it is
+/// promised under all settings and reads the whole cluster.
 pub fn guarantee<P: Protocol>(
     id: &'static str,
     when: When,
@@ -18,17 +18,19 @@ pub fn guarantee<P: Protocol>(
 }
 
 impl<P: Protocol> Property<P> {
-    /// The same, judged by the history alone, and so only when that grew.
+    /// Makes the guarantee depend only on the history, so it is checked only when the history
+    /// changes.
     pub fn of_history(self) -> Property<P> {
         Property { scope: Scope::History, ..self }
     }
 
-    /// The same, promised only under some settings; otherwise `promised` says why it is not.
+    /// Limits the guarantee to the settings that `promised` accepts. Its error says why other
+    /// settings do not qualify.
     pub fn given(self, promised: fn(&P) -> Result<(), String>) -> Property<P> {
         Property { promised, ..self }
     }
 
-    /// The same, where some runs cannot be judged to their end; then `judged` says why.
+    /// Declares that some runs cannot be checked to the end. The error of `judged` says why.
     pub fn within(self, judged: fn(&P, &World<P>) -> Result<(), String>) -> Property<P> {
         Property { judged, ..self }
     }

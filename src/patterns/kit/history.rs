@@ -1,19 +1,19 @@
-//! Whether a recorded history of operations is that of a single copy (linearizable).
+//! Linearizability checks for the operation histories that patterns record.
 
 use crate::lesson::text;
 use crate::sim::linearizable::{History, Model, Verdict, judge};
 use std::hash::{Hash, Hasher};
 
-/// Steps of the search for each question; enough for every history a person makes by hand.
+/// Step limit of each check. Enough for any history that a user creates by hand.
 const BOUND: u32 = 5_000;
-/// A history of so many operations is judged to its end: they have 1,957 orders, those of some of
-/// them among them, and no step of the search is taken twice.
+/// A history of up to this many operations is always checked completely. The operations and their
+/// subsets have 1,957 orderings, and the search never repeats a step.
 pub const SHORT: usize = 6;
-/// The longest history that is judged, in operations.
+/// Maximum length of a history that is checked, in operations.
 pub const JUDGED: usize = 150;
 
-/// Something that is remembered only to be shown. It decides nothing, so two histories that differ
-/// in it alone count as the same.
+/// Display-only data. `Eq` and `Hash` ignore it, so histories that differ only in this data are
+/// equal.
 #[derive(Clone, Debug, Default)]
 pub struct Shown<T>(pub T);
 
@@ -29,8 +29,9 @@ impl<T> Hash for Shown<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// The smallest set of operations, by place, that no order explains; empty when some order explains
-/// all of them. What could not be judged counts as explained, and [`judged`] says so.
+/// Returns the indices of the smallest set of operations that is not linearizable. The result is
+/// empty if the history is linearizable, or if the check reached its step limit, which [`judged`]
+/// reports.
 pub fn unexplained<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
     match judge(model, history, BOUND) {
         Verdict::Linearizable | Verdict::Unknown => Vec::new(),
@@ -38,7 +39,7 @@ pub fn unexplained<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
     }
 }
 
-/// Whether a history could be judged to its end; if not, which bound was reached.
+/// Returns an error if the check of `history` reaches its step limit.
 pub fn judged<M: Model>(model: &M, history: &History<M>) -> Result<(), String> {
     match judge(model, history, BOUND) {
         Verdict::Unknown => Err(text::TOO_MANY_AT_ONCE.to_string()),

@@ -1,4 +1,4 @@
-//! What patterns share, so that each says only what is its own.
+//! Helpers shared by all patterns, which keep boilerplate out of each pattern.
 
 pub mod faults;
 pub mod guarantees;

@@ -1,13 +1,13 @@
-//! Names of nodes that are told apart by letters.
+//! Names for nodes that are distinguished by a letter.
 
 use crate::sim::NodeId;
 
-/// The letter of the node of this number: A, B, C … and A again after Z.
+/// Returns the letter for a node index: A, B, C and so on, wrapping around after Z.
 pub fn letter(index: u16) -> char {
     char::from(b'A' + (index % 26) as u8)
 }
 
-/// Its name: "Clinic A".
+/// Returns a node's name, such as "Clinic A".
 pub fn named(kind: &str, node: NodeId) -> String {
     format!("{kind} {}", letter(node.0))
 }

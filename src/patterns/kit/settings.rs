@@ -1,5 +1,5 @@
-//! The settings of a pattern, each declared once: a field of its struct, a parameter of its links
-//! and forms, and the way from one to the other.
+//! The `settings!` macro. One declaration per setting generates the struct field, the parameter for
+//! links and forms, and the conversion between them.
 //!
 //! ```text
 //! settings! {
@@ -13,17 +13,17 @@
 //! }
 //! ```
 //!
-//! What follows the type are methods of [`Param`]. The words are those of the phrase whose id is
-//! the name of the field, or what follows it: `delivery as causal: Delivery;`.
+//! The calls after the type are methods of [`Param`]. A setting's wording comes from the phrase
+//! whose id is the field's name, or the name after `as`: `delivery as causal: Delivery;`.
 
 use crate::lesson::{Choice, Param, Phrase, Values};
 use crate::sim::Span;
 
-/// A type that a setting may have.
+/// A type that can be the value of a setting.
 pub trait Setting: Sized {
-    /// The parameter that sets it.
+    /// Returns the parameter for a setting of this type, worded by `phrase`.
     fn param(phrase: &Phrase) -> Param;
-    /// Its value.
+    /// Reads the setting `name` from `values`.
     fn read(values: &Values, name: &str) -> Self;
 }
 
@@ -68,7 +68,7 @@ impl Setting for Span {
     }
 }
 
-/// A length of time that may be switched off.
+/// A duration that can be switched off.
 impl Setting for Option<Span> {
     fn param(phrase: &Phrase) -> Param {
         Span::param(phrase).or_off()
@@ -89,7 +89,8 @@ impl<C: Choice> Setting for C {
     }
 }
 
-/// How links call a setting: as its field is called, or otherwise.
+/// Expands to a setting's name in links: the explicit name if there is one, otherwise the field's
+/// name.
 macro_rules! name {
     ($field:ident) => {
         stringify!($field)
@@ -101,8 +102,8 @@ macro_rules! name {
 
 pub(crate) use name;
 
-/// Declares the settings of a pattern, as the module says. What has a parameter of its own follows
-/// in `and { … }`: a field, its parameter, and how it is read. What follows from the others comes
+/// Declares a pattern's settings; see the module documentation. Settings with a custom parameter go
+/// in `and { … }`, each as a field, its parameter and a function that reads it. Derived fields come
 /// last, in `so { … }`.
 macro_rules! settings {
     (
@@ -130,7 +131,7 @@ macro_rules! settings {
         }
 
         impl $name {
-            /// Its parameters.
+            /// Returns the pattern's parameters.
             fn settings() -> $crate::lesson::Params {
                 use $crate::lesson::phrase::said_of;
                 use $crate::patterns::kit::settings::{Setting, name};
@@ -146,7 +147,7 @@ macro_rules! settings {
                 ])
             }
 
-            /// The pattern under these values.
+            /// Builds the pattern from parameter values.
             fn set(values: &$crate::lesson::Values) -> $name {
                 use $crate::patterns::kit::settings::{Setting, name};
 

@@ -1,5 +1,5 @@
-//! The rows of the tables that every pattern declares: what speaks for it, its experiments, checks
-//! and rules.
+//! Constructors for the tables that every pattern declares: trade-offs, experiments, checks and
+//! rules.
 //!
 //! ```text
 //! const WORDS: Experiments = Experiments(EXPERIMENTS);
@@ -11,48 +11,50 @@ use crate::lesson::{
     Bounds, Check, Citation, Elsewhere, Expected, Phrase, Preset, Rule, Shows, TradeOff,
 };
 
-/// What speaks for a pattern, and the claim that shows it.
+/// Creates an advantage of a pattern, with the number of the claim that demonstrates it.
 pub const fn good(claim: u8, text: &'static str) -> TradeOff {
     TradeOff { text, good: true, claim }
 }
 
-/// What speaks against it.
+/// Creates a disadvantage of a pattern, with the number of the claim that demonstrates it.
 pub const fn bad(claim: u8, text: &'static str) -> TradeOff {
     TradeOff { text, good: false, claim }
 }
 
-/// A source.
+/// Creates a citation.
 pub const fn cited(authors: &'static str, title: &'static str, year: u16) -> Citation {
     Citation { authors, title, year }
 }
 
-/// A run in which the question of `part` has this answer, by its place, at the moment that asks.
+/// Names a run in which the question of `part` has the correct answer at index `answer`, at the
+/// moment when it is asked.
 pub const fn when(part: &'static str, answer: usize, run: &'static str) -> Elsewhere {
     Elsewhere { part, answer, run }
 }
 
-/// Experiments in the words of these phrases.
+/// Builds experiments whose wording comes from these phrases.
 #[derive(Copy, Clone, Debug)]
 pub struct Experiments(pub &'static [Phrase]);
 
 impl Experiments {
-    /// An experiment that shows the claim of this number.
+    /// Creates an experiment that demonstrates claim number `claim`.
     pub const fn claim(self, claim: u8, id: &str, link: &'static str) -> Preset {
         Preset::of(Shows::Claim(claim), said_of(id, self.0), link)
     }
 
-    /// An experiment in which a broken rule breaks a guarantee.
+    /// Creates an experiment in which breaking a rule violates a guarantee.
     pub const fn broken(self, id: &str, link: &'static str) -> Preset {
         Preset::of(Shows::Mistake, said_of(id, self.0), link)
     }
 }
 
-/// Rules, each with the reason that these words give for its line.
+/// Builds rules whose explanations come from this table of line ids and texts.
 #[derive(Copy, Clone, Debug)]
 pub struct Rules(pub &'static [(&'static str, &'static str)]);
 
 impl Rules {
-    /// The rule of `line`. Without it `breaks` is broken in `run`, and with it that holds.
+    /// Creates the rule for `line`. In `run`, the guarantee `breaks` holds with the rule and is
+    /// violated without it.
     pub const fn rule(self, line: &'static str, breaks: &'static str, run: &'static str) -> Rule {
         let why = described_by(line, self.0);
         Rule { line, on: None, off: None, why, breaks, run, check: None }
@@ -66,10 +68,11 @@ pub const TWICE: Bounds = Bounds { duplicates: 1, ..Bounds::CALM };
 /// One node may crash and restart.
 pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
 
-/// What people ask for in a check: each once, in this order, at any moment.
+/// The user commands of a check. Each is issued once, in this order, at any moment.
 pub type Commands = &'static [&'static str];
 
-/// A check whose guarantee holds in every order; so many states are different.
+/// Creates a check that expects the guarantee to hold in every interleaving, with `states` distinct
+/// states.
 pub const fn holds(
     title: &'static str,
     params: &'static str,
@@ -82,7 +85,7 @@ pub const fn holds(
     Check { title, params, commands, bounds, property, expected }
 }
 
-/// A check whose guarantee breaks, after so many moves at the earliest.
+/// Creates a check that expects a violation, with a shortest counterexample of `moves` moves.
 pub const fn breaks(
     title: &'static str,
     params: &'static str,
@@ -95,7 +98,7 @@ pub const fn breaks(
     Check { title, params, commands, bounds, property, expected }
 }
 
-/// The search for the shortest run without a rule.
+/// Creates the check that finds the shortest counterexample when a rule is switched off.
 pub const fn shortest(
     params: &'static str,
     commands: Commands,

@@ -1,8 +1,8 @@
-//! How counts, sums and lists are written.
+//! Formatting of counts, dollar amounts and lists.
 
 pub use crate::lesson::text::{capital, many};
 
-/// `A`, `A and B`, `A, B and C`.
+/// Joins names as an English list: `A`, `A and B`, `A, B and C`.
 pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
     match names {
         [] => "nothing".to_string(),
@@ -14,7 +14,7 @@ pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
     }
 }
 
-/// Whole dollars: `$1,250`, `−$40`.
+/// Formats whole dollars: `$1,250`, `−$40`.
 pub fn dollars(amount: i64) -> String {
     let sign = if amount < 0 { "−" } else { "" };
     let digits = amount.unsigned_abs().to_string();
@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_sums_and_lists_are_written_as_people_write_them() {
+    fn counts_amounts_and_lists_are_formatted_in_english() {
         assert_eq!([0_u8, 1, 2].map(|count| many(count, "row")), ["0 rows", "1 row", "2 rows"]);
         assert_eq!(listed(&["A"; 0]), "nothing");
         assert_eq!(listed(&["A"]), "A");

@@ -1,5 +1,5 @@
-//! The listing beside the run: the lines that the engine asks for, and which of them are rules.
-//! Its text is in `pseudocode.rs`.
+//! The pseudocode lines that the engine refers to, and the rules among them. The text is in
+//! `pseudocode.rs`.
 
 use super::guarantees::{
     CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,
@@ -13,7 +13,7 @@ use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The named lines of the listing, in the order that exports and links use.
+    /// The named pseudocode lines, in the order that exports and links use.
     pub enum Line {
         CountFromRequest = "count-from-request",
         Ask = "ask",
@@ -52,7 +52,7 @@ lines! {
     }
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are switched off, whether through `off` or through `mistake`.
 pub(super) fn switched_off(lease: &Lease) -> Lines {
     if lease.coordination == Coordination::None {
         return Lines::NONE;
@@ -69,12 +69,12 @@ pub(super) fn switched_off(lease: &Lease) -> Lines {
     lease.off.with(mistake)
 }
 
-/// The words of `off` in links.
+/// The values that `off` accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
 /// Node A is cut off while it holds the lease.
 const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
-/// Node A is paused between its look at the lease and its write, until Node B holds the lease.
+/// Node A is paused between its lease check and its write, until Node B holds the lease.
 const ASLEEP: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
                       9s.read.T1.B";
 

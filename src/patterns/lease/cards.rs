@@ -1,6 +1,5 @@
-//! What the stage and the inspector show: the price that a node shows and the time that it has left
-//! to change it, the lease as its holder counts it and as a coordinator does, the highest token at
-//! the store.
+//! Node state for display: each node's price and remaining time, the lease as seen by its holder
+//! and by a coordinator, and the store's highest token.
 
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};
@@ -19,8 +18,8 @@ use crate::sim::{Clock, LocalTime, NodeId, Status, World};
 
 type Cluster = World<Lease>;
 
-/// The token of a holder and of the lease that a coordinator keeps, and the highest token that a
-/// store has seen and looks at.
+/// Returns a node's badge: the token of a holder, the token that a coordinator has granted, or the
+/// highest token of a store that uses fencing.
 pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone) {
     let slot = world.slot(id);
     let none = (String::new(), Tone::Plain);
@@ -50,8 +49,8 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
     }
 }
 
-/// What the stopwatch of this clock showed at the last announcement: a holder that was paused has
-/// not noticed yet that its lease has expired.
+/// Returns the monotonic reading of `clock` at the time of the last note. A paused holder has not
+/// yet noticed that its lease has expired.
 fn stopwatch(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.stopwatch(world.history().now())
 }
@@ -69,19 +68,20 @@ pub(super) fn harmful_write(lease: &Lease, world: &Cluster) -> Option<LateWrite>
     (late.is_out_of_order || lease.clients().any(is_misled)).then_some(late)
 }
 
-/// Returns the tone of a node with an outdated copy. It is not to blame for another's late write.
+/// Returns the tone for a node with an outdated copy: only a warning if another node's late write
+/// caused it.
 fn stale_tone(lease: &Lease, world: &Cluster, id: NodeId) -> Tone {
     let is_innocent = harmful_write(lease, world).is_some_and(|late| late.by != id);
     if is_innocent { Tone::Warn } else { Tone::Bad }
 }
 
-/// Whether a price is the price now.
+/// Whether `shown` is the current price.
 fn is_current(world: &Cluster, shown: i64) -> bool {
     shown == world.history().price()
 }
 
-/// The lease as the holder counts it, on the holder's lane; as the coordinator counts it, on the
-/// coordinator's. Each ends when the clock of that node says so.
+/// Returns the lease interval for the lane of a holder or a coordinator. Each interval ends
+/// according to that node's own clock.
 pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting> {
     let slot = world.slot(id);
     if slot.status == Status::Down {
@@ -94,7 +94,7 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
     match &slot.node {
         Node::Client(Client { holding: Some(Holding { token, window }), .. }) => {
             let holds = one(words::holds(*token), Tone::Active, *window);
-            // A holder that does not stop by itself has no end.
+            // Without the step-down rule, the holder's interval never ends.
             let until = holds.until.filter(|_| lease.stops());
             vec![Lasting { sole: Some(words::THE_LEASE), until, ..holds }]
         }
@@ -110,8 +110,8 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
     }
 }
 
-/// The timer that ends what [`lasting`] shows: it is armed for exactly as long as the lease lasts
-/// by the clock of that node.
+/// Returns the timer that ends the interval from [`lasting`]. It is armed for exactly the lease's
+/// duration on that node's clock.
 pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
     let slot = world.slot(id);
     match &slot.node {
@@ -126,7 +126,7 @@ pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
     }
 }
 
-/// A card for the inspector.
+/// Returns a node's card for the inspector.
 pub(super) fn card(lease: &Lease, world: &Cluster, id: NodeId) -> Card {
     let slot = world.slot(id);
     let mut card = match &slot.node {
@@ -136,7 +136,7 @@ pub(super) fn card(lease: &Lease, world: &Cluster, id: NodeId) -> Card {
         Node::Trader(trader) => trader_card(world, trader, id),
     };
     if slot.status == Status::Down {
-        // What a crash lost is gone; only the disk is left.
+        // Only durable state survives a crash.
         card.tone = Tone::Bad;
         card.line = words::DOWN.to_string();
         card.rows.retain(|row| row.keep == Durability::Durable);
@@ -144,12 +144,12 @@ pub(super) fn card(lease: &Lease, world: &Cluster, id: NodeId) -> Card {
     card
 }
 
-/// A moment of a node's stopwatch as its clock shows it.
+/// Converts a monotonic reading to the node's wall-clock time.
 fn shown(clock: &Clock, at: LocalTime) -> LocalTime {
     LocalTime(at.0.saturating_add(clock.offset_us()))
 }
 
-/// A window as cells: the token, and from when to when by the node's own clock.
+/// Returns the cells for a lease window: the token, and the start and end on the node's own clock.
 fn cells(token: Option<u32>, window: Window, clock: &Clock) -> Vec<Cell> {
     let token = token.map_or(words::NO_TOKEN.to_string(), |token| token.to_string());
     let (from, to) = (shown(clock, window.since), shown(clock, window.end()));
@@ -222,7 +222,7 @@ fn copy_row(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Row 
     }
 }
 
-/// The price that the store would tell.
+/// Returns the price in the store.
 fn in_store(lease: &Lease, world: &Cluster) -> i64 {
     match world.node(lease.store()) {
         Node::Store(store) => store.price,
@@ -305,7 +305,7 @@ fn trader_card(world: &Cluster, trader: &Trader, id: NodeId) -> Card {
         (None, None) => words::NO_TRADE.to_string(),
     };
     let tone = if stale.is_some() { Tone::Bad } else { Tone::Plain };
-    // What an outdated price has cost stands there in words.
+    // After a stale trade, the card's text shows the loss instead.
     let bought = trader.last.filter(|_| stale.is_none());
     let picture = bought.map(|(paid, _)| Picture::Price { price: price(paid), time: None });
     Card { line, tone, rows, picture, ..Card::default() }

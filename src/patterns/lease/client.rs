@@ -1,14 +1,15 @@
-//! A node that shows the price, as a client of the coordinator: how it asks for the lease, keeps it
-//! and stops using it.
+//! The lease client: a node that serves the price, and that acquires, renews and gives up the
+//! lease.
 //!
 //! ```text
 //! Node A   ├─ ACQUIRE ───────────── deadline ───────────┤      counted from before it asks
 //!                GRANT #33 ▼    ├─ RENEW #33 ────────── deadline ────────────┤
 //! ```
 //!
-//! With three coordinators a new lease takes two rounds: a majority keeps the lease for the node
-//! and tells the highest token that it knows; one more than that is the node's token, which a
-//! majority confirms before the node uses it. Two majorities share a coordinator, so tokens grow.
+//! With three coordinators, acquiring a lease takes two rounds. First a majority reserves the lease
+//! for the node, and each member reports the highest token that it knows. The node's token is the
+//! maximum plus one, and a majority confirms it before the node uses it. Any two majorities
+//! intersect, so tokens increase.
 
 use super::algorithm::Line;
 use super::coordinator::next_token;
@@ -19,116 +20,118 @@ use super::{Coordination, Keeping, Lease, Workload};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 
-/// A request that has not been answered by enough coordinators.
+/// A pending request that too few coordinators have answered so far.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Asking {
-    /// What the node's stopwatch showed before it sent the request.
+    /// The node's monotonic time just before it sent the request.
     pub sent: LocalTime,
-    /// The token of the lease to be renewed; `None` when a new lease is asked for.
+    /// The token of the lease to renew; `None` for a new lease.
     pub renews: Option<u32>,
-    /// Replicated: who keeps the lease for it, and the highest token each knows.
+    /// Replicated only: the coordinators that have promised the lease, each with its highest known
+    /// token.
     pub promised: SortedMap<NodeId, u32>,
-    /// Replicated: the token that is being confirmed.
+    /// Replicated only: the token that is being confirmed.
     pub confirming: Option<u32>,
-    /// Who granted it.
+    /// The coordinators that granted the request.
     pub granted: SortedSet<NodeId>,
-    /// Who rejected it.
+    /// The coordinators that rejected the request.
     pub refused: SortedSet<NodeId>,
 }
 
-/// A lease as its holder counts it.
+/// A lease from its holder's point of view.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Holding {
-    /// Its token.
+    /// The fencing token.
     pub token: u32,
-    /// For how long it is used.
+    /// The interval during which the holder uses the lease.
     pub window: Window,
 }
 
-/// A price that a node has at hand while it holds the lease.
+/// A price that a node caches while it holds the lease.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Copied {
     /// The price.
     pub price: i64,
-    /// The last of the node's updates that is in it; 0 for what was loaded.
+    /// The number of the node's latest update that the copy includes; 0 if it was loaded from the
+    /// store.
     pub update: u32,
 }
 
-/// An update that is under way.
+/// An update in progress.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Writing {
     /// The price to be set.
     pub price: i64,
-    /// The token of the lease under which it was taken up.
+    /// The token of the lease under which the update started.
     pub token: u32,
-    /// Whether it has been sent.
+    /// The update's progress.
     pub stage: Stage,
 }
 
-/// How far an update is.
+/// The progress of an update.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// The lease was looked at; the node is working.
+    /// The lease check has passed, and the node is preparing the write.
     Working,
-    /// It is on its way to the store, or its answer is on its way back.
+    /// The write has been sent, and the store's reply is pending.
     Sent,
-    /// The node asks no more after it. It may still reach the store, so under this token the node
-    /// can no longer trust a copy of its own.
+    /// The node has stopped retrying. The write may still reach the store, so the node can no
+    /// longer trust its cached price under this token.
     Unknown,
 }
 
-/// Whether a holder was asked to give its lease back and finishes its updates first.
+/// Whether a holder was asked to release its lease and is finishing its updates first.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Leaving {
-    /// It was not.
+    /// No release was requested.
     #[default]
     No,
-    /// It was. It asks for no more time.
+    /// A release was requested, so the node no longer renews.
     Yes,
 }
 
-/// A node that shows the price.
+/// The state of a client: a node that serves the price.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// Whether it is back after a crash.
+    /// Whether the node has restarted after a crash.
     pub boot: Boot,
-    /// The number of its last request. Numbers survive a crash, or an old answer would fit a new
-    /// request; they are reserved ahead of their use, so that write is not counted.
+    /// The number of the last request. It survives a crash; otherwise an old reply could match a
+    /// new request. Numbers are reserved in advance, so that disk write is not modeled.
     pub requests: u32,
-    /// The number of its last update, which survives in the same way.
+    /// The number of the last update. It also survives a crash.
     pub updates: u32,
-    /// Its open requests.
+    /// Pending requests, by number.
     pub asking: SortedMap<u32, Asking>,
-    /// The lease, as it counts it.
+    /// The lease that the node believes it holds.
     pub holding: Option<Holding>,
-    /// Whether it gives that back as soon as none of its updates is open.
+    /// Whether the node will release the lease once no update is pending.
     pub leaving: Leaving,
-    /// Its own copy of the price.
+    /// The cached price.
     pub copied: Option<Copied>,
-    /// Its updates that are under way.
+    /// Updates in progress, by number.
     pub writing: SortedMap<u32, Writing>,
 }
 
 impl Client {
-    /// Whether an update under the lease that it holds is open: it works on one, or waits for the
-    /// store's answer.
+    /// Whether an update under the current lease is pending: being prepared, or awaiting the
+    /// store's reply.
     pub fn is_writing(&self) -> bool {
         self.holding.is_some_and(|held| self.writes_with(held.token))
     }
 
-    /// Whether an update under this token is open.
+    /// Whether an update under `token` is pending.
     pub(super) fn writes_with(&self, token: u32) -> bool {
         self.writing.values().any(|writing| writing.token == token)
     }
 
-    /// Whether it holds the lease with this token.
+    /// Whether the node holds the lease with `token`.
     pub(super) fn holds_with(&self, token: u32) -> bool {
         self.holding.is_some_and(|held| held.token == token)
     }
 }
 
 impl Lease {
-    /// What a node that shows the price does.
+    /// Handles one input at a client.
     pub(super) fn client(
         &self,
         client: &mut Client,
@@ -137,30 +140,33 @@ impl Lease {
     ) {
         match input {
             Input::Boot if self.coordination == Coordination::None => {}
-            Input::Boot => self.enter(client, io),
+            Input::Boot => self.first_request(client, io),
             Input::Message { from, message } => match message {
                 Message::Promise { request, highest } => {
-                    self.promised(client, from, (request, highest), io);
+                    self.on_promise(client, from, (request, highest), io);
                 }
                 Message::Grant { request, token, until } => {
-                    self.granted(client, from, (request, token, until), io);
+                    self.on_grant(client, from, (request, token, until), io);
                 }
-                Message::Refuse { request, why } => self.refused(client, from, (request, why), io),
-                Message::Free => self.free(client, from, io),
-                message => self.prices(client, from, message, io),
+                Message::Refuse { request, why } => {
+                    self.on_refuse(client, from, (request, why), io)
+                }
+                Message::Free => self.on_free(client, from, io),
+                message => self.on_price_message(client, from, message, io),
             },
             Input::Timer(Timer::Ask) if self.is_split(client, io) => self.back_off(client, io),
             Input::Timer(Timer::Ask) => self.ask(client, io),
             Input::Timer(Timer::Deadline) => self.step_down(client, Loss::Expired, io),
             Input::Timer(Timer::Fail) => io.note(Note::Fails),
             Input::Timer(timer) => self.update_timer(client, timer, io),
-            Input::Command(command) => self.asked(client, command, io),
+            Input::Command(command) => self.on_command(client, command, io),
             Input::Forced(_) => {}
         }
     }
 
-    /// The first request. Nodes come one after the other, so that Node A is the first.
-    fn enter(&self, client: &mut Client, io: &mut Context<'_, Self>) {
+    /// Sends or schedules the first request. Nodes are staggered so that Node A gets the lease
+    /// first.
+    fn first_request(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         match (client.boot, io.me()) {
             (Boot::First, A) => self.ask(client, io),
             (Boot::First, me) => io.arm(Timer::Ask, Span(self.retry.0 * u64::from(me.0) / 5)),
@@ -168,30 +174,30 @@ impl Lease {
         }
     }
 
-    /// For how long a holder uses its lease.
+    /// Returns how long a holder uses its lease.
     pub fn term(&self) -> Span {
         if self.keeps(Line::Margin) { self.deadline } else { self.lease }
     }
 
-    /// Whether a holder stops using its lease by itself.
+    /// Whether a holder steps down when its lease expires.
     pub(super) fn stops(&self) -> bool {
         self.keeps(Line::StepDown)
     }
 
-    /// Whether a holder still uses this lease when its stopwatch shows `now`.
+    /// Whether a holder still uses this lease at monotonic time `now`.
     pub(super) fn uses(&self, holding: &Holding, now: LocalTime) -> bool {
         holding.window.is_open(now) || !self.stops()
     }
 
-    /// The lease that is valid now, by this node's own clock.
+    /// Returns the client's lease if it is valid at monotonic time `now`.
     pub(super) fn valid(&self, client: &Client, now: LocalTime) -> Option<Holding> {
         client.holding.filter(|holding| self.uses(holding, now))
     }
 
-    /// Asks for the lease, or for more of it. What is asked is counted from here.
+    /// Requests or renews the lease. The term is counted from this moment.
     fn ask(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         let now = io.stopwatch();
-        // Whether this is the moment that counts shows when the grant comes.
+        // Only marks the line as reached. The rule takes effect when the grant arrives.
         io.line(Line::CountFromRequest);
         let open = self.term();
         client.asking.retain(|_, asking| now.since(asking.sent) < open);
@@ -224,8 +230,9 @@ impl Lease {
         io.arm(Timer::Ask, self.retry);
     }
 
-    /// A coordinator keeps the lease for this node; from a majority on it has a token.
-    fn promised(
+    /// Handles a promise. Once a majority has promised, picks the token and asks for its
+    /// confirmation.
+    fn on_promise(
         &self,
         client: &mut Client,
         from: NodeId,
@@ -255,7 +262,8 @@ impl Lease {
         }
     }
 
-    /// The token of the next grant; without the rule that it grows, always the first.
+    /// Returns the token for the next grant. With the `GrowingToken` rule off, this is always the
+    /// first token.
     pub(super) fn token_after(&self, highest: u32, io: &mut Context<'_, Self>) -> u32 {
         match io.line(Line::GrowingToken) {
             true => next_token(highest),
@@ -263,7 +271,7 @@ impl Lease {
         }
     }
 
-    fn granted(
+    fn on_grant(
         &self,
         client: &mut Client,
         from: NodeId,
@@ -281,7 +289,8 @@ impl Lease {
         io.line(Line::OwnClock);
         io.line(Line::Margin);
         let window = match until {
-            // The coordinator says until when only where the holder compares two clocks.
+            // A grant carries an expiry time only in the broken variant that compares two nodes'
+            // clocks.
             Some(until) => Window { since: now, span: until.since(io.now()) },
             None if self.keeps(Line::CountFromRequest) => Window::believed(sent, term),
             None => Window::believed(now, term),
@@ -332,8 +341,8 @@ impl Lease {
         }
     }
 
-    /// A coordinator rejects a request; when too few are left, the request is over.
-    fn refused(
+    /// Handles a rejection. The request fails once a majority is out of reach.
+    fn on_refuse(
         &self,
         client: &mut Client,
         from: NodeId,
@@ -350,7 +359,7 @@ impl Lease {
         let kept = asked.as_ref().is_some_and(|asking| !asking.promised.is_empty());
         let renewed = asked.and_then(|asking| asking.renews);
         let held = client.holding.map(|holding| holding.token);
-        // Who holds by an earlier request must not let go of it.
+        // A node that holds the lease from an earlier request must not release it.
         if kept && held.is_none() {
             self.give_up(client, request, io);
         }
@@ -359,18 +368,19 @@ impl Lease {
                 self.step_down(client, Loss::Refused, io);
                 return;
             }
-            // It holds all the same, by another answer.
+            // The node holds the lease anyway, through another request.
             (_, Some(_)) => return,
             _ => io.note(Note::Denied { why }),
         }
         if last {
-            // It will be told when the lease is free; that message may be lost.
+            // The coordinator sends `Free` when the lease is free, but that message may be lost.
             let wait = if kept { self.retry } else { self.lease };
             io.arm_between(Timer::Ask, wait, Span(wait.0.saturating_add(self.retry.0 / 5)));
         }
     }
 
-    /// Whether the last request got a part of the coordinators, and another node the others.
+    /// Whether the last request ended in a split vote: some coordinators promised, and others
+    /// rejected it.
     fn is_split(&self, client: &Client, io: &Context<'_, Self>) -> bool {
         let split = |asking: &Asking| {
             let part = !asking.promised.is_empty() && !asking.refused.is_empty();
@@ -380,16 +390,16 @@ impl Lease {
         self.valid(client, io.stopwatch()).is_none() && last.is_some_and(split)
     }
 
-    /// Lets go of its part, and asks again after a while that is drawn by chance, so that not all
-    /// do so at once.
+    /// Releases the promises and retries after a random backoff, so that competing nodes do not
+    /// collide again.
     fn back_off(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         let last = client.requests;
         self.give_up(client, last, io);
         io.arm_between(Timer::Ask, Span(0), self.retry);
     }
 
-    /// Lets go of whatever it asked for up to this request. An answer that still comes to one of
-    /// them must not make it a holder: by then another node may have the lease.
+    /// Abandons all requests up to `request`. A late grant for one of them must not make this node
+    /// a holder, because another node may have the lease by then.
     fn give_up(&self, client: &mut Client, request: u32, io: &mut Context<'_, Self>) {
         client.asking.retain(|number, _| *number > request);
         for coordinator in self.coordinator_ids() {
@@ -397,8 +407,9 @@ impl Lease {
         }
     }
 
-    /// The lease is free at a coordinator: asks again, unless its answer is on its way.
-    fn free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
+    /// Handles `Free` from a coordinator: asks again, unless that coordinator has yet to reject the
+    /// last request.
+    fn on_free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
         if self.valid(client, io.stopwatch()).is_some() {
             return;
         }
@@ -407,15 +418,15 @@ impl Lease {
             return;
         }
         match self.keeping {
-            // Who asks one of three at once with all others gets one of three.
+            // Add jitter: nodes that all ask at the same moment would split the vote.
             Keeping::Replicated => io.arm_between(Timer::Ask, Span(0), Span(self.retry.0 / 2)),
             Keeping::Single | Keeping::Durable => self.ask(client, io),
         }
     }
 
-    /// It is asked to give the lease back. A pause may part a write from its lease, but this is the
-    /// node's own act: whatever it has under way under the lease, it finishes before. Should the
-    /// store not answer, the lease expires, because no more of it is asked for.
+    /// Handles a command to release the lease. A pause can separate a write from its lease, but a
+    /// release is voluntary, so the node first finishes its pending updates. If the store never
+    /// replies, the lease expires, because the node has stopped renewing it.
     pub(super) fn give_back(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         if self.valid(client, io.stopwatch()).is_none() {
             io.note(Note::NothingToRelease);
@@ -430,7 +441,7 @@ impl Lease {
         self.leave(client, io);
     }
 
-    /// Gives the lease back if it was asked to, and none of its updates is open any more.
+    /// Releases the lease if a release was requested and no update is pending.
     pub(super) fn leave(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         if client.leaving == Leaving::Yes && !client.is_writing() {
             io.line(Line::GiveBack);
@@ -438,8 +449,8 @@ impl Lease {
         }
     }
 
-    /// No longer holds. What it prepared under this lease it does not send, and what it has sent it
-    /// no longer follows up.
+    /// Stops using the lease. Drops the writes that are not sent yet, and stops retrying those that
+    /// are.
     pub(super) fn step_down(&self, client: &mut Client, why: Loss, io: &mut Context<'_, Self>) {
         let Some(Holding { token, .. }) = client.holding else { return };
         if why != Loss::Released && !io.line(Line::StepDown) {
@@ -459,14 +470,14 @@ impl Lease {
             io.note(Note::Dropped { op: OpId { at: io.me(), number }, price });
         }
         match (why, leaving) {
-            // Another node shall have a chance.
+            // Wait a full lease, to give another node a chance.
             (Loss::Released, _) => {
                 let last = client.requests;
                 self.give_up(client, last, io);
                 io.arm(Timer::Ask, self.lease);
             }
-            // It was asked to do without the lease. But a write of its own may still reach the
-            // store, so the coordinator shall keep the lease until it expires.
+            // A release was requested, but one of this node's writes may still reach the store. So
+            // the coordinator must keep the lease until it expires.
             (_, Leaving::Yes) => {
                 client.asking = SortedMap::new();
                 io.arm(Timer::Ask, self.lease);

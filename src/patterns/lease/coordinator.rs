@@ -1,12 +1,13 @@
-//! The coordinator: grants the lease, keeps it, rejects requests, and waits after a crash that made
-//! it forget.
+//! The coordinator: grants and renews the lease, rejects competing requests, and waits out the
+//! lease after losing its state in a crash.
 //!
 //! ```text
 //! L   grants ├──────────── lease ────────────┤ expired: FREE to the nodes that were rejected
 //! L                 crash ✕ … restart ├──────────── lease ────────────┤ only now a grant
 //! ```
 //!
-//! Its window begins at the grant, after the holder's, and is longer: so it ends last.
+//! The coordinator's window starts at the grant, later than the holder's, and is longer. So it ends
+//! last.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -16,24 +17,25 @@ use super::{Keeping, Lease};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId};
 
-/// What a coordinator knows of the lease.
+/// A coordinator's record of the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Table {
     /// No node has the lease.
     #[default]
     Free,
-    /// It has forgotten which node has the lease and waits until it is over.
+    /// The coordinator lost its record in a crash and waits until any earlier lease has expired.
     Waiting(Window),
-    /// It keeps the lease for a node.
+    /// The lease is reserved for a node.
     Kept(Kept),
 }
 
 impl Table {
-    /// Whether `asker` may have a new lease when this coordinator's stopwatch shows `now`: if no
-    /// other node has it. A node that has it and asks anew has forgotten it.
+    /// Checks whether `asker` may get a new lease at monotonic time `now`, which requires that no
+    /// other node holds it. A holder that asks for a new lease has forgotten its old one.
     ///
     /// # Errors
-    /// Why it may not.
+    ///
+    /// Returns the reason for the rejection.
     pub fn grants(&self, asker: NodeId, now: LocalTime) -> Result<(), Why> {
         match self {
             Table::Waiting(window) if window.is_open(now) => Err(Why::Waiting),
@@ -44,11 +46,12 @@ impl Table {
         }
     }
 
-    /// Whether `holder` may keep the lease with this token when this coordinator's stopwatch shows
-    /// `now`. What has expired is not renewed, though no other node has had it since.
+    /// Checks whether `holder` may renew the lease with `token` at monotonic time `now`. An expired
+    /// lease is not renewed, even if no other node has held it since.
     ///
     /// # Errors
-    /// Why it may not.
+    ///
+    /// Returns the reason for the rejection.
     pub fn renews(&self, holder: NodeId, token: u32, now: LocalTime) -> Result<(), Why> {
         self.grants(holder, now)?;
         match self {
@@ -61,61 +64,61 @@ impl Table {
     }
 }
 
-/// A lease as a coordinator keeps it.
+/// A lease from a coordinator's point of view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Kept {
-    /// For whom.
+    /// The node that the lease is reserved for.
     pub holder: NodeId,
-    /// The last request of the holder that it has answered.
+    /// The number of the holder's last answered request.
     pub request: u32,
-    /// Its token; `None` while it is only promised.
+    /// The fencing token; `None` while the lease is only promised.
     pub token: Option<u32>,
-    /// Until when it is kept.
+    /// The interval during which the lease is reserved.
     pub window: Window,
 }
 
-/// Whether a coordinator has known a lease, with its token, since it booted.
+/// Whether a coordinator has seen a lease with its token since it booted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Known {
-    /// It has not.
+    /// No lease has been seen.
     #[default]
     Nothing,
-    /// It has.
+    /// A lease has been seen.
     Lease,
 }
 
-/// A coordinator.
+/// The state of a coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
-    /// Whether it is back after a crash.
+    /// Whether the coordinator has restarted after a crash.
     pub boot: Boot,
-    /// The highest token that it has given or heard of. Durable also where the table is not: tokens
-    /// are reserved ahead of their use, and those forced writes are left out of runs and costs.
+    /// The highest token issued or seen. It is durable even if the table is not: tokens are
+    /// reserved in advance, and those fsyncs are left out of runs and costs.
     pub highest: u32,
-    /// The lease.
+    /// The record of the lease.
     pub table: Table,
-    /// Whether it has known one since it booted.
+    /// Whether the coordinator has seen a lease since it booted.
     pub known: Known,
-    /// The last lease that is on its disk, if it has one; a new one replaces it.
+    /// The holder and token of the last lease written to disk, if any.
     pub disk: Option<(NodeId, u32)>,
-    /// Leases that are being forced to the disk, by token: for whom, and for which request.
+    /// Leases that await their fsync, by token, each with its holder and request number.
     pub forcing: SortedMap<u32, (NodeId, u32)>,
-    /// The number of the last request of each node. What is not higher is a duplicate.
+    /// The highest request number seen from each node. A request that is not higher is a duplicate.
     pub seen: SortedMap<NodeId, u32>,
-    /// The nodes that were rejected and will be told when the lease is free.
+    /// Rejected nodes, to be notified when the lease is free.
     pub waiters: SortedSet<NodeId>,
 }
 
-/// The token of the next grant, after these have been given.
+/// Returns the token that follows `highest`.
 pub fn next_token(highest: u32) -> u32 {
     highest.saturating_add(1)
 }
 
-/// A node's request and its token.
-type Numbered = (u32, u32);
+/// A request number and a token.
+type RequestAndToken = (u32, u32);
 
 impl Lease {
-    /// What a coordinator does.
+    /// Handles one input at a coordinator.
     pub(super) fn coordinate(
         &self,
         coordinator: &mut Coordinator,
@@ -123,13 +126,13 @@ impl Lease {
         io: &mut Context<'_, Self>,
     ) {
         match input {
-            Input::Boot if coordinator.boot == Boot::Again => self.back(coordinator, io),
+            Input::Boot if coordinator.boot == Boot::Again => self.recover(coordinator, io),
             Input::Message { from, message } => {
-                self.look_at_the_clock(coordinator, io);
+                self.expire_overdue(coordinator, io);
                 match message {
                     Message::Acquire { request } => self.acquire(coordinator, from, request, io),
                     Message::Renew { request, token } => {
-                        self.extend(coordinator, from, (request, token), io);
+                        self.on_renew(coordinator, from, (request, token), io);
                     }
                     Message::Confirm { request, token } => {
                         self.confirm(coordinator, from, (request, token), io);
@@ -142,16 +145,16 @@ impl Lease {
             Input::Timer(Timer::Waited) if matches!(coordinator.table, Table::Waiting(_)) => {
                 io.line(Line::WaitAfterCrash);
                 coordinator.table = Table::Free;
-                self.tell(coordinator, io);
+                self.notify_waiters(coordinator, io);
             }
-            Input::Forced(token) => self.durable(coordinator, token, io),
+            Input::Forced(token) => self.on_durable(coordinator, token, io),
             Input::Boot | Input::Timer(_) | Input::Command(_) => {}
         }
     }
 
-    /// After a crash: what the disk says holds for a whole lease from now on; one that forgot
-    /// waits.
-    fn back(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
+    /// Recovers from a crash. A lease found on disk is honored for a full term from now. A
+    /// coordinator that keeps no leases on disk waits for a full term instead.
+    fn recover(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         io.line(Line::TokenSurvives);
         let window = self.window(io);
         match (self.keeping, coordinator.disk) {
@@ -174,7 +177,7 @@ impl Lease {
         }
     }
 
-    /// A whole lease from now on.
+    /// Returns a window of one full lease, starting now.
     fn window(&self, io: &Context<'_, Self>) -> Window {
         Window::kept(io.stopwatch(), self.lease)
     }
@@ -227,12 +230,12 @@ impl Lease {
                 coordinator.forcing.insert(token, (to, request));
                 io.force(u64::from(token));
             }
-            _ => self.answer(to, (request, token), io),
+            _ => self.announce_grant(to, (request, token), io),
         }
     }
 
-    /// The lease is on the disk: only now it is granted.
-    fn durable(&self, coordinator: &mut Coordinator, token: u64, io: &mut Context<'_, Self>) {
+    /// Sends the grant, now that the lease is durable.
+    fn on_durable(&self, coordinator: &mut Coordinator, token: u64, io: &mut Context<'_, Self>) {
         let written = coordinator.forcing.keys().copied().find(|one| u64::from(*one) == token);
         let Some(token) = written else { return };
         let Some((to, request)) = coordinator.forcing.remove(&token) else { return };
@@ -244,36 +247,48 @@ impl Lease {
             kept.window = window;
             io.line(Line::Grant);
             io.arm(Timer::Expiry, self.lease);
-            self.answer(to, (request, token), io);
+            self.announce_grant(to, (request, token), io);
         }
     }
 
-    fn answer(&self, to: NodeId, (request, token): Numbered, io: &mut Context<'_, Self>) {
+    fn announce_grant(
+        &self,
+        to: NodeId,
+        (request, token): RequestAndToken,
+        io: &mut Context<'_, Self>,
+    ) {
         io.note(Note::Granted { to, token });
-        self.say_granted(to, (request, token), io);
+        self.send_grant(to, (request, token), io);
     }
 
-    /// Only a holder that compares two clocks has to know what this one will show at the end.
-    fn say_granted(&self, to: NodeId, (request, token): Numbered, io: &mut Context<'_, Self>) {
+    /// Sends a grant. It includes the wall-clock expiry only in the broken variant where the holder
+    /// compares two clocks.
+    fn send_grant(
+        &self,
+        to: NodeId,
+        (request, token): RequestAndToken,
+        io: &mut Context<'_, Self>,
+    ) {
         let ends = LocalTime(io.now().0.saturating_add_unsigned(self.lease.0));
         let until = (!self.keeps(Line::OwnClock)).then_some(ends);
         io.send(to, Message::Grant { request, token, until });
     }
 
-    /// A renewal: of a lease that is kept for this node and token. What has expired is not renewed.
-    fn extend(
+    /// Handles a renewal, which must match the reserved holder and token. An expired lease is not
+    /// renewed.
+    fn on_renew(
         &self,
         coordinator: &mut Coordinator,
         from: NodeId,
-        (request, token): Numbered,
+        (request, token): RequestAndToken,
         io: &mut Context<'_, Self>,
     ) {
         if !coordinator.is_new(from, request) {
             return;
         }
         io.line(Line::OnRenew);
-        // One of three that has been down does not know this lease and joins in. Alone it could not
-        // tell it from one that has expired.
+        // A replica that was down does not know this lease, and adopts it. A single coordinator
+        // must not, because it could not tell the lease from an expired one.
         let joins = self.keeping == Keeping::Replicated
             && coordinator.table == Table::Free
             && coordinator.known == Known::Nothing;
@@ -288,17 +303,18 @@ impl Lease {
             self.refuse(coordinator, from, (request, why), io);
             return;
         }
-        self.keep(coordinator, from, (request, token), io);
+        self.reserve(coordinator, from, (request, token), io);
         io.note(Note::Extended { to: from, token });
-        self.say_granted(from, (request, token), io);
+        self.send_grant(from, (request, token), io);
     }
 
-    /// Replicated: a majority keeps the lease for this node, and this is its token.
+    /// Replicated only: handles the second round, in which a node that has a majority of promises
+    /// announces its token.
     fn confirm(
         &self,
         coordinator: &mut Coordinator,
         from: NodeId,
-        (request, token): Numbered,
+        (request, token): RequestAndToken,
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnConfirm);
@@ -310,15 +326,15 @@ impl Lease {
             self.refuse(coordinator, from, (request, Why::Over), io);
             return;
         }
-        self.keep(coordinator, from, (request, token), io);
-        self.answer(from, (request, token), io);
+        self.reserve(coordinator, from, (request, token), io);
+        self.announce_grant(from, (request, token), io);
     }
 
-    fn keep(
+    fn reserve(
         &self,
         coordinator: &mut Coordinator,
         holder: NodeId,
-        (request, token): Numbered,
+        (request, token): RequestAndToken,
         io: &mut Context<'_, Self>,
     ) {
         let window = self.window(io);
@@ -358,7 +374,7 @@ impl Lease {
         request: u32,
         io: &mut Context<'_, Self>,
     ) {
-        // A request that arrives after it was given up is not wanted any more.
+        // Record the number, so that a released request is ignored if it arrives late.
         coordinator.is_new(from, request);
         if let Table::Kept(kept) = &coordinator.table
             && kept.holder == from
@@ -368,13 +384,13 @@ impl Lease {
             coordinator.table = Table::Free;
             io.disarm(Timer::Expiry);
             io.note(Note::Freed { by: from });
-            self.tell(coordinator, io);
+            self.notify_waiters(coordinator, io);
         }
     }
 
-    /// Before a message is looked at: what has expired by its own clock has expired, though the
-    /// reminder may stand behind the message at a door that was shut.
-    fn look_at_the_clock(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
+    /// Expires an overdue lease or wait before a message is handled. After a pause, the timer may
+    /// be queued behind the message.
+    fn expire_overdue(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         match &coordinator.table {
             Table::Kept(kept) if !kept.window.is_open(io.stopwatch()) => {
                 io.disarm(Timer::Expiry);
@@ -383,7 +399,7 @@ impl Lease {
             Table::Waiting(window) if !window.is_open(io.stopwatch()) => {
                 io.disarm(Timer::Waited);
                 coordinator.table = Table::Free;
-                self.tell(coordinator, io);
+                self.notify_waiters(coordinator, io);
             }
             _ => {}
         }
@@ -394,11 +410,11 @@ impl Lease {
         io.line(Line::Expire);
         io.note(Note::RanOut { of: kept.holder });
         coordinator.table = Table::Free;
-        self.tell(coordinator, io);
+        self.notify_waiters(coordinator, io);
     }
 
-    /// The nodes that were rejected may ask again.
-    fn tell(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
+    /// Notifies the rejected nodes that they may ask again.
+    fn notify_waiters(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         for waiter in std::mem::take(&mut coordinator.waiters) {
             io.send(waiter, Message::Free);
         }
@@ -406,7 +422,7 @@ impl Lease {
 }
 
 impl Coordinator {
-    /// Whether this request is newer than all that were heard from this node; remembers it.
+    /// Whether `request` is newer than every earlier request from this node. Also records it.
     fn is_new(&mut self, from: NodeId, request: u32) -> bool {
         let seen = self.seen.entry(from).or_insert(0);
         let new = *seen < request;

@@ -1,4 +1,4 @@
-//! What leases guarantee and under which settings, and what the checker proves of it.
+//! The guarantees of leases, the settings that promise them, and their model checks.
 
 use super::client::Holding;
 use super::coordinator::{Coordinator, Table};
@@ -13,24 +13,24 @@ use crate::sim::When::{Always, Sometimes};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Property, Protocol, Span, Status, World};
 
-/// Exclusion.
+/// Mutual exclusion: at most one node uses the lease at a time.
 pub const ONE: &str = "one";
 /// The coordinator's window covers the holder's.
 pub const COVERED: &str = "covered";
-/// Tokens grow.
+/// Each new holder gets a higher token.
 pub const TOKENS: &str = "tokens";
-/// What fencing is for.
+/// Writes are accepted in token order, which is the purpose of fencing.
 pub const ORDER: &str = "order";
-/// The store's rule.
+/// The store accepts no token below the highest that it has seen.
 pub const HIGHEST: &str = "highest";
-/// What it is all for.
+/// No trade uses a stale price. This is the end-to-end goal.
 pub const FRESH: &str = "fresh";
-/// Something good happens.
+/// Reachability: another node takes over a lease that was not released.
 pub const TAKEOVER: &str = "takeover";
-/// What a node does that knows its lease.
+/// A node starts an update only while it holds the lease.
 pub const HOLDER: &str = "holder";
 
-/// All of them are judged by what was announced.
+/// Returns all guarantees. Each is checked only when the history changes.
 pub(super) fn all() -> Vec<Property<Lease>> {
     let all = vec![
         guarantee(ONE, Always, one).given(leased),
@@ -60,8 +60,8 @@ fn fenced(lease: &Lease) -> Result<(), String> {
     }
 }
 
-/// What rests on clocks is guaranteed within the drift bound: for the rates at which the clocks of
-/// this run ran, whether the settings say so or a person set them.
+/// Guarantees that depend on clocks hold only within the drift bound. Returns an explanation if the
+/// clock rates in this run exceeded it, whether through the settings or an intervention.
 pub(super) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Option<String> {
     if !matches!(guarantee, ONE | COVERED | TOKENS | FRESH) {
         return None;
@@ -73,7 +73,7 @@ pub(super) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Op
     (!is_safe).then(|| unless::drift(fastest, slowest, lease.lease, lease.deadline))
 }
 
-/// The nodes that use the lease now, in true time.
+/// Returns the nodes that are using the lease at the current true time.
 pub fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
     let now = world.history().now();
     let holds = |id: NodeId| {
@@ -92,7 +92,7 @@ fn one(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-/// Whether the coordinator `id` grants the lease to no node but `holder` with this token.
+/// Whether coordinator `id` would deny the lease to every node except `holder` with `token`.
 fn keeps(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
     let slot = world.slot(id);
     let now = slot.clock.stopwatch(world.history().now());
@@ -161,10 +161,11 @@ fn holder(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-// Counted time. A tick is 100 ms, the lease six ticks and the deadline four: a ratio of 1.5. Clocks
-// at 82 % and 122 % differ by 1.49. `tests/runs/checker` looks further than a page has time for.
+// The checks use discrete time. A tick is 100 ms, the lease is six ticks and the deadline four: a
+// ratio of 1.5. Clocks at 82% and 122% differ by a factor of 1.49. `tests/runs/checker` explores
+// larger bounds than the page has time for.
 
-/// Settings of so many ticks, and more of them.
+/// Expands to the tick-aligned base settings, followed by `$more`.
 macro_rules! ticking {
     ($more:literal) => {
         concat!("lease=600ms&deadline=400ms&retry=300ms&", $more)
@@ -180,7 +181,7 @@ pub(super) const PROMPT: Pace =
     Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
 const DRIFTING: Pace =
     Pace { longest: 1, rates: &[("A", SLOW_TRUE_FAST), ("L", SLOW_TRUE_FAST)], ..PROMPT };
-/// Node A counts its four ticks in seven.
+/// Node A's clock takes seven ticks to count four, which exceeds the drift bound.
 const BEYOND: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..PROMPT };
 /// The clock of Node A is a little slow.
 pub(super) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..PROMPT };
@@ -192,7 +193,7 @@ pub(super) const LATE: Pace = Pace { longest: 4, ..PROMPT };
 pub(super) const CRASHING: Pace = Pace { failing: &["L"], ..PROMPT };
 const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..PROMPT };
 
-/// Nothing goes wrong but what this pace says.
+/// Returns bounds for a timed check, with no faults except those that `pace` allows.
 pub(super) const fn counted(pace: &'static Pace) -> Bounds {
     Bounds { timers: Timers::Counted(pace), ..Bounds::CALM }
 }
@@ -200,7 +201,7 @@ pub(super) const fn counted(pace: &'static Pace) -> Bounds {
 /// Node B and the coordinator may crash and restart.
 pub(super) const FORGETS: Bounds = Bounds { crashes: 2, restarts: 2, ..counted(&BOTH_CRASH) };
 
-/// What is tried in every order, and the shortest runs just outside the bounds.
+/// Exhaustive checks within the assumptions, and shortest counterexamples just outside them.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("drift"), ticking!("renew=600ms"), &[], counted(&DRIFTING), ONE, 12_294),
     breaks(check("slow-clock"), ticking!("renew=600ms"), &[], counted(&BEYOND), ONE, 18),

@@ -1,5 +1,5 @@
-//! What is known of a run in true time, by all that was announced: holders, tokens, prices, trades,
-//! clocks. The material of the guarantees.
+//! The history that the guarantees are checked against: holders, tokens, prices, trades and clock
+//! rates, recorded from notes in true time.
 
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;
@@ -7,19 +7,19 @@ use crate::patterns::kit::history::Shown;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Fault, NodeId, OpId, Span, Time};
 
-/// What has happened.
+/// The recorded history of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     now: Time,
-    /// Every price there was after the first.
+    /// Every price after the initial one, in order.
     prices: Vec<i64>,
-    /// For every open question, how many of these there were when it was asked.
+    /// For each pending read, the length of `prices` when the read began.
     asked: SortedMap<OpId, u32>,
-    /// Trades, and what was wrong with those at a price that was no longer the price.
+    /// Trade statistics, including stale trades.
     pub trades: Trades,
-    /// What became of writes at the store.
+    /// The outcomes of writes at the store.
     pub writes: Writes,
-    /// Who held when.
+    /// The record of lease holders.
     pub holders: Holders,
     rates: SortedMap<NodeId, Rates>,
     /// The write that set the current price, if it was late.
@@ -38,60 +38,61 @@ pub(super) struct LateWrite {
     pub(super) is_out_of_order: bool,
 }
 
-/// The rates that a clock was set to while it ran, in parts per million.
+/// The range of rates that a clock was set to during the run, in parts per million.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Rates {
-    /// The slowest.
+    /// The slowest rate.
     pub slowest: u32,
-    /// The fastest.
+    /// The fastest rate.
     pub fastest: u32,
-    /// Whether it ran as it was at first.
+    /// Whether the clock also ran at its initial rate.
     pub at_first: AtFirst,
 }
 
-/// Whether a clock ran as it was set at first.
+/// Whether a clock ran at its initial rate for any length of time.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum AtFirst {
-    /// It did.
+    /// The clock ran at its initial rate.
     Ran,
-    /// It was set to something else before any time had passed.
+    /// The rate was replaced at time 0.
     Replaced,
 }
 
-/// Trades.
+/// Trade statistics.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Trades {
-    /// Trades in all.
+    /// Total number of trades.
     pub made: u32,
-    /// Trades at a price that was not the price at any moment since the trader asked.
+    /// Number of stale trades: those whose price was not current at any moment since the trader
+    /// asked.
     pub stale: u32,
-    /// By how many dollars stale trades were off, all together.
+    /// Total error of the stale trades, in dollars.
     pub off: i64,
-    /// Stale trades of each trader, and by how many dollars they were off.
+    /// For each trader, the number of stale trades and their total error in dollars.
     by: SortedMap<NodeId, (u32, i64)>,
     /// The first stale trade.
     pub first: Option<Stale>,
 }
 
-/// A trade at a price that was no longer the price.
+/// A trade at an outdated price.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Stale {
-    /// What was paid.
+    /// The price paid.
     pub paid: i64,
-    /// Which node showed that.
+    /// The node that quoted the price.
     pub at: NodeId,
-    /// The price by then.
+    /// The true price at the time of the trade.
     pub is: i64,
 }
 
-/// Writes at the store.
+/// Statistics and anomalies of writes at the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Writes {
-    /// So many were accepted.
+    /// Number of accepted writes.
     pub accepted: u32,
-    /// So many were rejected.
+    /// Number of rejected writes.
     pub rejected: u32,
-    /// The token of the last that was accepted.
+    /// The token of the last accepted write.
     last: u32,
     /// The highest token that the store has seen.
     highest: u32,
@@ -103,38 +104,39 @@ pub struct Writes {
     pub unleased: Option<(NodeId, i64)>,
 }
 
-/// A write that was accepted although there had been a higher token.
+/// A write that was accepted despite an earlier, higher token.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lower {
     /// The price that it set.
     pub price: i64,
-    /// Its token; 0 where it had none.
+    /// Its token, or 0 if it had none.
     pub token: u32,
-    /// The higher one.
+    /// The earlier, higher token.
     pub higher: u32,
 }
 
-/// Holders.
+/// The record of which nodes held the lease, and when.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Holders {
-    /// Since when each node that holds does so.
+    /// The time at which each current holder acquired the lease.
     since: SortedMap<NodeId, Time>,
-    /// The node that has begun to hold with the highest token, and that token; for the story.
+    /// The holder with the highest token so far, and that token. Used only for captions.
     highest: Shown<Option<(NodeId, u32)>>,
-    /// The last that began to hold, with its token, and why it held no longer, if it said so.
+    /// The latest node to acquire the lease, its token, and the reason why it lost the lease, if it
+    /// reported one.
     last: Option<(NodeId, u32, Option<Loss>)>,
-    /// When the holder crashed, if nobody has held since.
+    /// The time of the holder's crash, while no node has held the lease since.
     vacant: Option<Time>,
-    /// How long nobody held, after each crash of a holder.
+    /// The time without a holder after each crash of a holder.
     pub gaps: Vec<Span>,
-    /// When each last asked for a renewal.
+    /// The time of each holder's last renewal request.
     renewed: SortedMap<NodeId, Time>,
-    /// The time between renewals, all together, and how many such times there are.
+    /// The sum and the count of the intervals between renewals.
     pub renewals: (Span, u32),
-    /// The first new holder whose token is not higher than that of the last one, each with its
-    /// token.
+    /// The first new holder whose token did not exceed its predecessor's, and that predecessor,
+    /// each with its token.
     pub lower: Option<[(NodeId, u32); 2]>,
-    /// The first node that has taken over from a holder which did not give the lease back.
+    /// The first node to take over from a holder that did not release the lease.
     pub taken_over: Option<NodeId>,
 }
 
@@ -173,12 +175,12 @@ impl History {
     pub(super) fn befalls(&mut self, now: Time, fault: &Fault) {
         match fault {
             Fault::Crash(who) => self.holders.crash(now, *who),
-            Fault::Clock(who, _, rate) => self.rated(now, *who, *rate),
+            Fault::Clock(who, _, rate) => self.record_rate(now, *who, *rate),
             _ => {}
         }
     }
 
-    fn rated(&mut self, now: Time, who: NodeId, rate: u32) {
+    fn record_rate(&mut self, now: Time, who: NodeId, rate: u32) {
         let only = |at_first| Rates { slowest: rate, fastest: rate, at_first };
         if now == Time(0) {
             self.rates.insert(who, only(AtFirst::Replaced));
@@ -205,7 +207,7 @@ impl History {
         self.trades.first.get_or_insert(Stale { paid, at, is });
     }
 
-    /// The price now.
+    /// Returns the current price.
     pub fn price(&self) -> i64 {
         self.prices.last().copied().unwrap_or(FIRST_PRICE)
     }
@@ -215,13 +217,13 @@ impl History {
         self.late.0
     }
 
-    /// The true time of the last announcement.
+    /// Returns the true time of the last note.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// The slowest and the fastest rate at which the clock of `who` ran, if it was ever set; at
-    /// first it ran at `first`.
+    /// Returns the slowest and the fastest rate at which the clock of `who` ran. `first` is its
+    /// initial rate.
     pub fn rates(&self, who: NodeId, first: u32) -> (u32, u32) {
         match self.rates.get(&who) {
             None => (first, first),
@@ -234,7 +236,8 @@ impl History {
 }
 
 impl Trades {
-    /// How many stale trades this trader made, if any, and by how many dollars they were off.
+    /// Returns the number of this trader's stale trades and their total error in dollars, if there
+    /// were any.
     pub fn of(&self, who: NodeId) -> Option<(u32, i64)> {
         self.by.get(&who).copied()
     }
@@ -256,12 +259,12 @@ impl Writes {
 }
 
 impl Holders {
-    /// Whether this node was the last that began to hold.
+    /// Whether `who` was the latest node to acquire the lease.
     pub(super) fn was_last(&self, who: NodeId) -> bool {
         self.last.is_some_and(|(last, ..)| last == who)
     }
 
-    /// The node that has begun to hold with the highest token, if that is higher than this one.
+    /// Returns the holder with the highest token so far, if that token is higher than `token`.
     pub(super) fn after(&self, token: u32) -> Option<(NodeId, u32)> {
         self.highest.0.filter(|(_, highest)| *highest > token)
     }
@@ -286,7 +289,7 @@ impl Holders {
         self.renewed.remove(&who);
     }
 
-    /// Holds on, perhaps by an answer that came after it had stepped down.
+    /// Records a renewal. The grant may have arrived after the node had already stepped down.
     fn resume(&mut self, now: Time, who: NodeId) {
         if self.since.contains_key(&who) {
             return;

@@ -1,5 +1,4 @@
-//! What is measured: the figures of a run, what theory expects of them, and what a shorter lease
-//! gains and costs over many seeds.
+//! Metrics of a run, their theoretical values, and the sweep over the lease duration.
 
 use super::roles::Node;
 use super::timing::margin_us;
@@ -8,7 +7,7 @@ use crate::lesson::phrase::said_of;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::time::TRUE_RATE_PPM;
 
-/// Figures of a run.
+/// Returns the metrics of a run.
 pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     let history = run.world.history();
     let gaps = history.holders.gaps.iter().map(|gap| gap.as_ms());
@@ -37,9 +36,10 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// What to expect when the holder fails at a moment that is equally likely anywhere between two
-/// renewals: on average half a renewal of the lease has passed, one delay later than it was asked
-/// for; then FREE, the request and the grant take a delay each.
+/// Returns the expected values when the holder fails at a uniformly random moment between two
+/// renewals. On average, half a renewal interval has passed by then. The coordinator's window began
+/// one delay after the renewal was sent, and FREE, the request and the grant each add one more
+/// delay.
 pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
     let plain = lease.is_leased()
         && lease.workload == Workload::Crash
@@ -48,7 +48,7 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
         && lease.nodes == 2
         && lease.skew_ppm == 0
         && lease.keeping != Keeping::Replicated
-        // A renewal is answered before the next one, and before it would be asked for again.
+        // Each renewal must be answered before the next renewal and before its own retry.
         && lease.renew < lease.deadline
         && lease.delay.times(8) < lease.retry;
     if !plain {
@@ -67,7 +67,7 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
     ]
 }
 
-/// What a shorter lease gains, and what it costs.
+/// The benefit and the cost of a shorter lease.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "duration",
     title: said_of("duration", text::SWEEPS).title,

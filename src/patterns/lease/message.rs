@@ -1,173 +1,174 @@
-//! What nodes, coordinators, store and traders say to each other, ask of themselves, and announce;
-//! `text.rs` has the words.
+//! The messages, timers, commands and notes of the lease protocol. Their wording is in `text.rs`.
 
 use crate::sim::{LocalTime, NodeId, OpId, Span};
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// May I have the lease?
+    /// Requests a new lease.
     Acquire { request: u32 },
-    /// May I keep it? This is my token.
+    /// Requests a renewal of the lease with this token.
     Renew { request: u32, token: u32 },
-    /// Replicated: I keep it for you. This is the highest token that I know.
+    /// Replicated only: the coordinator reserves the lease and reports its highest known token.
     Promise { request: u32, highest: u32 },
-    /// Replicated: a majority keeps it for me, and this is my token.
+    /// Replicated only: a node that has a majority of promises announces its token.
     Confirm { request: u32, token: u32 },
-    /// You have it. Only a broken rule looks at when my clock will show its end.
+    /// Grants the lease. `until`, the coordinator's wall-clock expiry, is used only by a broken
+    /// variant.
     Grant { request: u32, token: u32, until: Option<LocalTime> },
-    /// You do not get it.
+    /// Rejects a request.
     Refuse { request: u32, why: Why },
-    /// I do not need it, nor what I asked for up to this request.
+    /// Releases the lease and withdraws all requests up to this one.
     Release { request: u32 },
     /// The lease is free: the nodes that were rejected may ask again.
     Free,
-    /// What is the price? From now on reject lower tokens than mine, if I say it.
+    /// Loads the price. With a nonzero token, it also makes the store reject lower tokens from now
+    /// on.
     Load { token: u32 },
-    /// This.
+    /// The store's reply to `Load`.
     Loaded { token: u32, price: i64 },
-    /// Set the price.
+    /// Sets the price.
     Write { number: u32, token: u32, price: i64 },
-    /// It is set.
+    /// The store accepted the write.
     Wrote { number: u32 },
-    /// It is not: there has been a higher token.
+    /// The store rejected the write, because it has seen a higher token.
     Reject { number: u32, token: u32, highest: u32 },
-    /// A trader: what is the price?
+    /// A trader asks a node for the price.
     Ask { number: u32 },
-    /// A node for a trader: what is the price?
+    /// A node asks the store for the price on behalf of a trader.
     Fetch { trader: NodeId, number: u32 },
-    /// The store to a node for a trader: this.
+    /// The store's reply to `Fetch`.
     Fetched { trader: NodeId, number: u32, price: i64 },
-    /// To a trader: this.
+    /// A node's reply to a trader.
     Price { number: u32, price: i64 },
 }
 
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A node: time for the next request.
+    /// Client: the next request is due.
     Ask,
-    /// A node: its lease is over as it counts.
+    /// Client: the lease has expired by the client's own clock.
     Deadline,
-    /// A node: the work for this update is done, and it may be written.
+    /// Client: the work for this update is done, and the write can be sent.
     Work(u32),
-    /// Whoever asked for something: no answer yet.
+    /// Client or trader: the request with this number has timed out.
     Patience(u32),
-    /// A node, when failures are measured: it is about to fail.
+    /// Client, in the crash workload: the node is about to fail.
     Fail,
-    /// A coordinator: the lease is over as it counts.
+    /// Coordinator: the lease has expired by the coordinator's own clock.
     Expiry,
-    /// A coordinator: whatever was granted before its crash is over.
+    /// Coordinator: any lease that was granted before the crash has expired.
     Waited,
 }
 
-/// What a person asks for.
+/// A user command.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Of a node: set the price.
+    /// To a client: set the price.
     Update(i64),
-    /// Of a node: give the lease back.
+    /// To a client: release the lease.
     Release,
-    /// Of a trader: read the price at this node, and buy.
+    /// To a trader: read the price from this node, and buy.
     Read(NodeId),
 }
 
-/// So much a trader buys at a time.
+/// Number of shares per trade.
 pub const SHARES: i64 = 100;
 
-/// Why a coordinator rejects a request.
+/// The reason why a coordinator rejects a request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Why {
-    /// This one has the lease.
+    /// The given node holds the lease.
     Held(NodeId),
-    /// The lease has expired, or another token has been given since.
+    /// The lease has expired, or a newer token has been issued.
     Over,
-    /// It does not know what it granted before its crash, and waits.
+    /// The coordinator lost its state in a crash and is waiting for any earlier lease to expire.
     Waiting,
 }
 
-/// Why a node no longer holds.
+/// The reason why a node stopped holding the lease.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Loss {
-    /// Its own count is over.
+    /// The lease expired by the node's own clock.
     Expired,
-    /// It was told that it is over.
+    /// A renewal was rejected.
     Refused,
-    /// It gave the lease back.
+    /// The node released the lease.
     Released,
     /// The store has seen a higher token.
     Fenced,
 }
 
-/// Whether a holder held before.
+/// Whether a grant starts a lease or extends one.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tenure {
     /// A new lease with a new token.
     New,
-    /// The same lease, for longer.
+    /// An extension of the current lease.
     Renewed,
 }
 
-/// An announcement.
+/// An observation that a node announces.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A node holds the lease, for so much longer on its own clock.
+    /// A node holds the lease, with `left` remaining on its own clock.
     Holds { token: u32, tenure: Tenure, left: Span },
-    /// An answer came when its window was over already.
+    /// A grant arrived after its window had already ended.
     TooLate { request: u32 },
-    /// A node no longer holds.
+    /// A node stopped holding the lease.
     Lost { token: u32, why: Loss },
-    /// A node was rejected by so many that it cannot get what it asked for.
+    /// A node's request was rejected by too many coordinators to succeed.
     Denied { why: Why },
     /// A node sends a renewal.
     Renewing { token: u32 },
     /// A coordinator grants the lease.
     Granted { to: NodeId, token: u32 },
-    /// A coordinator keeps the lease for a node, for longer.
+    /// A coordinator renews a node's lease.
     Extended { to: NodeId, token: u32 },
-    /// Replicated: a coordinator keeps the lease for a node, which has no token yet.
+    /// Replicated only: a coordinator reserves the lease for a node that has no token yet.
     Promised { to: NodeId },
     /// A coordinator rejects a request.
     Refused { to: NodeId, why: Why },
     /// The lease of a node has expired at a coordinator.
     RanOut { of: NodeId },
-    /// A coordinator has the lease back.
+    /// A coordinator frees the lease after a release.
     Freed { by: NodeId },
-    /// A coordinator is back after a crash, and what it knows.
+    /// A coordinator restarted, with the holder that it recovered or the time that it will wait.
     Back { holder: Option<NodeId>, waits: Option<Span> },
-    /// A node looks at its lease and begins to work.
+    /// A node checks its lease and starts an update.
     Checked { op: OpId, price: i64, token: u32 },
-    /// A node begins to work without looking at its lease; 0 where it has no token.
+    /// A node starts an update without checking its lease. The token is 0 if it has none.
     Unchecked { op: OpId, price: i64, token: u32 },
-    /// A node does not set the price: it does not hold the lease.
+    /// A node refuses an update because it does not hold the lease.
     NotHolder { op: OpId, price: i64 },
-    /// A node was asked to give back a lease that it does not have.
+    /// A node was asked to release a lease that it does not hold.
     NothingToRelease,
-    /// A node was asked to give its lease back, and finishes its updates first.
+    /// A node was asked to release its lease, and finishes its updates first.
     Finishes,
-    /// A node no longer holds the lease for which it prepared a write, and does not send it.
+    /// A node drops a prepared write because it has lost the lease.
     Dropped { op: OpId, price: i64 },
-    /// A node sends a write without looking at its lease again.
+    /// A node sends a write without checking its lease again.
     Writing { op: OpId, price: i64, token: u32 },
     /// Without leases: a node sets its own copy.
     Changed { op: OpId, price: i64 },
     /// The store has set the price.
     Accepted { op: OpId, price: i64, token: u32 },
-    /// Without leases: the store has taken a price, for which no node asks it.
+    /// Without leases: the store has saved a price, which no node will read.
     Stored { op: OpId, price: i64 },
     /// The store rejects a write.
     Rejected { op: OpId, price: i64, token: u32, highest: u32 },
-    /// The store knows that there is a holder with this token.
+    /// The store has learned of a holder with this token.
     Fenced { token: u32 },
     /// A node knows that its write was accepted.
     Updated { op: OpId, price: i64 },
     /// A node knows that its write was rejected.
     Failed { op: OpId, price: i64 },
-    /// A node does not know what became of its write.
+    /// A node gives up on a write without knowing its outcome.
     Unknown { op: OpId, price: i64 },
-    /// A node that was asked shows its copy.
+    /// A node answers a trader from its cached copy.
     Shown { price: i64 },
-    /// A trader asks.
+    /// A trader asks for the price.
     Asked { op: OpId, at: NodeId },
     /// A trader trades.
     Traded { op: OpId, at: NodeId, price: i64 },

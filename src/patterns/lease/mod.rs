@@ -1,4 +1,4 @@
-//! Leases, on the price of a stock that one node at a time may set.
+//! The lease pattern: only one node at a time may set the price of a stock.
 //!
 //! ```text
 //! Node A   asks ├──────── deadline ────────┤                    A counts from before it asks
@@ -7,24 +7,24 @@
 //! Store         33 … 34: from now on 33 is rejected
 //! ```
 //!
-//! A lease is a right with an end (Gray and Cheriton 1989). Its holder needs no leave to write or
-//! to show its own copy; when it falls silent, waiting is enough to be rid of it. Both sides
-//! measure durations, each on its own clock: offsets do not matter, rates do. It is safe if and
-//! only if lease / deadline ≥ fastest rate / slowest rate. A pause between the look at the lease
-//! and the write is beyond any clock: the store must compare fencing tokens (Kleppmann 2016; the
-//! sequencers of Burrows 2006).
+//! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
+//! its cached copy, without further coordination. If the holder goes silent, the others only have
+//! to wait. Both sides measure durations on their own clocks, so offsets do not matter but rates
+//! do. The lease is safe if and only if lease / deadline ≥ fastest rate / slowest rate. No clock
+//! can protect against a pause between the lease check and the write. For that, the store must
+//! compare fencing tokens (Kleppmann 2016; the sequencers of Burrows 2006).
 //!
-//! Left out: more than one lease, and leases that are shared by readers; a limit on how many ask at
-//! once; a delay between two holders, which protects a store that cannot compare tokens (the
-//! lock-delay of Burrows 2006). The pause is made visible by a stated time of work between look and
-//! write. Numbers of requests, updates and tokens survive every crash, because they are reserved
-//! ahead of their use, many at a time. Those forced writes are left out: they take no time, and the
-//! costs do not count them, whatever the coordinator is made of.
+//! Not modeled: multiple leases, shared read leases, a limit on concurrent requesters, and a delay
+//! between two holders, which protects a store that cannot compare tokens (the lock-delay of
+//! Burrows 2006). A configurable work time between the check and the write makes the pause visible.
+//! Request numbers, update numbers and tokens survive every crash, because they are reserved in
+//! advance, in batches. Those fsyncs take no time and are not counted in the costs, for any kind of
+//! coordinator.
 //!
-//! The replicated coordinator is three coordinators that do not talk to each other: a lease needs
-//! two of them, and a new one a second round that makes its token higher than any before. What it
-//! leaves out is everything that state machine replication is for: there is no leader and no log,
-//! the three are fixed, and the nodes do the work of asking all of them.
+//! The replicated coordinator consists of three coordinators that do not communicate with each
+//! other. A lease needs two of them, and a new lease needs a second round to make its token higher
+//! than all earlier ones. This is not state machine replication: there is no leader and no log,
+//! membership is fixed, and the clients contact all three themselves.
 
 pub mod algorithm;
 mod cards;
@@ -76,42 +76,43 @@ settings! {
         coordination: Coordination;
         /// How long a coordinator keeps a lease, on its own clock.
         lease: Span, range(|_| (500_000, 60_000_000)), default(|_| Value::Span(Span::seconds(5)));
-        /// How long after a request the holder sends the next one.
+        /// The renewal interval, measured from one request to the next.
         renew: Span, range(within_the_lease), default(|it| Value::Span(part(it, "lease", 40))),
             when(leased);
-        /// How long a holder uses its lease, on its own clock, counted from before it asked.
+        /// How long a holder uses its lease, on its own clock, counted from just before its
+        /// request.
         deadline: Span, range(within_the_lease), default(|it| Value::Span(part(it, "lease", 66))),
             when(leased);
-        /// How long to wait for an answer before asking again.
+        /// The timeout before a request is retried.
         retry: Span, group(Group::More), range(retries), default(usual_retry), when(leased);
-        /// How many nodes show the price.
+        /// Number of nodes that serve the price.
         nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(2));
         /// Whether the store rejects lower tokens.
         fencing: bool, default(|_| Value::Choice(Switch::On.word())), when(leased);
-        /// What the coordinator is made of.
+        /// The kind of coordinator.
         keeping as coordinator: Keeping, when(leased);
-        /// The work between a look at the lease and the write.
+        /// The time between the lease check and the write.
         work: Span, group(Group::More), range(|_| (0, 1_000_000)),
             default(|_| Value::Span(Span::ms(20))), when(leased);
-        /// What happens by itself.
+        /// The automatic workload.
         workload: Workload, group(Group::More), when(leased);
-        /// How long a forced write takes.
+        /// The latency of a forced write (fsync).
         force: Span, group(Group::More), range(|_| (0, 1_000_000)),
             default(|_| Value::Span(Span::ms(10))), when(durable);
     }
     and {
-        /// By how much Node A's clock runs too fast, in parts per million.
+        /// The drift of Node A's clock, in parts per million. Positive is fast.
         skew_ppm: i32 = clock("skew", 4, "%", |_| (-500_000, 500_000)),
             |it: &Values| it.number("skew") as i32;
-        /// By how much Node A's clock is ahead, in microseconds.
+        /// The offset of Node A's clock, in microseconds. Positive is ahead.
         offset_us: i64 = clock("offset", 3, "s", |_| (-10_000, 10_000)),
             |it: &Values| it.number("offset") * 1_000;
         /// The distribution of delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(20))), |it: &Values| it.span("delay");
-        /// A rule left out on purpose, by the words of the first version.
-        mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(does_something),
+        /// A deliberately broken rule, by its name in the first release.
+        mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS).when(leased),
@@ -124,13 +125,13 @@ fn leased(values: &Values) -> bool {
     values.choice::<Coordination>("coordination") == Coordination::Lease
 }
 
-/// Whether leases are forced to a disk.
+/// Whether leases are written to disk with fsync.
 fn durable(values: &Values) -> bool {
     leased(values) && values.choice::<Keeping>("coordinator") == Keeping::Durable
 }
 
-/// Whether the rule that is broken by this word is in use.
-fn does_something(values: &Values, mistake: &str) -> bool {
+/// Whether `mistake` breaks a rule that these settings use.
+fn is_applicable(values: &Values, mistake: &str) -> bool {
     match Mistake::read(mistake) {
         Some(Mistake::NoWait) => !durable(values),
         Some(Mistake::LowerTokens) => values.is_on("fencing"),
@@ -138,7 +139,7 @@ fn does_something(values: &Values, mistake: &str) -> bool {
     }
 }
 
-/// A share of a length of time declared before, in hundredths.
+/// Returns a percentage of the duration setting `of`, which must be declared earlier.
 fn part(values: &Values, of: &str, hundredths: u64) -> Span {
     Span((values.span(of).0 * hundredths / 100).max(1))
 }
@@ -147,7 +148,7 @@ fn within_the_lease(values: &Values) -> (i64, i64) {
     (part(values, "lease", 2).0 as i64, values.span("lease").0 as i64)
 }
 
-/// The longest retry by the rule of client-go: deadline > 1.2 · retry.
+/// Returns the longest retry interval that client-go's rule allows: deadline > 1.2 · retry.
 fn longest_retry(values: &Values) -> u64 {
     (values.span("deadline").0 * 5 - 1) / 6
 }
@@ -161,7 +162,7 @@ fn usual_retry(values: &Values) -> Value {
     Value::Span(Span((values.span("renew").0 / 4).clamp(least, most)))
 }
 
-/// A setting of Node A's clock.
+/// Creates a parameter for Node A's clock.
 fn clock(id: &str, decimals: u8, unit: &'static str, range: fn(&Values) -> (i64, i64)) -> Param {
     let phrase = said_of(id, SETTINGS);
     let param = Param::number(phrase.id, phrase.title, decimals, unit).about(phrase.text);
@@ -177,7 +178,7 @@ choice! {
 }
 
 choice! {
-    /// What the coordinator is made of.
+    /// The kind of coordinator: in memory, on disk or replicated.
     pub enum Keeping with COORDINATOR {
         Single = "single";
         Durable = "durable";
@@ -186,7 +187,7 @@ choice! {
 }
 
 choice! {
-    /// What happens by itself.
+    /// The automatic workload: the story's script, or a crash of the holder at a random time.
     pub enum Workload with WORKLOAD {
         Story = "story";
         Crash = "crash";
@@ -194,7 +195,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every line of the algorithm can be, by `off`.
+    /// A deliberately broken rule. The `off` setting can switch off any rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         FromAnswer = "from-answer";
@@ -208,11 +209,12 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// An experiment for every claim, in claim order, and for every broken rule.
 ///
-/// With constant delays of 20 ms the default lease keeps this time: Node A asks at 0, is granted
-/// the lease at 20 ms and holds it at 40 ms, until 3.3 s on its own clock; the coordinator keeps it
-/// until 5.02 s. When it is not renewed, Node B hears of that at 5.04 s and holds at 5.08 s.
+/// With constant delays of 20 ms, the default lease has this timeline. Node A asks at 0, the
+/// coordinator grants at 20 ms, and Node A holds the lease from 40 ms until 3.3 s on its own clock.
+/// The coordinator reserves it until 5.02 s. Without a renewal, Node B is notified at 5.04 s and
+/// holds the lease at 5.08 s.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "one-sets", "latency=constant&skip=5~6~7~8"),
     WORDS.claim(2, "renews", "latency=constant&skip=all&do=11s.update.A.95"),
@@ -387,7 +389,8 @@ impl Lesson for Lease {
         }
     }
 
-    /// Long enough for a lease to expire, or to be waited for, and to be taken over.
+    /// Long enough for a lease to expire, or for a restarted coordinator to wait it out, and for a
+    /// takeover.
     fn settle(&self) -> Span {
         let answers = self.delay.0 * 10;
         match self.coordination {
@@ -396,13 +399,13 @@ impl Lesson for Lease {
         }
     }
 
-    /// Nodes talk to all others; no other talks to any but nodes.
+    /// Every link connects a client with a coordinator, the store or a trader.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let is_client = |id: NodeId| id.0 < self.nodes;
         is_client(a) != is_client(b)
     }
 
-    /// Nodes and coordinators count leases.
+    /// Only clients and coordinators time leases.
     fn keeps_time(&self, node: NodeId) -> bool {
         self.is_leased() && node < self.store()
     }
@@ -461,8 +464,8 @@ impl Lesson for Lease {
         }
     }
 
-    /// A header of 20 bytes (from, to, kind, number), 8 for a price or a time, 4 for a token, 2 for
-    /// a name.
+    /// A 20-byte header (from, to, kind, number), plus 8 bytes per price or time, 4 per token and 2
+    /// per node id.
     fn bytes(message: &Message) -> u64 {
         20 + match message {
             Message::Acquire { .. }
@@ -492,7 +495,8 @@ impl Lesson for Lease {
         Some(names::title(message))
     }
 
-    /// An update is done when its node knows that it is set, a trade when it is made.
+    /// An update completes when its node learns that the price is set. A read completes with the
+    /// trade.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
             Note::Checked { op, .. } | Note::Unchecked { op, .. } | Note::Asked { op, .. } => {
@@ -562,7 +566,7 @@ impl Lesson for Lease {
         cards::lasting(self, world, node)
     }
 
-    /// How much of the lease is left, as its holder counts and as the coordinator does.
+    /// The timer that tracks the remaining lease at a holder or a coordinator.
     fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Timer> {
         cards::awaits(world, node)
     }
@@ -592,35 +596,35 @@ impl Lesson for Lease {
     }
 }
 
-/// The modules of the first version, under their old names.
+/// The first release's name for the `guarantees` module.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TAKEOVER, TOKENS, holders};
 }
 
-/// What is in `lease` itself now.
+/// Re-exports of items that moved to `lease` itself.
 #[deprecated(note = "now in `lease` itself")]
 pub mod params {
     pub use super::{Coordination, Keeping, Mistake, Workload};
 }
 
-/// What is in `roles` now.
+/// Re-exports of items that moved to `roles`.
 #[deprecated(note = "now called `roles`")]
 pub mod protocol {
     pub use super::Lease;
     pub use super::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
 }
 
-/// What is in `timing` now, but for tokens.
+/// Re-exports of items that moved to `timing`, `store` and `coordinator`.
 #[deprecated(note = "now in `timing`, `store` and `coordinator`")]
 pub mod rules {
     pub use super::coordinator::next_token;
@@ -628,7 +632,7 @@ pub mod rules {
     pub use super::timing::{Window, drift_safe, effective_term, margin_us, settings, true_span};
 }
 
-/// What each participant knows is beside what it does now.
+/// Re-exports of the state types, which moved next to their handlers.
 #[deprecated(note = "now in `client`, `coordinator`, `store`, `trader` and `roles`")]
 pub mod state {
     pub use super::client::{Asking, Client as Shop, Copied, Holding, Leaving, Stage, Writing};
@@ -638,23 +642,23 @@ pub mod state {
     pub use super::trader::Trader;
 }
 
-/// Names and sums as all patterns write them.
+/// Wrappers for the name and amount formatting that all patterns now share.
 #[deprecated(note = "now in `kit::names` and `kit::words`")]
 pub mod words {
     use crate::patterns::kit::{names, words};
     use crate::sim::NodeId;
 
-    /// The letter of a node.
+    /// Returns the letter of a node.
     pub fn letter(id: NodeId) -> char {
         names::letter(id.0)
     }
 
-    /// The name of a node: "Node A".
+    /// Returns the name of a node: "Node A".
     pub fn node(id: NodeId) -> String {
         names::named("Node", id)
     }
 
-    /// `$1,250`.
+    /// Formats a price: `$1,250`.
     pub fn price(amount: i64) -> String {
         words::dollars(amount)
     }

@@ -1,11 +1,12 @@
-//! How a node sets the price and shows it.
+//! The client's handling of price updates and reads.
 //!
 //! ```text
-//! Node A   looks at its lease ── works ── WRITE $95 #33 ──▶ Store      a pause may fall in between
+//! Node A   checks its lease ── works ── WRITE $95 #33 ──▶ Store      a pause may occur in between
 //! ```
 //!
-//! A holder shows its own copy as long as its lease is valid and none of its writes is open: no
-//! other node can have set the price since. A node without the lease asks the store.
+//! A holder serves its cached copy while its lease is valid and none of its writes is pending,
+//! because no other node can have set the price since. A node without the lease reads from the
+//! store.
 
 use super::algorithm::Line;
 use super::client::{Client, Copied, Stage, Writing};
@@ -14,8 +15,13 @@ use super::{Coordination, Lease};
 use crate::sim::{Context, LocalTime, NodeId, OpId};
 
 impl Lease {
-    /// A person asks this node for something.
-    pub(super) fn asked(&self, client: &mut Client, command: Command, io: &mut Context<'_, Self>) {
+    /// Handles a user command.
+    pub(super) fn on_command(
+        &self,
+        client: &mut Client,
+        command: Command,
+        io: &mut Context<'_, Self>,
+    ) {
         match command {
             Command::Update(price) => self.update(client, price, io),
             Command::Release => self.give_back(client, io),
@@ -39,7 +45,7 @@ impl Lease {
         let token = match io.line(Line::CheckFirst) {
             true => {
                 let Some(holding) = self.valid(client, io.stopwatch()) else {
-                    // A paused node finds the question before its own clock's reminder.
+                    // After a pause, the command can be queued ahead of the deadline timer.
                     self.step_down(client, Loss::Expired, io);
                     io.note(Note::NotHolder { op, price });
                     return;
@@ -58,7 +64,7 @@ impl Lease {
         io.arm(Timer::Work(number), self.work);
     }
 
-    /// The work for an update is done, or the store has not answered it.
+    /// Sends a write when its work is done, or resends it when the store has not replied in time.
     pub(super) fn update_timer(
         &self,
         client: &mut Client,
@@ -75,8 +81,8 @@ impl Lease {
             io.note(Note::Unknown { op, price });
             return;
         }
-        // The lease is not looked at again: nothing could keep a pause from falling after that. A
-        // node that has noticed that it is over has dropped this update.
+        // The lease is not checked again, because a pause could follow any check. A node that
+        // noticed the expiry has already dropped this update.
         writing.stage = Stage::Sent;
         io.line(Line::SendWrite);
         if stage == Stage::Working {
@@ -86,8 +92,8 @@ impl Lease {
         io.arm(Timer::Patience(number), self.patience());
     }
 
-    /// Answers of the store, and questions of traders.
-    pub(super) fn prices(
+    /// Handles replies from the store and requests from traders.
+    pub(super) fn on_price_message(
         &self,
         client: &mut Client,
         from: NodeId,
@@ -95,13 +101,13 @@ impl Lease {
         io: &mut Context<'_, Self>,
     ) {
         match message {
-            Message::Loaded { token, price } if self.is_answer(client, token) => {
+            Message::Loaded { token, price } if self.is_for_current_lease(client, token) => {
                 client.copy(Copied { price, update: 0 });
             }
             Message::Wrote { number } => {
                 let Some(writing) = client.writing.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
-                // From now on the store carries out none of the earlier ones.
+                // The store will no longer apply any earlier write from this node.
                 client.writing.retain(|one, old| *one > number || old.stage != Stage::Unknown);
                 if client.holds_with(writing.token) {
                     client.copy(Copied { price: writing.price, update: number });
@@ -138,23 +144,23 @@ impl Lease {
         }
     }
 
-    /// Whether what the store says is for the present lease. A node that did not show its token
+    /// Whether a `Loaded` reply belongs to the current lease. A node that did not present its token
     /// cannot tell.
-    fn is_answer(&self, client: &Client, token: u32) -> bool {
+    fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
         match self.keeps(Line::ShowNewToken) {
             true => client.holds_with(token),
             false => client.holding.is_some(),
         }
     }
 
-    /// The price that this node may show without asking when its stopwatch shows `now`.
+    /// Returns the price that this node may serve from its cache at monotonic time `now`.
     pub(super) fn shown(&self, client: &Client, now: LocalTime) -> Option<i64> {
         let is_valid = self.valid(client, now).is_some();
         self.own_price(client).filter(|_| is_valid || self.coordination == Coordination::None)
     }
 
-    /// The same as long as its lease lasts: the price in its own copy, while none of its writes is
-    /// open.
+    /// Returns the cached price if none of the node's writes is pending. Does not check whether the
+    /// lease has expired.
     fn own_price(&self, client: &Client) -> Option<i64> {
         let copied = client.copied?;
         let may = match (self.coordination, client.holding) {
@@ -167,7 +173,7 @@ impl Lease {
 }
 
 impl Client {
-    /// Takes a price over as its own copy, unless a later update of its own is in it already.
+    /// Caches `new`, unless the cache already includes a later update from this node.
     fn copy(&mut self, new: Copied) {
         if self.copied.is_none_or(|copied| copied.update < new.update) {
             self.copied = Some(new);

@@ -5,7 +5,7 @@ use super::{Keeping, Lease};
 use crate::lesson::Algorithm;
 use crate::lesson::algorithm::Pseudocode;
 
-/// Returns the listing under these settings.
+/// Returns the pseudocode for these settings.
 pub(super) fn listing(lease: &Lease) -> Algorithm {
     let text = if lease.is_leased() { LEASES } else { NO_LEASES };
     let mut code = Pseudocode::read(text, &RULES, switched_off(lease));

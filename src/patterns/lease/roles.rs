@@ -1,5 +1,5 @@
-//! Who is on stage, and who handles what: nodes that show a price, a coordinator or three, a store
-//! and two traders.
+//! The nodes of the lease protocol, and the dispatch of inputs to them: clients, one or three
+//! coordinators, a store and two traders.
 
 use super::algorithm::{Line, switched_off};
 use super::client::{Client, Copied};
@@ -18,29 +18,30 @@ use crate::sim::{
     World,
 };
 
-/// Node A, whose clock the settings set.
+/// Node A. The clock settings apply to this node.
 pub const A: NodeId = NodeId(0);
 /// Node B.
 pub const B: NodeId = NodeId(1);
-/// What the stock costs at first.
+/// The initial price of the stock.
 pub const FIRST_PRICE: i64 = 100;
-/// The token before the first, so that the first two are those of Kleppmann's drawing.
+/// The initial highest token, chosen so that the first two grants are 33 and 34, as in Kleppmann's
+/// diagram.
 pub const FIRST_TOKEN: u32 = 32;
 
-/// How often a participant has booted.
+/// Whether a node is in its first boot or has restarted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Boot {
-    /// Once.
+    /// The first boot.
     #[default]
     First,
-    /// Again, after a crash.
+    /// A restart after a crash.
     Again,
 }
 
-/// A participant.
+/// The state of a node, by role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// A node that shows the price.
+    /// A client, which serves the price.
     Client(Client),
     /// A coordinator.
     Coordinator(Coordinator),
@@ -51,7 +52,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The node that shows the price, if it is one.
+    /// Returns the state of this node if it is a client.
     pub fn client(&self) -> Option<&Client> {
         match self {
             Node::Client(client) => Some(client),
@@ -59,7 +60,7 @@ impl Node {
         }
     }
 
-    /// The coordinator, if it is one.
+    /// Returns the state of this node if it is a coordinator.
     pub fn coordinator(&self) -> Option<&Coordinator> {
         match self {
             Node::Coordinator(coordinator) => Some(coordinator),
@@ -170,7 +171,7 @@ impl Protocol for Lease {
         guarantees::excuse(self, world, property)
     }
 
-    /// Leases are asked for and renewed for ever.
+    /// Acquiring and renewing the lease never stops, so it counts as background activity.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => {
@@ -200,7 +201,7 @@ impl Protocol for Lease {
 }
 
 impl Lease {
-    /// Whether this line of the algorithm is on.
+    /// Whether this pseudocode line is switched on.
     pub(super) fn keeps(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
@@ -210,12 +211,12 @@ impl Lease {
         self.coordination == Coordination::Lease
     }
 
-    /// The nodes that show the price.
+    /// Returns the ids of the clients.
     pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes).map(NodeId)
     }
 
-    /// How many coordinators there are.
+    /// Returns the number of coordinators.
     pub fn coordinators(&self) -> u16 {
         match (self.coordination, self.keeping) {
             (Coordination::None, _) => 0,
@@ -224,32 +225,32 @@ impl Lease {
         }
     }
 
-    /// So many of them make a lease.
+    /// Returns the number of coordinators that must grant a lease.
     pub fn majority(&self) -> usize {
         usize::from(self.coordinators() / 2 + 1)
     }
 
-    /// The coordinators.
+    /// Returns the ids of the coordinators.
     pub fn coordinator_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.nodes..self.nodes + self.coordinators()).map(NodeId)
     }
 
-    /// The store.
+    /// Returns the id of the store.
     pub fn store(&self) -> NodeId {
         NodeId(self.nodes + self.coordinators())
     }
 
-    /// A trader: 1 or 2.
+    /// Returns the id of Trader 1 or 2.
     pub fn trader_id(&self, number: u16) -> NodeId {
         NodeId(self.store().0 + number)
     }
 
-    /// The rate of Node A's clock at the start, in parts per million.
+    /// Returns the initial rate of Node A's clock, in parts per million.
     pub fn skewed(&self) -> u32 {
         TRUE_RATE_PPM.saturating_add_signed(self.skew_ppm)
     }
 
-    /// Without leases every node has a copy, on its disk, that it takes for the price.
+    /// Without leases, every node starts with a durable copy of the price, which it always trusts.
     fn first_copy(&self) -> Option<Copied> {
         match self.coordination {
             Coordination::None => Some(Copied { price: FIRST_PRICE, update: 0 }),
@@ -257,7 +258,7 @@ impl Lease {
         }
     }
 
-    /// How long a node or a trader waits for an answer from the store.
+    /// Returns the timeout for a client's write and for a trader's read.
     pub fn patience(&self) -> Span {
         self.delay.times(50).max(Span::ms(200))
     }

@@ -1,7 +1,7 @@
-//! The store: it keeps the price, and rejects writes with an old token.
+//! The store, which keeps the price and rejects writes with an outdated token.
 //!
 //! ```text
-//! Node B   ── LOAD #34 ──▶ Store      a new holder shows its token before it relies on the price
+//! Node B   ── LOAD #34 ──▶ Store      a new holder sends its token before using the price
 //! Node A   ── WRITE $95 #33 ──▶       the store has seen #34 and rejects it
 //! ```
 
@@ -12,7 +12,7 @@ use crate::lesson::algorithm::SECOND_PLACE;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, OpId};
 
-/// The store of the price. All of it is durable.
+/// The state of the store. All of it is durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
     /// The price.
@@ -21,18 +21,18 @@ pub struct Store {
     pub highest: u32,
     /// The token of the last write that it rejected.
     pub rejected: Option<u32>,
-    /// The last update of each node that it has decided about.
+    /// The number of the last applied update from each node.
     pub seen: SortedMap<NodeId, u32>,
 }
 
-/// What a store that fences makes of a token: it takes the highest it has seen, which is the same
-/// holder, and every higher one.
+/// The fencing check: accepts a token that equals the highest one seen (the same holder) or exceeds
+/// it.
 pub fn admits(highest: u32, token: u32) -> bool {
     token >= highest
 }
 
 impl Lease {
-    /// What the store does.
+    /// Handles one input at the store.
     pub(super) fn store_step(
         &self,
         store: &mut Store,
@@ -53,11 +53,11 @@ impl Lease {
                 io.send(from, Message::Fetched { trader, number, price: store.price });
             }
             Message::Write { number, token, price } if self.is_leased() => {
-                self.decide(store, (from, number, token, price), io);
+                self.apply_write(store, (from, number, token, price), io);
             }
             Message::Write { number, price, .. } => {
                 io.line(Line::TakePrice);
-                if store.is_news(from, number) {
+                if store.is_new(from, number) {
                     store.price = price;
                     io.note(Note::Stored { op: OpId { at: from, number }, price });
                 }
@@ -67,8 +67,8 @@ impl Lease {
         }
     }
 
-    /// Sets the price, unless there has been a higher token.
-    fn decide(
+    /// Applies a write, unless the store has seen a higher token.
+    fn apply_write(
         &self,
         store: &mut Store,
         (from, number, token, price): (NodeId, u32, u32, i64),
@@ -88,7 +88,7 @@ impl Lease {
         }
         store.highest = highest.max(token);
         io.line(Line::SetPrice);
-        if store.is_news(from, number) {
+        if store.is_new(from, number) {
             store.price = price;
             io.note(Note::Accepted { op, price, token });
         }
@@ -97,14 +97,14 @@ impl Lease {
 }
 
 impl Store {
-    /// Whether this update is later than all that were decided about of this node; remembers it.
-    /// None is carried out twice, nor after a later one of the same node.
-    fn is_news(&mut self, from: NodeId, number: u32) -> bool {
-        let is_news = self.seen.get(&from).is_none_or(|seen| *seen < number);
-        if is_news {
+    /// Whether this update is newer than all earlier ones from this node. Also records it. No
+    /// update is applied twice, or after a later update from the same node.
+    fn is_new(&mut self, from: NodeId, number: u32) -> bool {
+        let is_new = self.seen.get(&from).is_none_or(|seen| *seen < number);
+        if is_new {
             self.seen.insert(from, number);
         }
-        is_news
+        is_new
     }
 }
 

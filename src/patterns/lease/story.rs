@@ -1,12 +1,11 @@
-//! The traders' story: what happens by itself, when each part is told, and its questions.
+//! The traders' story: its script, the trigger of each part, and its questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given. Its words are in
-//! `text.rs`.
+//! A part is triggered only by events, so it can narrate any run. The wording is in `text.rs`.
 
 use super::guarantees::holders;
 use super::message::{Command, Loss, Message, Note, Tenure, Why};
 use super::roles::{A, B};
-use super::text::{self, Counts, LooksAt};
+use super::text::{self, DeadlineRule, TokenPolicy};
 use super::{Lease, Line, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Moment};
 use crate::patterns::kit::faults::{crashed, fault};
@@ -16,9 +15,9 @@ use crate::sim::{Envelope, Fault, Intervention, Journey, NodeId, Outcome, Span, 
 
 type Now<'m> = Moment<'m, Lease>;
 
-/// What happens by default, in tenths of a lease: Node A sets the price and renews its lease; the
-/// price is read at both nodes; Node B is asked to set it; Node A crashes; the node that gets the
-/// lease next sets the price.
+/// Returns the default script, whose times scale with the lease. Node A sets the price and renews
+/// its lease, and the price is read at both nodes. Node B is asked to set the price. Then Node A
+/// crashes, and the next holder sets the price.
 pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     if lease.workload == Workload::Crash && lease.is_leased() {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);
@@ -43,12 +42,12 @@ pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     script
 }
 
-/// The store has accepted a price of another node than A.
+/// Whether the store has just accepted a price from a node other than Node A.
 fn sets_again(now: &Now) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Accepted { op, .. } if op.at != A))
 }
 
-/// The parts that may come.
+/// Returns all story parts that can occur.
 pub(super) fn parts() -> Vec<Beat<Lease>> {
     vec![
         part("price", |now| (now.step.index == 0).then(|| text::one_price(now.protocol))),
@@ -72,7 +71,8 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
     ]
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which a question has a different answer than in the default story, each opened at the
+/// event where it is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("holds", 1, "off=one-at-a-time&at=2"),
     when("update", 1, "coordination=none&at=1"),
@@ -93,9 +93,9 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     ),
 ];
 
-// What has just happened.
+// Triggers and captions of the parts.
 
-/// The node that begins to hold, with its token.
+/// Returns the node that has just acquired a new lease, with its token.
 fn begins(now: &Now) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Holds { token, tenure: Tenure::New, .. } => Some((who, *token)),
@@ -103,49 +103,48 @@ fn begins(now: &Now) -> Option<(NodeId, u32)> {
     })
 }
 
-/// Whether the lease of this node is valid by its own clock; of one that has just crashed, whether
-/// it was.
+/// Whether this node's lease is valid by its own clock, or was valid if the node has just crashed.
 fn held(now: &Now, who: NodeId) -> bool {
     let slot = now.world.slot(who);
     let holding = slot.node.client().and_then(|client| client.holding);
     holding.is_some_and(|holding| now.protocol.uses(&holding, slot.clock.stopwatch(now.step.time)))
 }
 
-/// From when on a holder counts its time.
-fn counts(lease: &Lease) -> Counts {
+/// Returns the rule by which a holder computes its deadline.
+fn deadline_rule(lease: &Lease) -> DeadlineRule {
     match (lease.keeps(Line::OwnClock), lease.keeps(Line::CountFromRequest)) {
-        (false, _) => Counts::AsTold,
-        (true, false) => Counts::FromGrant,
-        (true, true) => Counts::FromRequest,
+        (false, _) => DeadlineRule::FromCoordinatorClock,
+        (true, false) => DeadlineRule::FromGrant,
+        (true, true) => DeadlineRule::FromRequest,
     }
 }
 
-/// What the store makes of tokens.
-fn looks_at(lease: &Lease) -> LooksAt {
+/// Returns how the store treats tokens.
+fn token_policy(lease: &Lease) -> TokenPolicy {
     match lease.fencing {
-        false => LooksAt::Nothing,
-        true if !lease.keeps(Line::RejectLower) => LooksAt::AcceptsAll,
-        true if !lease.keeps(Line::GrowingToken) => LooksAt::Equals,
-        true => LooksAt::Tokens,
+        false => TokenPolicy::Nothing,
+        true if !lease.keeps(Line::RejectLower) => TokenPolicy::AcceptsAll,
+        true if !lease.keeps(Line::GrowingToken) => TokenPolicy::Equals,
+        true => TokenPolicy::Tokens,
     }
 }
 
 fn asks(now: &Now) -> Option<String> {
     let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
     let asks = |it: &&Envelope<Lease>| matches!(it.message, Message::Acquire { .. });
-    Some(text::asks(sent.find(asks)?.name.from, counts(now.protocol)))
+    Some(text::asks(sent.find(asks)?.name.from, deadline_rule(now.protocol)))
 }
 
 fn holds(now: &Now) -> Option<String> {
     let (who, token) = begins(now)?;
-    Some(text::holds(now.protocol, who, token, counts(now.protocol)))
+    Some(text::holds(now.protocol, who, token, deadline_rule(now.protocol)))
 }
 
 fn update(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Changed { price, .. } => Some(text::changes_copy(who, *price)),
         Note::Accepted { op, price, token } => {
-            Some(text::update(op.at, *price, *token, looks_at(now.protocol)))
+            Some(text::update(op.at, *price, *token, token_policy(now.protocol)))
         }
         _ => None,
     })
@@ -170,7 +169,7 @@ fn no_lease(now: &Now) -> Option<String> {
 fn renewal(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Holds { token, tenure: Tenure::Renewed, .. } => {
-            Some(text::renewal(who, *token, counts(now.protocol), now.protocol.keeping))
+            Some(text::renewal(who, *token, deadline_rule(now.protocol), now.protocol.keeping))
         }
         _ => None,
     })
@@ -225,7 +224,8 @@ fn restart(now: &Now) -> Option<String> {
 
 fn takeover(now: &Now) -> Option<String> {
     let (who, token) = begins(now)?;
-    // A new holder asks the store for the price. One that crashed before that has failed.
+    // Every new holder sends `Load`, which reveals earlier holders. `taken_over` covers one that
+    // crashed before sending it.
     let held =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let failed = now.world.history().holders.taken_over == Some(who);
@@ -240,7 +240,7 @@ fn two_holders(now: &Now) -> Option<String> {
     }
 }
 
-/// The sender, the token and the price of this write; nothing of writes without a token.
+/// Returns the sender, token and price if the message is a write with a token.
 fn write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
     match envelope.message {
         Message::Write { token, price, .. } if token > 0 => {
@@ -261,8 +261,8 @@ fn old_token(now: &Now) -> Option<String> {
     let travels = |it: &&Envelope<Lease>| {
         matches!(it.journey, Journey::Due(_) | Journey::Held | Journey::Waiting)
     };
-    let mut travelling = now.flights.iter().filter(travels).filter_map(write);
-    let write = travelling.find(|(_, token, _)| *token < later)?;
+    let mut in_flight = now.flights.iter().filter(travels).filter_map(write);
+    let write = in_flight.find(|(_, token, _)| *token < later)?;
     Some(text::old_token_travels(write, (holder, later)))
 }
 
@@ -285,7 +285,7 @@ fn late_write(now: &Now) -> Option<String> {
         Note::Accepted { op, price, token } if *token > 0 => {
             let later = after(*token)?;
             // Fencing would not have stopped the write unless a higher token had arrived.
-            let ignores = has_received_above(now, *token).then(|| looks_at(now.protocol));
+            let ignores = has_received_above(now, *token).then(|| token_policy(now.protocol));
             Some(text::late_write_accepted((op.at, *token, *price), later, ignores))
         }
         _ => None,
@@ -306,7 +306,7 @@ fn stale_trade(now: &Now) -> Option<String> {
     Some(text::stale_trade(first, trades.off))
 }
 
-// What questions take for granted, and which answer is right: by its place in `text.rs`.
+// Premises and answers of the questions. An answer is an index into the options in `text.rs`.
 
 fn one_holds(now: &Now) -> bool {
     holders(now.protocol, now.world).len() == 1
@@ -370,8 +370,8 @@ fn store_decides(now: &Now) -> Option<usize> {
     })
 }
 
-/// What is said of a step where the general sentence would not do: a person asks for something, or
-/// a trader gets a price for which its node had to ask.
+/// Returns a custom description for two kinds of step: a user command, and a trader's receipt of a
+/// price that its node fetched from the store.
 pub(super) fn tell(now: &Now) -> Option<String> {
     let Some((who, command)) = now.command() else { return fetched(now) };
     let trader = who.0.saturating_sub(now.protocol.store().0);

@@ -1,7 +1,7 @@
-//! Every sentence of this pattern that a learner reads.
+//! The learner-facing text of the lease pattern.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Text with an id is listed in tables. Ids are stable, while the wording may change. Text that
+//! depends on a run is a function of facts, so this file never decides when a text is shown.
 
 use super::history::Stale;
 use super::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
@@ -43,7 +43,7 @@ pub(super) const TRADE_OFFS: &[TradeOff] = &[
     bad(8, "Without its coordinator, no node can keep the lease"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: the label in the form, and a description.
 
 pub(super) const SETTINGS: &[Phrase] = &[
     phrase("coordination", "Coordination", "Whether a node needs a lease to set the price"),
@@ -95,7 +95,7 @@ pub(super) const MISTAKE: &[(&str, &str)] = &[
     ("same-token", "every grant has the same token"),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: a title, and a hint on what to watch.
 
 pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -271,8 +271,8 @@ pub(super) const TOPICS: &[Phrase] = &[
     ),
 ];
 
-// The story: a title, and what it takes when the part did not come. Without that the part is listed
-// only in runs in which it comes.
+// Story parts: a title, and a hint on how to trigger the part if it did not occur. A part without a
+// hint is listed only in runs where it occurs.
 
 pub(super) const PARTS: &[Phrase] = &[
     phrase("price", "Several nodes show one price", ""),
@@ -353,29 +353,29 @@ pub(super) fn one_price(lease: &Lease) -> String {
     )
 }
 
-/// From when on a holder counts its time.
+/// The rule by which a holder computes its deadline.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Counts {
-    /// From before it asked.
+pub(super) enum DeadlineRule {
+    /// Counts from just before the request.
     FromRequest,
-    /// From the answer; a rule is broken.
+    /// Counts from the grant's arrival (a broken rule).
     FromGrant,
-    /// Until its clock shows what it was told; a rule is broken.
-    AsTold,
+    /// Compares its own clock with the coordinator's expiry time (a broken rule).
+    FromCoordinatorClock,
 }
 
-pub(super) fn asks(who: NodeId, counts: Counts) -> String {
+pub(super) fn asks(who: NodeId, deadline_rule: DeadlineRule) -> String {
     let who = node(who);
-    match counts {
-        Counts::FromRequest => format!(
+    match deadline_rule {
+        DeadlineRule::FromRequest => format!(
             "{who} notes the time on its own clock and asks for the lease. If it gets the lease, \
              it counts from this moment, so a slow answer can only shorten its time."
         ),
-        Counts::FromGrant => format!(
+        DeadlineRule::FromGrant => format!(
             "{who} asks for the lease. If it gets the lease, it will count from the grant, however \
              late that arrives."
         ),
-        Counts::AsTold => format!(
+        DeadlineRule::FromCoordinatorClock => format!(
             "{who} asks for the lease. With the grant it will be told when the lease ends on the \
              coordinator's clock."
         ),
@@ -389,7 +389,7 @@ fn keeper(keeping: Keeping) -> &'static str {
     }
 }
 
-pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, counts: Counts) -> String {
+pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: DeadlineRule) -> String {
     let (kept, used, keeper) = (lease.lease, lease.term(), keeper(lease.keeping));
     let waits = format!("{keeper} waits for {kept} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
@@ -402,20 +402,20 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, counts: Counts) -> S
         return format!("{holds} Nothing makes the node stop using it in time, and {waits}.");
     }
     let stops = format!("{holds} Unless the lease is renewed, the node stops using it");
-    match counts {
-        Counts::FromRequest if used < kept => format!(
+    match deadline_rule {
+        DeadlineRule::FromRequest if used < kept => format!(
             "{stops} {used} after its request, but {waits}. The difference is a safety margin, \
              because the two clocks may run at different speeds."
         ),
-        Counts::FromRequest => format!(
+        DeadlineRule::FromRequest => format!(
             "{stops} {used} after its request, and {waits}. That leaves no margin for clocks that \
              run at different speeds."
         ),
-        Counts::FromGrant => format!(
+        DeadlineRule::FromGrant => format!(
             "{stops} {used} after the grant has arrived. But {keeper} counts {kept} from the \
              moment of the grant, and a message can be slow."
         ),
-        Counts::AsTold => format!(
+        DeadlineRule::FromCoordinatorClock => format!(
             "{stops} when its own clock shows the time that it was told. That compares two clocks, \
              which may show different times."
         ),
@@ -426,37 +426,37 @@ pub(super) fn changes_copy(who: NodeId, to: i64) -> String {
     format!("{} sets its own copy to {} and does not tell the other nodes.", node(who), price(to))
 }
 
-/// What the store makes of the tokens of writes.
+/// The store's treatment of the tokens on writes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum LooksAt {
-    /// It rejects those that are too low.
+pub(super) enum TokenPolicy {
+    /// Rejects outdated tokens.
     Tokens,
-    /// It compares them and accepts all; a rule is broken.
+    /// Tracks tokens but accepts all of them (a broken rule).
     AcceptsAll,
-    /// It does not look at them.
+    /// Ignores tokens.
     Nothing,
-    /// It compares them, but every holder has the same one; a rule is broken.
+    /// Compares tokens, but every holder has the same one (a broken rule).
     Equals,
 }
 
-/// `token` is 0 where there is none.
-pub(super) fn update(who: NodeId, to: i64, token: u32, looks_at: LooksAt) -> String {
+/// `token` is 0 if the write had none.
+pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy) -> String {
     let sets = format!("{} sets the price to {}.", node(who), price(to));
-    match (token, looks_at) {
+    match (token, token_policy) {
         (0, _) => format!("{sets} It started without the lease, so it has no token to send."),
-        (_, LooksAt::Tokens) => format!(
+        (_, TokenPolicy::Tokens) => format!(
             "{sets} It sends its token, {token}, with the write, so that the store can tell \
              whether the lease is an old one. Such a number is called a fencing token."
         ),
-        (_, LooksAt::AcceptsAll) => format!(
+        (_, TokenPolicy::AcceptsAll) => format!(
             "{sets} It sends its token, {token}, with the write. The store accepts it, whatever \
              the token is."
         ),
-        (_, LooksAt::Nothing) => format!(
+        (_, TokenPolicy::Nothing) => format!(
             "{sets} It sends its token, {token}, with the write, but this store does not check \
              tokens."
         ),
-        (_, LooksAt::Equals) => format!(
+        (_, TokenPolicy::Equals) => format!(
             "{sets} It sends its token, {token}, with the write. But every holder has the same \
              one, so the store cannot tell them apart."
         ),
@@ -480,12 +480,17 @@ pub(super) fn no_lease(who: NodeId, to: i64) -> String {
     )
 }
 
-pub(super) fn renewal(who: NodeId, token: u32, counts: Counts, keeping: Keeping) -> String {
+pub(super) fn renewal(
+    who: NodeId,
+    token: u32,
+    deadline_rule: DeadlineRule,
+    keeping: Keeping,
+) -> String {
     let who = node(who);
-    let from = match counts {
-        Counts::FromRequest => "from the moment before it asked",
-        Counts::FromGrant => "from the moment at which the answer came",
-        Counts::AsTold => "by the time that it was told",
+    let from = match deadline_rule {
+        DeadlineRule::FromRequest => "from the moment before it asked",
+        DeadlineRule::FromGrant => "from the moment at which the answer came",
+        DeadlineRule::FromCoordinatorClock => "by the time that it was told",
     };
     let other = match keeping {
         Keeping::Single | Keeping::Durable => "the coordinator from its answer",
@@ -522,7 +527,7 @@ pub(super) fn give_back(who: NodeId) -> String {
     )
 }
 
-/// `dropped` are the prices that it was about to set.
+/// `dropped` lists the prices that the node was about to write.
 pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> String {
     let who = node(who);
     let why = match why {
@@ -562,7 +567,7 @@ pub(super) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> Strin
     }
 }
 
-/// What a coordinator knows after a crash: the holder, or how long it waits.
+/// Describes a restarted coordinator: the holder that it recovered, or how long it waits.
 pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>) -> String {
     match (holder, waits, lease.keeping) {
         (Some(holder), ..) => format!(
@@ -586,7 +591,7 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
     }
 }
 
-/// `shows` tells whether the store learns the new token, and looks at it.
+/// `shows` is true if the store receives the new token and checks tokens.
 pub(super) fn takeover(who: NodeId, token: u32, shows: bool) -> String {
     let first = match shows {
         true => "It sends the token to the store and asks for the current price.",
@@ -639,16 +644,16 @@ pub(super) fn late_write_rejected((who, token, to): Write, highest: u32) -> Stri
     )
 }
 
-/// `ignores` is how the store treats tokens, if a higher one has reached it.
+/// `ignores` is the store's token policy, or `None` if no higher token has reached the store.
 pub(super) fn late_write_accepted(
     (who, token, to): Write,
     (holder, later): Holder,
-    ignores: Option<LooksAt>,
+    ignores: Option<TokenPolicy>,
 ) -> String {
     let why = match ignores {
-        None | Some(LooksAt::Tokens | LooksAt::Equals) => "has not seen that token yet",
-        Some(LooksAt::AcceptsAll) => "accepts lower tokens",
-        Some(LooksAt::Nothing) => "does not check tokens",
+        None | Some(TokenPolicy::Tokens | TokenPolicy::Equals) => "has not seen that token yet",
+        Some(TokenPolicy::AcceptsAll) => "accepts lower tokens",
+        Some(TokenPolicy::Nothing) => "does not check tokens",
     };
     format!(
         "{} sets {} with token {token}, although {} has acquired the lease with token {later}. \
@@ -679,7 +684,7 @@ pub(super) fn stale_trade(Stale { paid, at, is }: Stale, off: i64) -> String {
     )
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the options matters: `story.rs` refers to them by index.
 
 pub(super) const WHAT_WITH_A_REQUEST: Asked = (
     "Another node asks for the lease now. What happens?",
@@ -701,7 +706,7 @@ pub(super) const WHAT_WITH_OLD_TOKEN: Asked = (
     &["Reject it", "Accept it"],
 );
 
-// What a person may ask for.
+// User commands.
 
 pub(super) const SET: &str = "Set the price";
 pub(super) const GIVE_BACK: &str = "Release the lease";
@@ -713,7 +718,7 @@ pub(super) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-/// `trader` is the number of the trader, if it is one that is asked.
+/// `trader` is the trader's number if the command goes to a trader.
 pub(super) fn asked(who: NodeId, trader: u16, command: &Command) -> String {
     match command {
         Command::Read(at) => format!(
@@ -725,7 +730,7 @@ pub(super) fn asked(who: NodeId, trader: u16, command: &Command) -> String {
     }
 }
 
-/// A trader gets a price that its node had to ask for.
+/// Describes a trader's receipt of a price that its node fetched from the store.
 pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
     format!(
         "{} receives {} from {}, which has asked the store for it.",
@@ -737,7 +742,7 @@ pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
 
 // Flags on the diagram.
 
-/// Of few announcements: a token, a price, a few words.
+/// Returns a short flag (a token, a price or a few words) for the few notes that have one.
 pub(super) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Holds { token, tenure: Tenure::New, .. } => Some(card::token(*token)),
@@ -752,7 +757,7 @@ pub(super) fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// "#33 < #34": why a token is rejected.
+/// Formats the reason for a rejected token: "#33 < #34".
 fn compared(token: u32, highest: u32) -> String {
     match token {
         0 => "no token".to_string(),
@@ -772,7 +777,7 @@ pub(super) fn price(amount: i64) -> String {
     dollars(amount)
 }
 
-/// Names of those who are not called by a letter.
+/// The names of nodes, by role.
 pub(super) mod role {
     use super::NodeId;
 
@@ -795,7 +800,7 @@ pub(super) mod role {
 // Events.
 
 impl fmt::Display for Message {
-    /// A number with `#` is a token. A time is said to the millisecond.
+    /// A number with `#` is a token. Times are truncated to milliseconds.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Message::Acquire { .. } => f.write_str("ACQUIRE"),
@@ -981,7 +986,7 @@ impl fmt::Display for Note {
     }
 }
 
-// Guarantees: the rule, and more about it.
+// Guarantees: a statement, and an explanation.
 
 pub(super) const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -1032,7 +1037,7 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports have always called them.
+/// The guarantees' stable names in exports.
 const EXPORTED: &[(&str, &str)] = &[
     ("one", "At most one valid holder at a time"),
     ("covered", "What a holder believes, the coordinator believes"),
@@ -1044,14 +1049,14 @@ const EXPORTED: &[(&str, &str)] = &[
     ("holder", "Only the lease holder starts to set the price"),
 ];
 
-/// Why something is not guaranteed under these settings.
+/// Reasons why a guarantee does not apply under the settings.
 pub(super) mod unless {
     use super::Span;
 
     pub const NO_LEASES: &str = "there are no leases";
     pub const NOT_FENCED: &str = "the store does not check tokens";
 
-    /// Of clocks, the rates in parts per million of true time.
+    /// Clock rates are in parts per million of true time.
     pub fn drift(coordinator_ppm: u32, node_ppm: u32, lease: Span, deadline: Span) -> String {
         let percent = |ppm: u32| f64::from(ppm) / 10_000.0;
         format!(
@@ -1063,7 +1068,7 @@ pub(super) mod unless {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of guarantee violations.
 pub(super) mod broken {
     use super::{Holder, Keeping, NodeId, keeper, node, price};
 
@@ -1182,7 +1187,7 @@ pub(super) const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the model checks.
 
 const CHECKS: &[Phrase] = &[
     phrase("drift", "Never two holders while clock speeds differ within the ratio", ""),
@@ -1196,14 +1201,14 @@ const CHECKS: &[Phrase] = &[
     phrase("no-late-renewal", "Broken rule: an expired lease is renewed", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of the check `id`.
 pub(super) const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }
 
 // Cards.
 
-/// Names of rows, and what stands in them.
+/// Row labels and values for the nodes' cards.
 pub(super) mod card {
     use super::{NodeId, SHARES, node, price};
     use crate::patterns::kit::names::letter;
@@ -1251,7 +1256,7 @@ pub(super) mod card {
         format!("#{token}")
     }
 
-    /// What is said of the time that a node has to set the price.
+    /// Returns the label for a node's remaining lease time.
     pub fn time(holds: bool) -> &'static str {
         if holds { "lease" } else { "no lease" }
     }
@@ -1274,7 +1279,7 @@ pub(super) mod card {
         }
     }
 
-    // A node that shows the price.
+    // A client.
 
     pub fn shows(own: i64, is_stale: bool) -> String {
         let state = if is_stale { "stale" } else { "up to date" };
@@ -1344,14 +1349,14 @@ pub(super) mod card {
 
     // The store.
 
-    /// What a store makes of tokens.
+    /// The store's treatment of tokens.
     #[derive(Copy, Clone, Debug, PartialEq, Eq)]
     pub enum Tokens {
-        /// It rejects a write with a lower one than it has seen.
+        /// Rejects a write whose token is lower than the highest one seen.
         Compared,
-        /// It should, and that rule is switched off.
+        /// Tracks the highest token, but the rule that rejects lower ones is switched off.
         Remembered,
-        /// It does not look at them.
+        /// Ignores tokens.
         Ignored,
     }
 
@@ -1404,9 +1409,9 @@ pub(super) mod card {
     }
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The metrics of a run: the name in exports, and the label.
 pub(super) const FIGURES: &[(&str, &str)] = &[
     ("unavailable_ms", "No holder after a crash, ms"),
     ("renewals_per_min", "Renewals per minute"),
@@ -1423,7 +1428,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
 pub(super) const GAP_EXPECTED: &str = "lease − renew / 2 + 4 delays";
 pub(super) const RATE_EXPECTED: &str = "one every renew";
 
-/// What is measured over many seeds, each with what to look at.
+/// Sweeps over many seeds: a title, and a hint on what to watch.
 pub(super) const SWEEPS: &[Phrase] = &[phrase(
     "duration",
     "How long a lease should be",

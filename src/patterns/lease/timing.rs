@@ -1,5 +1,4 @@
-//! How long each side counts a lease, and which clocks that bears: the decisions on which
-//! everything rests, without a node around them.
+//! Lease timing as pure functions: each side's window, and the clock drift that a lease tolerates.
 //!
 //! ```text
 //! holder       asks ├──────── deadline ────────┤                on its own clock
@@ -7,14 +6,14 @@
 //!                                              └─ margin ────────────┘
 //! ```
 //!
-//! When each side stops believing, in true time:
+//! This example computes when the lease ends on each side, in true time:
 //!
 //! ```
 //! use patternscope::patterns::lease::timing::{Window, drift_safe};
 //! use patternscope::sim::{Clock, Span, Time};
 //!
 //! let (lease, deadline) = (Span::seconds(15), Span::seconds(10));
-//! // The holder's clock runs at 80 %. It asks at 10 s and is granted the lease 40 ms later.
+//! // The holder's clock runs at 80%. It asks at 10 s and is granted the lease 40 ms later.
 //! let (holder, coordinator) = (Clock::new(0, 800_000), Clock::default());
 //! let believed = Window::believed(holder.stopwatch(Time(10_000_000)), deadline);
 //! let kept = Window::kept(coordinator.stopwatch(Time(10_040_000)), lease);
@@ -23,24 +22,23 @@
 //! assert!(drift_safe(lease, deadline, coordinator.rate_ppm(), holder.rate_ppm()));
 //! ```
 //!
-//! What a coordinator answers is decided by
 //! [`Table::grants`](super::coordinator::Table::grants) and
-//! [`Table::renews`](super::coordinator::Table::renews), and what a store accepts by
-//! [`admits`](super::store::admits).
+//! [`Table::renews`](super::coordinator::Table::renews) decide a coordinator's replies, and
+//! [`admits`](super::store::admits) decides which writes the store accepts.
 
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Clock, LocalTime, Span, Time};
 
-/// Whether two holders are impossible while no coordinator's clock runs faster than `fastest_ppm`
-/// and no holder's slower than `slowest_ppm` (parts per million of true time):
-/// lease / deadline ≥ fastest / slowest. With equality it is safe: a window ends before its last
-/// moment, and the coordinator's begins when the holder's has begun.
+/// Whether the lease excludes two holders, given that no coordinator's clock runs faster than
+/// `fastest_ppm` and no holder's slower than `slowest_ppm` (parts per million of true time). The
+/// condition is lease / deadline ≥ fastest / slowest. Equality is safe, because windows are
+/// half-open and the coordinator's never starts before the holder's.
 pub fn drift_safe(lease: Span, deadline: Span, fastest_ppm: u32, slowest_ppm: u32) -> bool {
     let (lease, deadline) = (u128::from(lease.0), u128::from(deadline.0));
     lease * u128::from(slowest_ppm) >= deadline * u128::from(fastest_ppm)
 }
 
-/// The settings that client-go accepts: lease > deadline > 1.2 · retry > 0.
+/// Validates settings by client-go's rule: lease > deadline > 1.2 · retry > 0.
 pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static str> {
     if retry.0 == 0 {
         return Err("the retry must be longer than nothing");
@@ -54,68 +52,69 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
     Ok(())
 }
 
-/// How long a holder may use a lease, as Gray and Cheriton count it: the term as the server has it,
-/// less the way of the grant, the work on both sides and the uncertainty of the clocks.
+/// Returns the effective term of Gray and Cheriton: the server's term, minus the grant's
+/// propagation delay (`way`), the processing time on both sides and the clock uncertainty.
 ///
-/// A holder that counts from before it asked loses the way of the request, too, because it cannot
-/// know when the server granted; in return it needs no clock but its own.
+/// A holder that counts from before its request also loses the request's delay, because it cannot
+/// know when the server granted the lease. In return, it needs only its own clock.
 pub fn effective_term(lease: Span, way: Span, work: Span, uncertain: Span) -> Span {
     let lost = [way.0, work.0, work.0, uncertain.0].into_iter().fold(0, u64::saturating_add);
     Span(lease.0.saturating_sub(lost))
 }
 
-/// How long a clock of this rate takes, in true time, to show that `span` has passed.
+/// Returns the true time that a clock at `rate_ppm` takes to count `span`.
 pub fn true_span(span: Span, rate_ppm: u32) -> Span {
     let us = u128::from(span.0) * u128::from(TRUE_RATE_PPM);
     let us = us.div_ceil(u128::from(rate_ppm.max(1)));
     Span(u64::try_from(us).unwrap_or(u64::MAX))
 }
 
-/// The microseconds of true time between the end of the holder's belief and the end of the
-/// coordinator's, when a request takes no time; below 0 when both may hold: the overlap.
+/// Returns the true time in microseconds from the end of the holder's window to the end of the
+/// coordinator's, assuming no network delay. A negative value is an overlap, during which two nodes
+/// may hold the lease.
 pub fn margin_us(lease: Span, deadline: Span, coordinator_ppm: u32, holder_ppm: u32) -> i128 {
     let (kept, believed) = (true_span(lease, coordinator_ppm), true_span(deadline, holder_ppm));
     i128::from(kept.0) - i128::from(believed.0)
 }
 
-/// A stretch of a node's own stopwatch: it is open from its beginning to before its end.
+/// A half-open interval on a node's monotonic clock.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Window {
-    /// What the stopwatch showed when it began.
+    /// The monotonic time at which the window starts.
     pub since: LocalTime,
-    /// How long it is.
+    /// The window's length.
     pub span: Span,
 }
 
 impl Window {
-    /// As a holder believes: for the deadline from before it asked, when its stopwatch showed
+    /// Returns a holder's window, which lasts for `deadline` from its request at monotonic time
     /// `asked`.
     pub fn believed(asked: LocalTime, deadline: Span) -> Window {
         Window { since: asked, span: deadline }
     }
 
-    /// As a coordinator keeps it: for the lease from its answer, when its stopwatch showed
+    /// Returns a coordinator's window, which lasts for `lease` from its grant at monotonic time
     /// `granted`.
     pub fn kept(granted: LocalTime, lease: Span) -> Window {
         Window { since: granted, span: lease }
     }
 
-    /// The true time at which it is over by this clock, on whose stopwatch it is counted.
+    /// Returns the true time at which the window ends on `clock`.
     pub fn until(&self, clock: &Clock) -> Time {
         clock.when(self.end())
     }
 
-    /// Whether it is open when the stopwatch shows `now`.
+    /// Whether the window is still open at monotonic time `now`.
     pub fn is_open(&self, now: LocalTime) -> bool {
         now.since(self.since) < self.span
     }
 
-    /// What the stopwatch shows at its end.
+    /// Returns the monotonic time at which the window ends.
     pub fn end(&self) -> LocalTime {
         LocalTime(self.since.0.saturating_add_unsigned(self.span.0))
     }
 
-    /// What is left of it.
+    /// Returns the time remaining at monotonic time `now`.
     pub fn left(&self, now: LocalTime) -> Span {
         Span(self.span.0.saturating_sub(now.since(self.since).0))
     }
@@ -129,7 +128,7 @@ mod tests {
     const DEADLINE: Span = Span::seconds(10);
 
     #[test]
-    fn the_ratio_of_rates_that_a_lease_bears() {
+    fn a_lease_tolerates_drift_up_to_its_ratio() {
         // 15 s / 10 s = 1.5, as in Kubernetes.
         for (fastest, slowest, safe) in [
             (1_000_000, 1_000_000, true),
@@ -142,7 +141,7 @@ mod tests {
             (1_200_001, 800_000, false),
             (1_200_000, 799_999, false),
             (500_000, 1_500_000, true),
-            // Both off, on the same side: it is their ratio that counts.
+            // Both clocks drift in the same direction: only their ratio matters.
             (600_000, 400_000, true),
             (600_001, 400_000, false),
             (3_000_000, 2_000_000, true),
@@ -152,12 +151,12 @@ mod tests {
             assert_eq!(found, safe, "{fastest} : {slowest}");
             assert_eq!(margin_us(LEASE, DEADLINE, fastest, slowest) >= 0, safe);
         }
-        // client-go: 60 s and 30 s bear clocks of which some run twice as fast as others.
+        // client-go: 60 s and 30 s tolerate some clocks running twice as fast as others.
         for (fastest, safe) in [(2_000_000, true), (2_000_001, false)] {
             let (minute, half) = (Span::seconds(60), Span::seconds(30));
             assert_eq!(drift_safe(minute, half, fastest, 1_000_000), safe);
         }
-        // The longest spans and the furthest rates do not overflow.
+        // The longest spans and the most extreme rates do not overflow.
         assert!(!drift_safe(Span(u64::MAX), Span(u64::MAX), u32::MAX, u32::MAX - 1));
         assert!(drift_safe(LEASE, LEASE, 1_000_000, 1_000_000), "equal clocks need no margin");
         assert!(!drift_safe(LEASE, Span(LEASE.0 + 1), 1_000_000, 1_000_000));
@@ -180,10 +179,11 @@ mod tests {
     #[test]
     fn the_term_of_gray_and_cheriton() {
         let ms = Span::ms;
-        // A term of 10 s, 2.5 ms of way, 1 ms of work on each side, clocks within 100 ms.
+        // A 10 s term, 2.5 ms of propagation, 1 ms of processing per side, and clocks within 100
+        // ms.
         assert_eq!(effective_term(ms(10_000), Span(2_500), ms(1), ms(100)), Span(9_895_500));
         assert_eq!(effective_term(ms(1), ms(1), ms(1), ms(0)), Span(0), "too short to be of use");
-        // Counted from the request the holder is never later than that.
+        // A holder that counts from its request never stops later than that.
         let (lease, way) = (ms(5_000), ms(20));
         let window = Window { since: LocalTime(0), span: lease };
         let left = window.left(LocalTime(2 * way.0 as i64));
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_window_is_over_at_its_end() {
+    fn a_window_is_half_open() {
         let window = Window { since: LocalTime(-5), span: Span(10) };
         for (now, open, left) in [(-5, true, 10), (0, true, 5), (4, true, 1), (5, false, 0)] {
             let now = LocalTime(now);

@@ -1,23 +1,23 @@
-//! A trader: asks a node for the price, and buys at what it is told.
+//! The trader, which asks a node for the price and buys at the quoted price.
 
 use super::Lease;
 use super::message::{Command, Message, Note, Timer};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, OpId};
 
-/// A trader.
+/// The state of a trader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Trader {
-    /// The number of its last question; it survives a crash.
+    /// The number of the last read. It survives a crash.
     pub asked: u32,
-    /// Whom it has asked, and has no answer from.
+    /// Pending reads by number, each with the node that was asked.
     pub open: SortedMap<u32, NodeId>,
-    /// What it last traded at, and where that price was shown.
+    /// The price of the last trade, and the node that quoted it.
     pub last: Option<(i64, NodeId)>,
 }
 
 impl Lease {
-    /// What a trader does.
+    /// Handles one input at a trader.
     pub(super) fn trader(
         &self,
         trader: &mut Trader,

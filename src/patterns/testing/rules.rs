@@ -1,19 +1,19 @@
-//! The listing and the engine of a pattern say the same: every line runs somewhere, and every rule
-//! is needed.
+//! Checks that a pattern's pseudocode matches its engine: every line is executed by some run, and
+//! every rule is needed.
 
 use super::{run, standing};
 use crate::lesson::{AnyLesson, Entry, Expected, Found, Lesson, Rule};
 use crate::run::trace::{Standing, Trace};
 use crate::sim::Lines;
 
-/// The lines that were run in the whole of it.
+/// Returns the lines that were executed anywhere in `trace`.
 fn ran(trace: &Trace) -> Lines {
     let came = trace.records.iter().fold(Lines::NONE, |all, record| all.with(record.lines));
     came.without(trace.algorithm.off)
 }
 
-/// Every line of the listing under `query` runs in the default story, in an experiment or in one of
-/// `more`.
+/// Checks that every pseudocode line listed under `query` is executed in the default story, in an
+/// experiment or in one of the links `more`.
 #[track_caller]
 pub(crate) fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
     let experiments = L::presets().iter().map(|preset| preset.link);
@@ -25,7 +25,8 @@ pub(crate) fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
     assert_eq!(missing, [""; 0], "no run lights them");
 }
 
-/// Without a rule its guarantee breaks in its run, and with it the guarantee holds there.
+/// Checks that each rule's guarantee holds in the rule's run, and is violated there once the rule
+/// is switched off.
 #[track_caller]
 pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
     let mut wrong = Vec::new();
@@ -42,7 +43,8 @@ pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// What the page offers as the shortest run without a rule is one, and somebody can open it.
+/// Checks that the model checker finds a counterexample of the declared length for each rule that
+/// has a check, and that the counterexample can be opened as a run.
 #[track_caller]
 pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
     let mut wrong = Vec::new();
@@ -64,8 +66,8 @@ pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Links that switch a rule off by a parameter mean what they meant: its line is off. Tried in the
-/// default story and under each of `more`.
+/// Checks that legacy links, which switch a rule off through a parameter, give the same run as
+/// switching off the rule's line. Covers the default story and each query in `more`.
 #[track_caller]
 pub(crate) fn old_words_mean_the_same<L: Lesson>(rules: &[Rule], more: &[&str]) {
     for rule in rules {
@@ -78,14 +80,14 @@ pub(crate) fn old_words_mean_the_same<L: Lesson>(rules: &[Rule], more: &[&str]) 
     }
 }
 
-/// The names of the lines that an event ran, and the one to look at.
+/// Returns the ids of the lines that `event` executed, and the id of the line to highlight.
 pub(crate) fn lit(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
     let (algorithm, lines) = (&trace.algorithm, trace.record(event).lines);
     let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).meets(line.line));
     (ran.map(|line| line.id).collect(), algorithm.present(lines).map_or("", |line| line.id))
 }
 
-/// The listing under the settings of this query, as text.
+/// Returns the pseudocode as text, under the settings in `query`.
 pub(crate) fn listing<L: Lesson>(query: &str) -> String {
     let typed = crate::link::Link::parse(&format!("{}?{query}", L::about().name)).params;
     let values = L::params().resolve(&typed).0;

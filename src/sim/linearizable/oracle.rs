@@ -1,16 +1,21 @@
-//! The judge's judge: tries every order of small histories, with no shortcut and no memory.
+//! Test oracle for the linearizability checker: tries every order of a small history, without
+//! pruning or memoization.
 
 use super::{History, Model, Operation, Verdict, judge};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
-/// Whether some order explains every answer; what was not answered may be left out of it.
+/// Whether some order explains every answer. Operations that never returned may be left out.
 pub(crate) fn has_order<M: Model>(model: &M, history: &History<M>) -> bool {
     let all: Vec<&Operation<M::Call, M::Answer>> = history.iter().collect();
-    goes_on(model, &model.start(), &all)
+    can_complete(model, &model.start(), &all)
 }
 
-fn goes_on<M: Model>(model: &M, state: &M::State, left: &[&Operation<M::Call, M::Answer>]) -> bool {
+fn can_complete<M: Model>(
+    model: &M,
+    state: &M::State,
+    left: &[&Operation<M::Call, M::Answer>],
+) -> bool {
     if left.iter().all(|op| op.returned.is_none()) {
         return true;
     }
@@ -22,12 +27,12 @@ fn goes_on<M: Model>(model: &M, state: &M::State, left: &[&Operation<M::Call, M:
         let (after, answer) = model.step(state, &op.call);
         let fits = op.returned.as_ref().is_none_or(|(_, seen)| *seen == answer);
         let rest = [&left[..at], &left[at + 1..]].concat();
-        fits && !left.iter().any(before) && goes_on(model, &after, &rest)
+        fits && !left.iter().any(before) && can_complete(model, &after, &rest)
     })
 }
 
-/// Judges `runs` small random histories and asserts that the verdict is that of trying every order;
-/// returns how many have an order and how many do not.
+/// Asserts that the checker agrees with brute force on `runs` small random histories. Returns the
+/// numbers of linearizable and non-linearizable histories.
 pub(crate) fn compare<M: Model>(
     model: &M,
     call: impl Fn(&mut Pcg32) -> M::Call,
@@ -40,26 +45,27 @@ where
     let (mut yes, mut no) = (0, 0);
     for number in 0..runs {
         let mut rng = Random::stream(0x11ea, Tag::Test, [number, 0, 0]);
-        let history = drawn(model, &call, &mut rng);
+        let history = random_history(model, &call, &mut rng);
         let verdict = judge(model, &history, 1_000_000);
         let expected = has_order(model, &history);
-        let told = format!("history {number}: {verdict:?}: {history:?}");
+        let context = format!("history {number}: {verdict:?}: {history:?}");
         match &verdict {
-            Verdict::Linearizable => assert!(expected, "{told}"),
+            Verdict::Linearizable => assert!(expected, "{context}"),
             Verdict::Not(set) => {
-                assert!(!expected, "{told}");
-                assert!(!has_order(model, &only(&history, set, None)), "too small: {told}");
+                assert!(!expected, "{context}");
+                assert!(!has_order(model, &only(&history, set, None)), "too small: {context}");
                 let enough = |one| has_order(model, &only(&history, set, Some(one)));
-                assert!(set.iter().all(enough), "too large: {told}");
+                assert!(set.iter().all(enough), "too large: {context}");
             }
-            Verdict::Unknown => panic!("{told}"),
+            Verdict::Unknown => panic!("{context}"),
         }
         *(if expected { &mut yes } else { &mut no }) += 1;
     }
     (yes, no)
 }
 
-/// `history` when only the operations in `set`, without `one`, are known to have happened as told.
+/// Returns `history` with the timing and outcome of each operation erased, unless its index is in
+/// `set` and is not `one`.
 fn only<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],
@@ -71,10 +77,10 @@ fn only<C: Clone, A: Clone>(
     all.map(|(at, op)| if keep(&at) { op.clone() } else { whenever(op) }).collect()
 }
 
-/// Two to six calls, each with its moment between its beginning and its end, and an answer from
-/// that moment: a history that has an order. Then perhaps some are answered as at another moment,
-/// and some of the ends are forgotten.
-fn drawn<M: Model>(
+/// Generates a linearizable history of two to six calls, each answered at a linearization point
+/// between its invocation and its response. Then randomly replaces some answers with answers from
+/// other states, and drops some responses.
+fn random_history<M: Model>(
     model: &M,
     call: &impl Fn(&mut Pcg32) -> M::Call,
     rng: &mut Pcg32,
@@ -87,14 +93,14 @@ fn drawn<M: Model>(
         let call = call(rng);
         let (after, answer) = model.step(&states[at as usize], &call);
         states.push(after);
-        // Beginnings are even and ends odd, so that none is at the same place.
+        // Invocations are even and responses odd, so an invocation never ties with a response.
         let moment = 20 + 4 * at;
         let invoked = moment - 2 * below(rng, reach) as u32;
         let returned = moment + 1 + 2 * below(rng, reach) as u32;
         history.push(Operation { call, invoked, returned: Some((returned, answer)) });
     }
-    let strange = below(rng, 4);
-    for _ in 0..strange {
+    let mutations = below(rng, 4);
+    for _ in 0..mutations {
         let op = &mut history[below(rng, count.into()) as usize];
         let state = &states[below(rng, states.len() as u64) as usize];
         let answer = model.step(state, &op.call).1;

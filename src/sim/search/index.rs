@@ -1,17 +1,17 @@
-//! What has been met before: things under numbers, found by their hashes.
+//! Hash tables for interning: each distinct value is stored once and gets an integer id.
 //!
 //! ```text
 //! Node 1 is #17 · Node 2 is #4 · history #230 · mail #51 · spent #9   =   [17, 4, 230, 51, 9]
 //! ```
 //!
-//! Hundreds of thousands of states are made of a few thousand parts. Each part is kept once, and a
-//! state is the numbers of its parts: some bytes to keep, to hash and to compare.
+//! Hundreds of thousands of states are made of only a few thousand distinct parts. A state is
+//! stored as the ids of its parts, so it takes only a few bytes to store, hash and compare.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// A fast hasher: one rotation, one product for every word. Nobody chooses what is hashed here in
-/// order to do harm, and what has equal hashes is compared.
+/// A fast non-cryptographic hasher: one rotation and one multiplication per word. Its input is not
+/// adversarial, and values with equal hashes are compared in full.
 #[derive(Default)]
 pub struct Quick(u64);
 
@@ -53,97 +53,97 @@ impl Hasher for Quick {
     }
 
     fn finish(&self) -> u64 {
-        // The high bits of a product are the good ones, and tables look at the low ones, too.
+        // Multiplication mixes only the high bits well, but the tables also use the low bits.
         let mixed = (self.0 ^ (self.0 >> 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         mixed ^ (mixed >> 29)
     }
 }
 
-/// The hash of `of`. Digests are made of it, so it never changes.
+/// Returns the hash of `of`. Digests depend on this function, so its output must never change.
 pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = Quick::default();
     of.hash(&mut hasher);
     hasher.finish()
 }
 
-/// The hash of a state in numbers.
-pub(super) fn hash_of_numbers(numbers: &[u32]) -> u64 {
+/// Hashes the key of an interned state.
+pub(super) fn hash_key(numbers: &[u32]) -> u64 {
     let mut hasher = Quick::default();
     numbers.iter().for_each(|number| hasher.write_u32(*number));
     hasher.finish()
 }
 
-/// Whether two states of one space are the same. In WebAssembly `==` would go byte by byte.
-pub(super) fn same(one: &[u32], other: &[u32]) -> bool {
+/// Compares two keys of equal length. In WebAssembly, `==` on slices would compare byte by byte.
+pub(super) fn keys_equal(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }
 
-/// A hash of where `item` is.
-fn place<T>(item: &Rc<T>) -> u64 {
+/// Hashes the address of `item`.
+fn address_hash<T>(item: &Rc<T>) -> u64 {
     hash(&Rc::as_ptr(item).addr())
 }
 
-/// No number: a place that is free.
+/// The id that marks an empty bucket.
 const NONE: u32 = u32::MAX;
 
-/// What a number is filed under.
+/// A key of an `IdTable`.
 trait Key: Copy + Default + Eq {
-    /// Where to look first; any bits of it are as good as the others.
-    fn home(self) -> usize;
+    /// Returns the hash that selects the first bucket to probe. All of its bits must be well mixed.
+    fn bucket_hash(self) -> usize;
 }
 
-/// A part of a hash.
+/// A `u32` key is already a truncated hash.
 impl Key for u32 {
-    fn home(self) -> usize {
+    fn bucket_hash(self) -> usize {
         self as usize
     }
 }
 
 impl Key for (u32, u32) {
-    fn home(self) -> usize {
+    fn bucket_hash(self) -> usize {
         let mut hasher = Quick::default();
         hasher.mix(u64::from(self.0) << 32 | u64::from(self.1));
         hasher.finish() as usize
     }
 }
 
-/// Numbers, each at the first free place from the home of its key. Nothing is ever taken out, so a
-/// look reads one line of the cache.
-struct Filed<K> {
-    /// A power of two of them, at least a third of which are free.
-    places: Vec<(K, u32)>,
+/// An open-addressing hash table of ids, with linear probing. Entries are never removed, so a
+/// lookup usually reads one cache line.
+struct IdTable<K> {
+    /// The length is a power of two, and at least a third of the buckets are empty.
+    buckets: Vec<(K, u32)>,
     len: u32,
 }
 
-impl<K: Key> Default for Filed<K> {
+impl<K: Key> Default for IdTable<K> {
     fn default() -> Self {
-        Filed { places: vec![(K::default(), NONE); 64], len: 0 }
+        IdTable { buckets: vec![(K::default(), NONE); 64], len: 0 }
     }
 }
 
-impl<K: Key> Filed<K> {
-    /// The place of the number under `key` for which `is_it` is true, or else a free one; and the
-    /// number there.
+impl<K: Key> IdTable<K> {
+    /// Finds the id under `key` that satisfies `is_match`. Returns its bucket and the id, or the
+    /// first empty bucket and `None`.
     #[inline(always)]
-    fn look(&self, key: K, is_it: impl Fn(u32) -> bool) -> (usize, Option<u32>) {
-        let mut at = key.home();
+    fn probe(&self, key: K, is_match: impl Fn(u32) -> bool) -> (usize, Option<u32>) {
+        let mut at = key.bucket_hash();
         loop {
-            at &= self.places.len() - 1;
-            match self.places[at] {
+            at &= self.buckets.len() - 1;
+            match self.buckets[at] {
                 (_, NONE) => return (at, None),
-                (other, number) if other == key && is_it(number) => return (at, Some(number)),
+                (other, number) if other == key && is_match(number) => return (at, Some(number)),
                 _ => at += 1,
             }
         }
     }
 
-    /// Files one more number.
+    /// Inserts an id, and grows the table if needed.
     fn add(&mut self, key: K, number: u32) {
         assert!(number < NONE, "there are no more numbers");
-        if self.len as usize > self.places.len() / 3 * 2 {
-            let larger = vec![(K::default(), NONE); 2 * self.places.len()];
-            let all = std::mem::replace(&mut self.places, larger).into_iter();
-            all.filter(|(_, number)| *number != NONE).for_each(|filed| self.put(filed));
+        if self.len as usize > self.buckets.len() / 3 * 2 {
+            let larger = vec![(K::default(), NONE); 2 * self.buckets.len()];
+            let all = std::mem::replace(&mut self.buckets, larger).into_iter();
+            all.filter(|(_, number)| *number != NONE).for_each(|entry| self.put(entry));
         }
         self.put((key, number));
         self.len += 1;
@@ -151,27 +151,27 @@ impl<K: Key> Filed<K> {
 
     #[inline(always)]
     fn put(&mut self, (key, number): (K, u32)) {
-        let (free, _) = self.look(key, |_| false);
-        self.places[free] = (key, number);
+        let (free, _) = self.probe(key, |_| false);
+        self.buckets[free] = (key, number);
     }
 }
 
-/// Numbers, from 0, by hash. Knows nothing of what is numbered.
+/// Assigns sequential ids from 0 and finds them by hash. The caller stores the values.
 #[derive(Default)]
-pub(super) struct Index(Filed<u32>);
+pub(super) struct Index(IdTable<u32>);
 
 impl Index {
-    /// How many numbers there are.
+    /// Returns the number of ids assigned.
     pub(super) fn len(&self) -> u32 {
         self.0.len
     }
 
-    /// The number with this hash for which `same` is true.
-    pub(super) fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Option<u32> {
-        self.0.look(hash as u32, same).1
+    /// Returns the id that has this hash and satisfies `is_match`.
+    pub(super) fn find(&self, hash: u64, is_match: impl Fn(u32) -> bool) -> Option<u32> {
+        self.0.probe(hash as u32, is_match).1
     }
 
-    /// Gives what has this hash the next number.
+    /// Assigns the next id to a value with this hash.
     pub(super) fn add(&mut self, hash: u64) -> u32 {
         let number = self.len();
         self.0.add(hash as u32, number);
@@ -179,63 +179,64 @@ impl Index {
     }
 }
 
-/// Numbers by pairs of numbers.
+/// A map from pairs of ids to ids.
 #[derive(Default)]
-pub(super) struct Pairs(Filed<(u32, u32)>);
+pub(super) struct PairMap(IdTable<(u32, u32)>);
 
-impl Pairs {
-    /// The number of this pair.
+impl PairMap {
+    /// Returns the id stored for `(a, b)`.
     #[inline(always)]
     pub(super) fn get(&self, a: u32, b: u32) -> Option<u32> {
-        self.0.look((a, b), |_| true).1
+        self.0.probe((a, b), |_| true).1
     }
 
-    /// Gives this pair a number.
+    /// Stores an id for `(a, b)`, replacing any previous one.
     pub(super) fn insert(&mut self, a: u32, b: u32, number: u32) {
-        match self.0.look((a, b), |_| true) {
-            (at, Some(_)) => self.0.places[at].1 = number,
+        match self.0.probe((a, b), |_| true) {
+            (at, Some(_)) => self.0.buckets[at].1 = number,
             (_, None) => self.0.add((a, b), number),
         }
     }
 }
 
-/// Things under numbers, each once.
-pub(super) struct Table<T> {
+/// Stores each distinct value once, under a sequential id.
+pub(super) struct Interner<T> {
     index: Index,
-    /// The same numbers by where the things are: who keeps what it was given finds it sooner.
-    places: Index,
+    /// A second index, keyed by address. An `Rc` that came from this interner is found without
+    /// hashing its value.
+    by_address: Index,
     all: Vec<Rc<T>>,
 }
 
-impl<T: Eq + Hash> Table<T> {
+impl<T: Eq + Hash> Interner<T> {
     pub(super) fn new() -> Self {
-        Table { index: Index::default(), places: Index::default(), all: Vec::new() }
+        Interner { index: Index::default(), by_address: Index::default(), all: Vec::new() }
     }
 
-    /// The number of `item`, a new one if it has none yet. Most often it is still the very one
-    /// that has the number `was`.
-    pub(super) fn number(&mut self, item: &Rc<T>, was: Option<u32>) -> u32 {
+    /// Returns the id of `item`, and assigns one if the value is new. `was` is a hint: usually
+    /// `item` is still the very allocation that has this id.
+    pub(super) fn intern(&mut self, item: &Rc<T>, was: Option<u32>) -> u32 {
         let all = &self.all;
-        let is_it = |number: u32| Rc::ptr_eq(&all[number as usize], item);
-        if let Some(was) = was.filter(|was| is_it(*was)) {
+        let is_match = |number: u32| Rc::ptr_eq(&all[number as usize], item);
+        if let Some(was) = was.filter(|was| is_match(*was)) {
             return was;
         }
-        let place = place(item);
-        // What nobody else keeps has not been here before.
+        let address = address_hash(item);
+        // An `Rc` with a single owner cannot be in the table, so skip the lookup by address.
         let known = Some(item).filter(|item| Rc::strong_count(item) > 1);
-        if let Some(number) = known.and_then(|_| self.places.find(place, is_it)) {
+        if let Some(number) = known.and_then(|_| self.by_address.find(address, is_match)) {
             return number;
         }
         let hash = hash(item);
         let known = self.index.find(hash, |number| all[number as usize] == *item);
         known.unwrap_or_else(|| {
             self.all.push(Rc::clone(item));
-            self.places.add(place);
+            self.by_address.add(address);
             self.index.add(hash)
         })
     }
 
-    /// What has this number.
+    /// Returns the value with this id.
     pub(super) fn get(&self, number: u32) -> Rc<T> {
         Rc::clone(&self.all[number as usize])
     }
@@ -246,7 +247,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_equal_has_one_number_whatever_its_hash() {
+    fn equal_values_share_an_id_despite_hash_collisions() {
         let mut index = Index::default();
         let things = ["a", "b", "c"];
         for hash in [7, 7, 9] {
@@ -256,17 +257,17 @@ mod tests {
         assert_eq!([find(7, "a"), find(7, "b"), find(9, "c")], [Some(0), Some(1), Some(2)]);
         assert_eq!([find(7, "c"), find(9, "a"), find(8, "a")], [None; 3]);
 
-        let mut table = Table::new();
+        let mut table = Interner::new();
         let (one, same, other) = (Rc::new("one"), Rc::new("one"), Rc::new("other"));
-        assert_eq!([&one, &same, &other].map(|item| table.number(item, None)), [0, 0, 1]);
-        assert_eq!([&one, &same, &other].map(|item| table.number(item, Some(0))), [0, 0, 1]);
+        assert_eq!([&one, &same, &other].map(|item| table.intern(item, None)), [0, 0, 1]);
+        assert_eq!([&one, &same, &other].map(|item| table.intern(item, Some(0))), [0, 0, 1]);
         assert_eq!((table.index.len(), *table.get(1)), (2, "other"));
     }
 
     #[test]
     fn nothing_is_lost_when_tables_grow() {
-        let (mut index, mut pairs) = (Index::default(), Pairs::default());
-        // Many have the same hash, and their places run past the end of the table.
+        let (mut index, mut pairs) = (Index::default(), PairMap::default());
+        // Many hashes collide, and their probe sequences wrap around the end of the table.
         let crowded = |number: u32| u64::MAX - u64::from(number % 3);
         for number in 0..1_000 {
             assert_eq!(index.add(crowded(number)), number);

@@ -1,4 +1,4 @@
-//! Messages on their way: sent, lost, held, copied, arrived.
+//! Message delivery: sending, loss, holding, duplication and arrival.
 
 use super::{Item, Key, Priority, Simulation, Step};
 use crate::sim::fault::{MessageFault, MessageName};
@@ -7,31 +7,31 @@ use crate::sim::random::{Random, Tag, below};
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::world::{Applied, Event, Outcome};
 
-/// Why a message never arrived.
+/// The reason why a message was lost.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// The network lost it by chance.
+    /// Random network loss.
     Weather,
     /// Its link was cut when it was sent or when it would have arrived.
     Cut,
     /// Its receiver was down.
     Down,
-    /// A person dropped it.
+    /// A user dropped it.
     Dropped,
 }
 
-/// Where a message is, or how it ended.
+/// A message's delivery status.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Journey {
-    /// On its way, and due then.
+    /// In flight, and due at this time.
     Due(Time),
-    /// Held by a person.
+    /// Held by a user.
     Held,
-    /// At a paused node's door.
+    /// Queued at a paused node.
     Waiting,
-    /// Arrived, at this step.
+    /// Delivered in this step.
     Arrived(u32),
-    /// Gone, at this step.
+    /// Lost in this step, for this reason.
     Lost(u32, Loss),
 }
 
@@ -42,22 +42,22 @@ impl Journey {
     }
 }
 
-/// One message (or one copy of it) on its way through the network.
+/// A sent message, or one duplicate of it, with its delivery status.
 #[derive(Clone, Debug)]
 pub struct Envelope<P: Protocol> {
-    /// Its name; a copy shares it with the original.
+    /// The message's identifier. A duplicate shares it with the original.
     pub name: MessageName,
-    /// What it says.
+    /// The payload.
     pub message: P::Message,
     /// The step that sent it.
     pub sent_by: u32,
-    /// When it was sent.
+    /// The time at which it was sent.
     pub sent: Time,
-    /// When a person first held it.
+    /// The time at which a user first held it.
     pub held: Option<Time>,
-    /// For a copy, the flight it is a copy of.
+    /// For a duplicate, the index of the original.
     pub copy_of: Option<u32>,
-    /// Where it is.
+    /// The delivery status.
     pub journey: Journey,
     pub(super) doom: Option<Loss>,
     pub(super) key: Option<Key>,
@@ -76,13 +76,13 @@ impl<P: Protocol> Simulation<'_, P> {
         let name = MessageName { from, to, ordinal: *ordinal };
         let key = [u64::from(from.0), u64::from(to.0), u64::from(name.ordinal)];
         let mut rng = Random::stream(self.seed, Tag::Message, key);
-        let weather = below(&mut rng, 1_000_000) < u64::from(self.network.loss_ppm);
+        let is_lost = below(&mut rng, 1_000_000) < u64::from(self.network.loss_ppm);
         let twice = below(&mut rng, 1_000_000) < u64::from(self.network.duplication_ppm);
         let delay = self.network.leg(self.protocol.leg(message));
         let took = delay.draw(&mut rng);
         let again = twice.then(|| delay.draw(&mut rng));
         let cut = !self.world.reaches(from, to);
-        let doom = if cut { Some(Loss::Cut) } else { weather.then_some(Loss::Weather) };
+        let doom = if cut { Some(Loss::Cut) } else { is_lost.then_some(Loss::Weather) };
         let id = self.flights.len() as u32;
         self.flights.push(Envelope {
             name,
@@ -96,15 +96,15 @@ impl<P: Protocol> Simulation<'_, P> {
             key: None,
         });
         sent.push(id);
-        self.launch(id, self.now.after(took));
+        self.schedule_delivery(id, self.now.after(took));
         if let Some(again) = again {
             let copy = self.copy(id);
             self.flights[copy as usize].doom = cut.then_some(Loss::Cut);
-            self.launch(copy, self.now.after(again));
+            self.schedule_delivery(copy, self.now.after(again));
             sent.push(copy);
         }
         let rest = if self.holds_rest { vec![MessageFault::Hold] } else { Vec::new() };
-        for fate in self.orders.remove(&name).unwrap_or(rest) {
+        for fate in self.pending_faults.remove(&name).unwrap_or(rest) {
             if fate == MessageFault::Drop {
                 self.flights[id as usize].doom = Some(Loss::Dropped);
             } else {
@@ -136,17 +136,21 @@ impl<P: Protocol> Simulation<'_, P> {
         self.finish(Some(event), Some(id), cause, None, applied)
     }
 
-    /// The first flight of this name.
+    /// Returns the index of the first message with this name, which is the original.
     pub(super) fn find(&self, name: MessageName) -> Option<u32> {
         let at = self.flights.iter().position(|flight| flight.name == name)?;
         u32::try_from(at).ok()
     }
 
-    /// Carries out a person's decision about a message; standing orders wait for the sending.
-    pub(super) fn decide(&mut self, name: MessageName, fate: MessageFault) -> (Outcome, Vec<u32>) {
+    /// Applies a message fault, or stores it if the message has not been sent yet.
+    pub(super) fn apply_message_fault(
+        &mut self,
+        name: MessageName,
+        fate: MessageFault,
+    ) -> (Outcome, Vec<u32>) {
         let sent = self.ordinals.get(&(name.from, name.to)).copied().unwrap_or(0);
         if name.ordinal > sent {
-            self.orders.entry(name).or_default().push(fate);
+            self.pending_faults.entry(name).or_default().push(fate);
             return (Outcome::Done, Vec::new());
         }
         let on_the_way = |flight: &Envelope<P>| {
@@ -157,13 +161,15 @@ impl<P: Protocol> Simulation<'_, P> {
         if ids.is_empty() {
             return (Outcome::Void("it is no longer on its way"), Vec::new());
         }
-        // One more copy at a time: were each copy doubled, twenty orders would make a million.
+        // Duplicate only one copy. Duplicating every copy would turn twenty faults into a million
+        // messages.
         let most = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
         let copies = ids.into_iter().take(most).filter_map(|id| self.redirect(id, fate)).collect();
         (Outcome::Done, copies)
     }
 
-    /// Applies `fate` to a flight that is on its way; the new flight when it makes one.
+    /// Applies `fault` to an in-flight message. Returns the index of the duplicate, if it makes
+    /// one.
     pub(super) fn redirect(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
         let now = self.now;
         let old = self.flights[id as usize].clone();
@@ -181,8 +187,8 @@ impl<P: Protocol> Simulation<'_, P> {
                 flight.journey = Journey::Held;
                 flight.held.get_or_insert(now);
             }
-            MessageFault::Deliver => self.rescue(id, now),
-            MessageFault::Delay(span) => self.rescue(id, now.after(span)),
+            MessageFault::Deliver => self.redeliver(id, now),
+            MessageFault::Delay(span) => self.redeliver(id, now.after(span)),
             MessageFault::Duplicate => {
                 let took = match old.journey {
                     Journey::Due(due) => due.since(old.sent),
@@ -191,18 +197,18 @@ impl<P: Protocol> Simulation<'_, P> {
                 let copy = self.copy(id);
                 self.flights[copy as usize].sent = now;
                 self.flights[copy as usize].sent_by = self.steps;
-                self.launch(copy, now.after(took));
+                self.schedule_delivery(copy, now.after(took));
                 return Some(copy);
             }
         }
         None
     }
 
-    /// Sends a flight on by hand: what chance would have lost now arrives.
-    pub(super) fn rescue(&mut self, id: u32, due: Time) {
+    /// Reschedules a message at the user's request. This overrides random loss.
+    pub(super) fn redeliver(&mut self, id: u32, due: Time) {
         let doom = &mut self.flights[id as usize].doom;
         *doom = doom.filter(|loss| *loss != Loss::Weather);
-        self.launch(id, due);
+        self.schedule_delivery(id, due);
     }
 
     pub(super) fn copy(&mut self, id: u32) -> u32 {
@@ -214,8 +220,8 @@ impl<P: Protocol> Simulation<'_, P> {
         self.flights.len() as u32 - 1
     }
 
-    pub(super) fn launch(&mut self, id: u32, due: Time) {
-        let key = self.plan(due, Priority::Protocol, Item::Message(id));
+    pub(super) fn schedule_delivery(&mut self, id: u32, due: Time) {
+        let key = self.schedule(due, Priority::Protocol, Item::Message(id));
         let flight = &mut self.flights[id as usize];
         flight.journey = Journey::Due(due);
         flight.key = Some(key);

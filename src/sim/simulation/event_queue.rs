@@ -1,12 +1,12 @@
-//! What is planned, the earliest first.
+//! The event queue: a min-heap ordered by time, then priority, then insertion order.
 //!
 //! ```text
-//! heap   (3 ms, protocol, 4) (5 ms, person, 0) …      when, whose priority, and which item
-//! items  [0] act  [1] —  [2] —  [3] —  [4] flight     what was taken back leaves a gap
+//! heap   (3 ms, protocol, 4) (5 ms, person, 0) …      time, priority, index into items
+//! items  [0] fault  [1] —  [2] —  [3] —  [4] message  canceled items leave gaps
 //! ```
 //!
-//! Items are counted in the order in which they are planned, which also is their order among
-//! equals. One that is taken back is forgotten here and passed over when its key comes up.
+//! Deletion is lazy: canceling an item empties its entry in `items`, and its key is skipped when it
+//! reaches the top of the heap.
 
 use super::Priority;
 use crate::sim::sorted::sort_by_key;
@@ -14,11 +14,11 @@ use crate::sim::time::Time;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// When an item is due, whose turn it is then, and which item it is.
+/// Due time, priority and insertion index.
 pub(super) type Key = (Time, Priority, u64);
 
-/// Room for the items of a short run, of which surveys make thousands.
-pub(super) const ROOM: usize = 32;
+/// Initial capacity, enough for a short run. Surveys execute thousands of those.
+pub(super) const INITIAL_CAPACITY: usize = 32;
 
 pub(super) struct EventQueue<T> {
     heap: BinaryHeap<Reverse<Key>>,
@@ -27,29 +27,32 @@ pub(super) struct EventQueue<T> {
 
 impl<T> EventQueue<T> {
     pub(super) fn new() -> Self {
-        EventQueue { heap: BinaryHeap::with_capacity(ROOM), items: Vec::with_capacity(ROOM) }
+        EventQueue {
+            heap: BinaryHeap::with_capacity(INITIAL_CAPACITY),
+            items: Vec::with_capacity(INITIAL_CAPACITY),
+        }
     }
 
-    /// Forgets everything that is planned.
+    /// Removes all items.
     pub(super) fn clear(&mut self) {
         self.heap.clear();
         self.items.clear();
     }
 
-    /// Plans `item`.
-    pub(super) fn plan(&mut self, time: Time, priority: Priority, item: T) -> Key {
+    /// Schedules `item` and returns the key that cancels it.
+    pub(super) fn schedule(&mut self, time: Time, priority: Priority, item: T) -> Key {
         let key = (time, priority, self.items.len() as u64);
         self.items.push(Some(item));
         self.heap.push(Reverse(key));
         key
     }
 
-    /// Takes an item back, if it is still planned.
+    /// Cancels an item, if it is still scheduled.
     pub(super) fn remove(&mut self, key: &Key) {
         self.items[key.2 as usize] = None;
     }
 
-    /// Takes back the items of which `wanted` is true, in the order in which they were planned.
+    /// Removes and returns the items that satisfy `wanted`, in insertion order.
     pub(super) fn take(&mut self, wanted: impl Fn(&T) -> bool) -> Vec<T> {
         let planned = self.heap.iter().map(|Reverse(key)| key.2 as usize);
         let wanted = |at: &usize| self.items[*at].as_ref().is_some_and(&wanted);
@@ -58,7 +61,7 @@ impl<T> EventQueue<T> {
         places.into_iter().filter_map(|at| self.items[at].take()).collect()
     }
 
-    /// What is next, and when.
+    /// Returns the earliest item and its key, without removing it.
     pub(super) fn first(&mut self) -> Option<(Key, &T)> {
         while let Some(Reverse(key)) = self.heap.peek().copied() {
             if self.items[key.2 as usize].is_some() {
@@ -69,7 +72,7 @@ impl<T> EventQueue<T> {
         None
     }
 
-    /// Takes what is next.
+    /// Removes and returns the earliest item.
     pub(super) fn pop(&mut self) -> Option<(Key, T)> {
         while let Some(Reverse(key)) = self.heap.pop() {
             if let Some(item) = self.items[key.2 as usize].take() {
@@ -79,7 +82,7 @@ impl<T> EventQueue<T> {
         None
     }
 
-    /// What is planned, in no particular order.
+    /// Iterates over the scheduled items in no particular order.
     pub(super) fn items(&self) -> impl Iterator<Item = &T> {
         self.heap.iter().filter_map(|Reverse(key)| self.items[key.2 as usize].as_ref())
     }

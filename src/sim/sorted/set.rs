@@ -1,70 +1,70 @@
-//! A set as a sorted vector.
+//! An ordered set backed by a sorted vector.
 
 use std::borrow::Borrow;
 use std::fmt::{self, Debug};
 use std::slice::Iter;
 use std::vec::IntoIter;
 
-/// A set in order.
+/// A set that keeps its items sorted.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SortedSet<T> {
     items: Vec<T>,
 }
 
 impl<T> SortedSet<T> {
-    /// A set of nothing.
+    /// Creates an empty set.
     pub const fn new() -> Self {
         SortedSet { items: Vec::new() }
     }
 
-    /// How many items there are.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// Takes everything out.
+    /// Removes all items.
     pub fn clear(&mut self) {
         self.items.clear();
     }
 
-    /// The items, in order.
+    /// Iterates over the items in ascending order.
     pub fn iter(&self) -> Iter<'_, T> {
         self.items.iter()
     }
 
-    /// The items, in order, next to each other.
+    /// Returns the items as a sorted slice.
     pub fn as_slice(&self) -> &[T] {
         &self.items
     }
 
-    /// The smallest.
+    /// Returns the smallest item.
     pub fn first(&self) -> Option<&T> {
         self.items.first()
     }
 
-    /// The largest.
+    /// Returns the largest item.
     pub fn last(&self) -> Option<&T> {
         self.items.last()
     }
 
-    /// Takes the smallest out.
+    /// Removes and returns the smallest item.
     pub fn pop_first(&mut self) -> Option<T> {
         (!self.is_empty()).then(|| self.items.remove(0))
     }
 
-    /// Keeps the items of which `keep` is true.
+    /// Keeps only the items for which `keep` returns true.
     pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.items.retain(keep);
     }
 }
 
 impl<T: Ord> SortedSet<T> {
-    /// Where `item` is, or where it belongs.
+    /// Binary search: returns the index of `item`, or the index at which to insert it.
     fn find<Q: Ord + ?Sized>(&self, item: &Q) -> Result<usize, usize>
     where
         T: Borrow<Q>,
@@ -80,7 +80,7 @@ impl<T: Ord> SortedSet<T> {
         self.find(item).is_ok()
     }
 
-    /// Puts `item` in; false when it is there already.
+    /// Inserts `item`. Returns false if it was already present.
     pub fn insert(&mut self, item: T) -> bool {
         let place = self.find(&item);
         if let Err(at) = place {
@@ -89,7 +89,7 @@ impl<T: Ord> SortedSet<T> {
         place.is_err()
     }
 
-    /// Takes `item` out; false when it is not there.
+    /// Removes `item`. Returns false if it was not present.
     pub fn remove<Q: Ord + ?Sized>(&mut self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -101,17 +101,17 @@ impl<T: Ord> SortedSet<T> {
         place.is_ok()
     }
 
-    /// What is here and not in `other`, in order.
+    /// Iterates in order over the items that are not in `other`.
     pub fn difference(&self, other: &Self) -> impl Iterator<Item = &T> {
         self.iter().filter(|item| !other.contains(*item))
     }
 
-    /// What is here and in `other`, in order.
+    /// Iterates in order over the items that are also in `other`.
     pub fn intersection(&self, other: &Self) -> impl Iterator<Item = &T> {
         self.iter().filter(|item| other.contains(*item))
     }
 
-    /// Whether all that is here is in `other` too.
+    /// Whether every item is also in `other`.
     pub fn is_subset(&self, other: &Self) -> bool {
         self.iter().all(|item| other.contains(item))
     }

@@ -1,4 +1,4 @@
-//! Whatever is done to them, they are what the standard library's are.
+//! Differential tests of the sorted collections and sorts against the standard library.
 
 use super::{SortedMap, SortedSet, sort_by_key, sort_numbers};
 use crate::sim::random::{Random, Tag, below};
@@ -12,7 +12,7 @@ fn digest(of: &impl Hash) -> u64 {
 }
 
 #[test]
-fn a_map_does_what_a_tree_does() {
+fn sorted_map_matches_btree_map() {
     for seed in 0..50 {
         let mut rng = Random::stream(seed, Tag::Node, [0, 0, 0]);
         let (mut map, mut tree) = (SortedMap::new(), BTreeMap::new());
@@ -46,7 +46,7 @@ fn a_map_does_what_a_tree_does() {
 }
 
 #[test]
-fn a_set_does_what_a_tree_does() {
+fn sorted_set_matches_btree_set() {
     for seed in 0..50 {
         let mut rng = Random::stream(seed, Tag::Node, [1, 0, 0]);
         let (mut set, mut tree) = (SortedSet::new(), BTreeSet::new());
@@ -77,14 +77,14 @@ fn a_set_does_what_a_tree_does() {
 }
 
 #[test]
-fn of_a_key_that_comes_twice_the_last_value_counts() {
+fn the_last_value_of_a_duplicate_key_wins() {
     let map = SortedMap::from([("b", 1), ("a", 2), ("b", 3)]);
     assert!(map.into_iter().eq([("a", 2), ("b", 3)]));
     assert!(SortedSet::from([3, 1, 3, 2]).into_iter().eq([1, 2, 3]));
 }
 
 #[test]
-fn sorting_is_stable_sorting() {
+fn sorting_is_stable() {
     let mut rng = Random::stream(1, Tag::Node, [2, 0, 0]);
     for count in 0..200 {
         let mut ours: Vec<(u64, usize)> = (0..count).map(|at| (below(&mut rng, 30), at)).collect();

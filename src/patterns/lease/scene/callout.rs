@@ -1,4 +1,5 @@
-//! The panel that states the point of a part. A narrow room shows it as one line.
+//! The callout panel, which states the main point of a story part. A narrow room shows it as one
+//! line.
 
 use super::labels::seconds;
 use super::{Set, cue};

@@ -10,7 +10,7 @@ use crate::patterns::lease::coordinator::{Coordinator, Table};
 use crate::patterns::lease::text::node;
 use crate::sim::{NodeId, Span, Status};
 
-/// A coordinator's record in words.
+/// A coordinator's record of the lease, prepared for display.
 pub(super) struct Record {
     /// Its wordings, longest first.
     pub(super) wordings: Vec<String>,
@@ -64,7 +64,8 @@ pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + u
     [item.node(id)].into_iter().chain(chip)
 }
 
-/// Adds the key of a free lease and, where there is room, what it allows.
+/// Adds the key icon for a free lease and, if there is room, a label that says what the lease
+/// allows.
 fn with_key(item: Item, length: Span) -> Item {
     let frame = item.bounds;
     if frame.height <= 80.0 {
@@ -116,7 +117,7 @@ fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64
         Some((word, color, _)) => (word.to_string(), color),
         None => (record.left.map(seconds).unwrap_or_default(), record.color),
     };
-    // The countdown or the outage stands beside the name if it fits, else beside the record.
+    // Put the countdown or outage beside the name if it fits, otherwise beside the record.
     let (room, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
     let (y, rest) =

@@ -1,4 +1,4 @@
-//! The cues by which a part adds a remark to the scene or leaves out a distraction.
+//! Cues: flags that a story part sets to add a remark to the scene or to hide a distraction.
 
 /// Defines a lease, and hides the gate because tokens are not introduced yet.
 pub(crate) const DEFINITION: &str = "definition";

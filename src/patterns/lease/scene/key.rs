@@ -1,4 +1,5 @@
-//! The lease as a key, with its fencing token on the bow and the holder's countdown around it.
+//! The lease drawn as a key. The key's bow (its head) shows the fencing token, inside a countdown
+//! ring.
 
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 
@@ -11,7 +12,7 @@ pub(super) enum Key {
     Missing,
     /// With the coordinator, ready to be granted.
     Free,
-    /// In use, with this share of its time left.
+    /// In use, with this fraction of its time left.
     Held {
         token: u32,
         share: f64,
@@ -51,7 +52,7 @@ impl Key {
                 ])
             }
         };
-        // The status may stand in the free corner below the shaft.
+        // Make it a backdrop, so that the status text can use the free corner below the shaft.
         item.backdrop()
     }
 }

@@ -1,4 +1,4 @@
-//! Numbers and labels that fit the room they are given.
+//! Numbers and labels that adapt to the available width.
 
 use crate::draw::text::{MIN_SIZE, first_fitting, width};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
@@ -31,7 +31,7 @@ pub(super) fn bold(at: Point, words: &str, color: Color, anchor: Anchor) -> Shap
     Shape::text(at, words, MIN_SIZE).bold().fill(color).anchor(anchor)
 }
 
-/// Returns the first of `wordings` that fits into `room`, or nothing.
+/// Returns the first of `wordings` that fits into `room`, or an empty string.
 pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], room: f64) -> &str {
     wordings.iter().map(AsRef::as_ref).find(|it| width(it, MIN_SIZE) <= room).unwrap_or_default()
 }
@@ -70,7 +70,8 @@ impl Remark {
         Some(Remark::new(&[&long, &format!("Clock {short}"), &short], Color::Warn, Sign::Wait))
     }
 
-    /// Returns the longest chip that fits into `room`. The sign goes before any words do.
+    /// Returns the chip with the longest wording that fits into `room`. Drops the sign before it
+    /// shortens the wording.
     pub(super) fn chip(&self, key: &str, center: Point, room: f64) -> Option<Item> {
         let mut forms = self.wordings.iter().flat_map(|it| [(it, self.sign), (it, None)]);
         let (words, sign) = forms.find(|(words, sign)| things::chip_width(words, *sign) <= room)?;

@@ -26,7 +26,7 @@ enum Arrangement {
     Row,
 }
 
-/// The place of a trader.
+/// The layout of one trader.
 #[derive(Copy, Clone)]
 pub(super) struct Desk {
     pub(super) feet: Point,
@@ -161,7 +161,7 @@ impl Layout {
         }
     }
 
-    /// Returns a track that leaves the inner side of `node` at this share of its height.
+    /// Returns a track that leaves the inner side of `node` at the fraction `share` of its height.
     fn elbow(&self, node: Rect, share: f64, end: Point) -> Track {
         let x = if self.side(node.center()) < 0.0 { node.width } else { 0.0 };
         let start = node.at(x, node.height * share);
@@ -221,7 +221,7 @@ fn coordinators(room: Room, count: u16) -> Vec<Rect> {
     (0..count).map(|index| Rect { x: first.x + pitch * f64::from(index), ..first }).collect()
 }
 
-/// Returns the place of the left trader: beside a pair of nodes, or below a row.
+/// Returns the layout of the left trader: beside a pair of nodes, or below a row.
 fn desk(room: Room, arrangement: Arrangement) -> Desk {
     let ((x, y), bubble, harm) = match (room, arrangement) {
         (Room::Wide, Arrangement::Pair) => {

@@ -87,7 +87,8 @@ fn add_tracks(set: &Set<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
     }
 }
 
-/// Marks the trade of the current event or, on cue, the last trade of each trader.
+/// Highlights the trade of the current event or, with the `BOTH_TRADES` cue, each trader's last
+/// trade.
 fn add_sources(set: &Set<'_>, scene: &mut Scene) {
     let is_cued = set.shot.has_cue(cue::BOTH_TRADES);
     for trader in [1, 2].map(|number| set.lease.trader_id(number)) {
@@ -101,7 +102,7 @@ fn add_sources(set: &Set<'_>, scene: &mut Scene) {
     }
 }
 
-/// Marks the way by which the price of a trade has come.
+/// Highlights the tracks along which the price of a trade traveled.
 fn add_source(set: &Set<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
     let Note::Traded { op, at, .. } = trade else { return };
     let key = |name: &str| format!("{name}-{}", trader.0);

@@ -35,7 +35,7 @@ use crate::sim::{NodeId, Status, Time};
 use layout::Layout;
 use trades::Trade;
 
-/// A moment of the pattern, with its layout.
+/// The inputs for drawing one moment: settings, state and layout.
 struct Set<'s> {
     lease: &'s Lease,
     shot: &'s Shot<'s, Lease>,
@@ -44,7 +44,7 @@ struct Set<'s> {
     holders: Vec<NodeId>,
     /// The last trade of each trader.
     trades: [Option<Trade>; 2],
-    /// The write that set the current price behind the holder's back.
+    /// The late write that set the current price without the holder's knowledge.
     late_write: Option<LateWrite>,
 }
 
@@ -120,7 +120,8 @@ impl<'s> Set<'s> {
         Some((trace.record(pause.from).time, end.map(|to| trace.record(to).time)))
     }
 
-    /// Returns the last moment at which a node could look at its clock.
+    /// Returns the last time at which a node could read its clock: the start of its current pause,
+    /// or now.
     fn last_awake(&self, id: NodeId) -> Time {
         match self.pause(id) {
             Some((from, None)) => from,

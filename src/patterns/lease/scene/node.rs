@@ -1,4 +1,4 @@
-//! A node: its key, its countdown and its copy of the price.
+//! Draws a node: its key, its countdown and its copy of the price.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
@@ -10,7 +10,7 @@ use crate::patterns::lease::client::{Client, Stage};
 use crate::patterns::lease::text;
 use crate::sim::{NodeId, Status};
 
-/// The content of a node's frame.
+/// The content of a node's box.
 struct Face {
     key: Key,
     /// The state of the lease, long and short, with its color.
@@ -28,7 +28,8 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
     } else {
         small(set, id, Item::new(key, frame), &face)
     };
-    // Always present, so that the other shapes keep moving when the blame comes or goes.
+    // Always add the outline, so that the other shapes keep their animation when it appears or
+    // disappears.
     let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
     blame.stroke = blame.stroke.filter(|_| set.late_write.is_some_and(|it| it.by == id));
     item.shapes.push(blame);
@@ -67,7 +68,8 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
-    // An earlier holder that still answers is at fault, unlike one whose price was overwritten.
+    // A superseded holder that still serves its copy is at fault. A holder whose price was
+    // overwritten is not.
     let holders = &set.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
     let copy = set.lease.shown(client, now).map(|own| match own == set.price() {

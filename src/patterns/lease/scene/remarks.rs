@@ -22,7 +22,7 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Option<Item> {
         }
         let (left, right) = (layout.nodes[0], layout.nodes[1]);
         let gap = right.x - left.right();
-        // Both copies are outdated only for a moment, and each then needs its own place.
+        // Both copies can briefly be outdated at once. Each then needs its own chip.
         let is_alone = set.lease.clients().filter(|it| never_told(set, *it).is_some()).count() == 1;
         let between = left.at(left.width + gap / 2.0, left.height * 0.25);
         if !is_alone {
@@ -52,7 +52,7 @@ fn blame(set: &Set<'_>, id: NodeId) -> Option<Remark> {
     Some(Remark::new(&[&long, what, "Late"], Color::Bad, Sign::Alert))
 }
 
-/// Returns the most pressing thing to say about a node that is not down.
+/// Returns the highest-priority remark about a node that is not down.
 fn activity(set: &Set<'_>, id: NodeId) -> Option<Remark> {
     let warn = |wordings: &[&str], sign| Some(Remark::new(wordings, Color::Warn, sign));
     let client = set.client(id);

@@ -1,6 +1,7 @@
-//! The recent leases in true time, as each holder and each coordinator counted them.
+//! The recent lease terms in true time, as measured by each holder and each coordinator.
 //!
-//! They are rebuilt from the notes so far, because the bars of a trace include later renewals.
+//! The terms are rebuilt from the notes up to the current event, because a trace's bars already
+//! include later renewals.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;
@@ -11,33 +12,33 @@ use crate::sim::{LocalTime, NodeId, Span, Status, Time};
 /// How many lease lengths to look back.
 const HORIZON: u64 = 5;
 
-/// One lease with its renewals, as one participant counted it.
+/// One lease with its renewals, as measured by one node.
 #[derive(Copy, Clone, Debug)]
 pub(super) struct Term {
-    /// The holder or the coordinator that counted.
+    /// The holder or coordinator that measured the term.
     pub(super) by: NodeId,
     /// `None` while a coordinator waits out the leases that it has forgotten.
     pub(super) holder: Option<NodeId>,
     pub(super) from: Time,
     /// Its end, unless it is renewed again.
     pub(super) to: Time,
-    /// The moment at which a crash cut the count short.
+    /// The time of a crash that ended the countdown early.
     pub(super) crash: Option<Time>,
     /// The token, or 0 if there is none yet.
     pub(super) token: u32,
-    /// The event that began it.
+    /// The event that started the term.
     pub(super) began: u32,
     /// The event of its last renewal.
     event: u32,
 }
 
 impl Term {
-    /// Returns the moment at which it was last in effect.
+    /// Returns the end of the term, or the time of the crash that cut it short.
     pub(super) fn end(&self) -> Time {
         self.crash.unwrap_or(self.to)
     }
 
-    pub(super) fn is_a_holders(&self) -> bool {
+    pub(super) fn is_holder_side(&self) -> bool {
         self.holder == Some(self.by)
     }
 }
@@ -80,7 +81,7 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
         }
         terms.push(Term { by, holder, from, to, crash: None, token, began: event, event });
     }
-    // A holder that does not stop in time may have got its lease before the horizon.
+    // A holder that does not stop in time may have acquired its lease before the horizon.
     for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
         let slot = shot.world.slot(by);
         let now = slot.clock.stopwatch(shot.now());
@@ -105,8 +106,8 @@ fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
     Some((event, shot.trace.record(event).time)).filter(|(_, time)| *time < term.to)
 }
 
-/// Returns the true time at which a node has counted `span` from `event`, by the speeds that its
-/// clock has had so far.
+/// Returns the true time at which `span` has elapsed on a node's clock since `event`, given the
+/// clock's rate changes so far.
 fn elapses(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
     let dials = &shot.trace.dials;
     let mut clock = dials.after(node, event);

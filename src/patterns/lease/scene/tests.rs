@@ -45,7 +45,7 @@ fn is_red(scene: &Scene, key: &str) -> bool {
     shapes.any(|shape| [shape.stroke, shape.fill].contains(&Some(Color::Bad)))
 }
 
-/// A part, the key of an item, and words that the item shows there.
+/// A part id, an item key, and text that the item must show in that part.
 type Claim = (&'static str, &'static str, &'static str);
 
 const IN_EVERY_ROOM: &[Claim] = &[
@@ -157,8 +157,8 @@ fn a_late_write_marks_its_sender_and_the_trader_but_not_the_holder() {
 #[test]
 fn a_late_write_that_the_next_holder_loads_marks_no_node() {
     // The write arrives after Node B has the lease, but before its Load.
-    let acts = "do=1s.update.A.95~1.01s.pause.A~5.07s.resume.A";
-    let trace = run::<Lease>(&format!("latency=constant&skip=all&{acts}"));
+    let interventions = "do=1s.update.A.95~1.01s.pause.A~5.07s.resume.A";
+    let trace = run::<Lease>(&format!("latency=constant&skip=all&{interventions}"));
     let accepted = last(&trace, "accepts");
     assert!(accepted > last(&trace, "holds"));
     assert!((accepted..=trace.last()).all(|at| !is_red(&scene(&trace, at, Room::Wide), "store")));

@@ -1,4 +1,5 @@
-//! The inset: the lease as its holder counts it and as the coordinator does, on one time axis.
+//! The timeline inset, which shows the holder's and the coordinator's view of the lease on one time
+//! axis.
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
@@ -32,14 +33,14 @@ pub(super) fn item(set: &Set<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // The known start of a long term moves with the horizon, but its key has to stay.
+    // The start of a long term moves with the horizon, but its item key must stay stable.
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.began = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
     let is_low = frame.height < 100.0;
     let top = if is_low { 3.0 } else { frame.height / 2.0 - 22.0 };
     let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
-    let held = terms.iter().filter(|it| it.is_a_holders()).collect();
+    let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { set, terms, held, row, from, to };
     let (result, ink) = timeline.result();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
@@ -64,14 +65,14 @@ pub(super) fn item(set: &Set<'_>) -> Option<Item> {
     Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
 }
 
-/// Names the margin beside the title, for bars that are too short to hold the word.
+/// Labels the margin beside the title, for when the bars are too short to contain the label.
 fn legend(frame: Rect) -> Item {
     let word = bold(frame.at(frame.width - 12.0, 22.0), "margin", Color::Warn, Anchor::End);
     let swatch = Shape::rect(frame.part(frame.width - 82.0, 11.0, 18.0, 12.0), 3.0);
     Item::of_text("legend", word).shape(swatch.tinted(Color::Warn).stroke(Color::Warn, 0.8))
 }
 
-/// Returns an item that may lie on others, as bars on one row do.
+/// Returns an item that may overlap others, as bars on one row do.
 fn layer(key: impl Into<String>, bounds: Rect) -> Item {
     Item::new(key, bounds).backdrop()
 }
@@ -106,7 +107,7 @@ impl Timeline<'_> {
         let keepers = self.set.lease.coordinators();
         for term in self.terms {
             let mut rect = self.stretch(term.from, term.to);
-            if !term.is_a_holders() {
+            if !term.is_holder_side() {
                 let lane = f64::from(term.by.0 - self.set.lease.nodes);
                 rect.height /= f64::from(keepers);
                 rect.y += PITCH + lane * rect.height;
@@ -136,7 +137,7 @@ impl Timeline<'_> {
         let names = term.holder.map_or(["waits".to_string(), String::new()], |holder| {
             [node(holder), letter(holder.0).to_string()]
         });
-        // The name stands before the needle or after it, so that it is never struck through.
+        // Put the name before or after the needle, so that the needle never crosses it.
         let needle = self.x(self.set.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
         let (left, room) =
@@ -183,7 +184,8 @@ impl Timeline<'_> {
         ticks
     }
 
-    /// Returns the latest pause of a holder in view: the node, its start, and its end so far.
+    /// Returns the latest pause of a holder in view: the node, the pause's start, its end so far,
+    /// and the interrupted term.
     fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
         self.held.iter().rev().find_map(|held| {
             let (from, to) = self.set.pause(held.by)?;
@@ -192,13 +194,14 @@ impl Timeline<'_> {
         })
     }
 
-    /// Returns a label that is centered on `at`, as far as the inset allows.
+    /// Returns a label centered on `at`, shifted left if needed to stay inside the inset.
     fn label(&self, key: &str, at: Point, words: &str, ink: Color) -> Item {
         let x = at.x.min(self.row.right() + 8.0 - width(words, MIN_SIZE) / 2.0);
         Item::of_text(key, bold(Point::new(x, at.y), words, ink, Anchor::Middle))
     }
 
-    /// Returns the line below the bars: "now", and the ticks that leave room for it.
+    /// Returns the time axis below the bars: the "now" label, and the ticks that do not collide
+    /// with it.
     fn axis(&self) -> Vec<Item> {
         let at = Point::new(self.x(self.set.shot.now()), self.row.y + PITCH + 36.0);
         let now = self.label("now", at, "now", Color::Ink);
@@ -208,7 +211,7 @@ impl Timeline<'_> {
         items
     }
 
-    /// Returns the line above the bars: a bracket over a holder's pause.
+    /// Returns the row above the bars, which marks a holder's pause.
     fn heading(&self) -> Vec<Item> {
         let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
             return Vec::new();

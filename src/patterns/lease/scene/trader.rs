@@ -1,4 +1,4 @@
-//! The traders with the last price that each was shown, their bill, and the poster.
+//! Draws the traders with their last prices, the bill that compares their costs, and the poster.
 
 use super::Set;
 use super::labels::{Remark, amount, bold};

@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Tests that the pseudocode matches the engine.
 
 use super::run;
 use crate::lesson::Lesson;
@@ -19,7 +19,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
 }
 
 #[test]
-fn without_a_rule_its_guarantee_breaks_and_with_it_it_holds() {
+fn every_rule_is_needed_for_its_guarantee() {
     assert!(RULES.len() >= 12);
     rules::every_rule_is_needed::<Lease>(&RULES);
 }
@@ -29,7 +29,7 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Lease>(&RULES);
 }
 
-/// Links that name a mistake mean what they meant: a line that is off.
+/// Legacy links that name a mistake must give the same run as switching off its line.
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
     rules::old_words_mean_the_same::<Lease>(
@@ -41,14 +41,14 @@ fn a_mistake_is_a_line_that_is_off() {
     );
 }
 
-/// The lines that the first event with this fact has run, and the one to look at.
+/// Returns the lines executed by the first event with this fact, and the line to highlight.
 fn at<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     rules::lit(trace, (0..=trace.last()).find(is_it).expect("it happens"))
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
     let grants = vec!["on-acquire", "growing-token", "grant"];
     assert_eq!(at(&trace, "grants"), (grants, "grant"));

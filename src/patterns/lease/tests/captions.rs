@@ -1,10 +1,11 @@
-//! Captions do not rely on a rule that is off, and blame one only if it would have helped.
+//! Tests that captions do not rely on a rule that is off, and blame a missing rule only if it would
+//! have helped.
 
 use super::run;
 use crate::patterns::testing::support::agreement::texts;
 
 #[track_caller]
-fn told(query: &str, id: &str) -> String {
+fn caption(query: &str, id: &str) -> String {
     let part = run(query).beats.into_iter().find(|part| part.name == id && part.at.is_some());
     part.unwrap_or_else(|| panic!("“{id}” is not told in {query}")).text
 }
@@ -15,8 +16,8 @@ fn a_late_write_that_fencing_would_accept_is_not_blamed_on_the_store() {
     let unseen = "latency=constant&skip=all&do=0.cut.B-S~1s.update.A.95~1.01s.pause.A~8s.resume.A";
     let seen = unseen.replace("0.cut.B-S~", "");
     for off in ["fencing=off", "off=reject-lower"] {
-        let without = |query: &str| told(&format!("{off}&{query}"), "late-write");
-        assert_eq!(without(unseen), told(unseen, "late-write"), "{off}");
+        let without = |query: &str| caption(&format!("{off}&{query}"), "late-write");
+        assert_eq!(without(unseen), caption(unseen, "late-write"), "{off}");
         assert_ne!(without(&seen), without(unseen), "{off}");
     }
 }
@@ -36,6 +37,6 @@ fn no_text_promises_what_a_rule_that_is_off_would_do() {
 
 #[test]
 fn an_expiry_names_only_the_nodes_that_are_notified() {
-    assert!(told("skip=all&do=1s.crash.A", "expiry").contains("notifies Node B"));
-    assert!(!told("skip=all&do=0.crash.B~1s.crash.A", "expiry").contains("asked"));
+    assert!(caption("skip=all&do=1s.crash.A", "expiry").contains("notifies Node B"));
+    assert!(!caption("skip=all&do=0.crash.B~1s.crash.A", "expiry").contains("asked"));
 }

@@ -1,4 +1,4 @@
-//! The claims 1 to 5, 10 and 11: what is seen when things go well, and when they do not.
+//! Tests of claims 1 to 5, 10 and 11: normal operation and basic failures.
 
 use super::{bars, run, see, shown};
 use crate::lesson::Picture;
@@ -15,14 +15,14 @@ use crate::run::trace::Standing;
 use crate::sim::{End, Span, Status, Time};
 
 #[track_caller]
-fn figures(trace: &Trace, expected: &[(&str, f64)]) {
+fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
     for (name, value) in expected {
         assert_eq!(metric(trace, name), Some(*value), "{name}");
     }
 }
 
 #[test]
-fn the_default_link_tells_the_scenario() {
+fn the_default_link_runs_the_scenario() {
     let seen = see("");
     keeps_its_promises(&seen);
     let order = [
@@ -37,11 +37,11 @@ fn the_default_link_tells_the_scenario() {
         first!(seen, "T1", Note::Traded { at: B, price: 96, .. }),
     ];
     assert!(order.is_sorted(), "{order:?}");
-    figures(&seen, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
+    assert_metrics(&seen, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
     assert!(matches!(standing(&seen, TAKEOVER), Standing::Reached(_)));
     assert_eq!(seen.end, End::Settled);
-    let asked = seen.beats.iter().filter(|told| told.at.is_some());
-    let open = asked.filter_map(|told| told.predict.as_ref());
+    let asked = seen.beats.iter().filter(|part| part.at.is_some());
+    let open = asked.filter_map(|part| part.predict.as_ref());
     let answers: Vec<usize> = open.filter_map(|puzzle| puzzle.answer).map(|(at, _)| at).collect();
     assert_eq!(answers, [0, 0, 1], "three questions, and how the story answers them");
 }
@@ -51,24 +51,24 @@ fn the_next_holder_sets_the_price() {
     for nodes in 2..=5 {
         for seed in 1..=8 {
             let trace = run(&format!("nodes={nodes}&seed={seed}"));
-            figures(&trace, &[("accepted", 2.0), ("price", 96.0), ("trades", 4.0)]);
+            assert_metrics(&trace, &[("accepted", 2.0), ("price", 96.0), ("trades", 4.0)]);
             keeps_its_promises(&trace);
         }
     }
 }
 
 #[test]
-fn claim_1_one_sets_and_all_show() {
+fn claim_1_only_the_holder_sets_the_price() {
     let seen = shown("one-sets");
     assert_eq!(first!(seen, "L", Note::Granted { to: A, .. }), 20_000);
     let left = Span::ms(3_260);
     let holds = |note: &Note| *note == Note::Holds { token: 33, tenure: Tenure::New, left };
     assert_eq!(seen.times("A", holds), [40_000]);
     assert_eq!(first!(seen, "B", Note::NotHolder { price: 97, .. }), 2_500_000);
-    // From its own copy, and from the store.
+    // Node A answers from its own copy, and Node B from the store.
     assert_eq!(first!(seen, "T1", Note::Traded { at: A, price: 95, .. }), 1_540_000);
     assert_eq!(first!(seen, "T2", Note::Traded { at: B, price: 95, .. }), 1_830_000);
-    figures(&seen, &[("accepted", 1.0), ("trades", 2.0), ("stale_trades", 0.0)]);
+    assert_metrics(&seen, &[("accepted", 1.0), ("trades", 2.0), ("stale_trades", 0.0)]);
     keeps_its_promises(&seen);
 }
 
@@ -78,7 +78,7 @@ fn claim_2_renewal_extends() {
     let renewed = times!(seen, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. });
     assert_eq!(renewed[..5], [2_040_000, 4_040_000, 6_040_000, 8_040_000, 10_040_000]);
     assert_eq!(times!(seen, "L", Note::RanOut { .. }), [0_u64; 0]);
-    // Long after a lease of five seconds would have been over.
+    // Long after an unrenewed five-second lease would have expired.
     assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 11_040_000);
     let held = bars(&seen, "A");
     assert_eq!((held.len(), held[0].1), (1, 40_000), "one bar, however often it is renewed");
@@ -87,13 +87,13 @@ fn claim_2_renewal_extends() {
 #[test]
 fn claim_3_waiting_is_enough() {
     let seen = shown("crashes");
-    // Asked at 4 s, extended at 4.02 s.
+    // The last renewal was sent at 4 s and granted at 4.02 s.
     assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 9_020_000);
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 9_080_000);
-    figures(&seen, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
+    assert_metrics(&seen, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
     keeps_its_promises(&seen);
-    // Whenever it crashes: no longer than the lease, one delay that the renewal took, and three
-    // until the next holds.
+    // For any crash time, the gap is at most the lease, plus one delay for the renewal and three
+    // for the takeover.
     for (crash, least) in [(1_000, 4_000), (2_010, 5_000), (3_990, 3_000), (4_030, 4_900)] {
         let trace = run(&format!("latency=constant&skip=all&do={crash}ms.crash.A"));
         let gap = metric(&trace, "unavailable_ms").expect("a crash of the holder");
@@ -101,7 +101,7 @@ fn claim_3_waiting_is_enough() {
     }
 }
 
-/// What the first two nodes show on the stage after event `at`.
+/// Returns the pictures on the first two nodes' cards after event `at`.
 fn pictures(trace: &Trace, at: u32) -> Vec<Option<Picture>> {
     let cards = trace.stage().cards(at);
     cards.into_iter().take(2).map(|card| card.picture).collect()
@@ -118,16 +118,16 @@ fn claim_4_two_prices_without_leases() {
     first!(seen, "T2", Note::Traded { at: B, price: 100, .. });
     assert_eq!(breaks(&seen, FRESH), broken::fresh(100, B, 95));
     assert!(promised(&seen, FRESH).is_err());
-    figures(&seen, &[("accepted", 1.0), ("stale_trades", 1.0), ("stale_dollars", 500.0)]);
+    assert_metrics(&seen, &[("accepted", 1.0), ("stale_trades", 1.0), ("stale_dollars", 500.0)]);
     assert_eq!(pictures(&seen, seen.last()), [price("$95", None), price("$100", None)]);
     let leased = run("latency=constant&skip=4~5~6");
-    figures(&leased, &[("stale_trades", 0.0), ("stale_dollars", 0.0)]);
+    assert_metrics(&leased, &[("stale_trades", 0.0), ("stale_dollars", 0.0)]);
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
     assert_eq!(pictures(&leased, leased.last()), known);
 }
 
-/// What Node B will show is asked when the price has changed; the stage does not tell it ahead, and
-/// the answer says where Node B has the price from.
+/// The question about Node B's price is asked right after the update. The cards must not give the
+/// answer away, and the answering event must say where Node B got the price.
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let seen = see("");
@@ -141,7 +141,7 @@ fn a_node_without_the_lease_has_to_ask_for_the_price() {
     assert!(has_asked(from_b) && !has_asked(from_a), "a holder shows its own copy");
 }
 
-/// Node A has got the lease while Node B was paused.
+/// Node A acquires the lease while Node B is paused.
 #[test]
 fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
     let trace = run("do=10.5s.pause.B~11s.restart.A~18s.resume.B");
@@ -152,22 +152,22 @@ fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
 }
 
 #[test]
-fn claim_5_a_pause_is_beyond_a_lease() {
+fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
     let open = shown("paused");
     assert_eq!(first!(open, "S", Note::Accepted { price: 95, token: 33, .. }), 8_020_000);
     assert_eq!(breaks(&open, ORDER), broken::order(95, 33, 34));
     breaks(&open, HIGHEST);
     assert_eq!(breaks(&open, FRESH), broken::fresh(96, B, 95));
     assert!(promised(&open, ORDER).is_err());
-    figures(&open, &[("accepted", 2.0), ("rejected", 0.0), ("price", 95.0)]);
-    // There never were two holders: the lease did what a lease can do.
+    assert_metrics(&open, &[("accepted", 2.0), ("rejected", 0.0), ("price", 95.0)]);
+    // There were never two holders, so the lease itself kept its guarantee.
     holds(&open, ONE);
     for id in ["paused-fenced", "slow-write"] {
         let fenced = shown(id);
         let rejects = first!(fenced, "S", Note::Rejected { price: 95, token: 33, highest: 34, .. });
         assert_eq!(rejects, 8_020_000);
-        figures(&fenced, &[("accepted", 1.0), ("rejected", 1.0), ("price", 96.0)]);
-        figures(&fenced, &[("stale_trades", 0.0)]);
+        assert_metrics(&fenced, &[("accepted", 1.0), ("rejected", 1.0), ("price", 96.0)]);
+        assert_metrics(&fenced, &[("stale_trades", 0.0)]);
         keeps_its_promises(&fenced);
     }
 }
@@ -203,10 +203,10 @@ fn claim_11_the_holder_stops_first() {
     keeps_its_promises(&seen);
 }
 
-/// The bar of the time that is left is there for exactly as long as the lease runs on the clock of
-/// its holder, and full where that begins anew.
+/// The countdown bar exists exactly while the lease runs on its holder's clock, and refills at each
+/// renewal.
 #[test]
-fn the_time_that_is_left_is_that_of_the_lease() {
+fn the_countdown_matches_the_remaining_lease() {
     for query in ["", "skew=-30%&do=1s.cut.A-L~2s.clock.A.1s,80%", "do=1s.pause.A~8s.resume.A"] {
         let trace = run(query);
         let mut compared = 0;
@@ -217,7 +217,7 @@ fn the_time_that_is_left_is_that_of_the_lease() {
                 let held = slot.node.client().and_then(|client| client.holding);
                 let held = held.filter(|_| slot.status != Status::Down);
                 let end = held.map(|held| held.window.until(&slot.clock));
-                // What is over waits at the door of a paused node.
+                // Skip expired leases: their timer is queued at a paused node.
                 let due = trace.wait(id, at).map(|wait| wait.due);
                 if end.is_none_or(|end| end > time) {
                     assert_eq!(due, end, "{query}: event {at}");

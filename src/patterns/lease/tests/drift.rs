@@ -1,4 +1,5 @@
-//! Claim 6: rates matter, offsets do not; and the ratio to the last part per million.
+//! Tests of claim 6: clock rates matter and offsets do not. The drift bound is exact to one part
+//! per million.
 
 use super::{bars, run, see, shown};
 use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
@@ -26,7 +27,8 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     let fast = shown("fast-coordinator");
     breaks(&fast, ONE);
     assert_eq!(promised(&fast, ONE), drift(1_700_000, 1_000_000), "set beyond the bound");
-    // 5 s at 170 %, after 20 ms: the timer is set to the clock's rate when the clock is set.
+    // The coordinator's 5 s start at 20 ms and run at 170%, because timers follow the clock's new
+    // rate.
     assert_eq!(first!(fast, "L", Note::RanOut { .. }), 20_000 + 2_941_177);
     let within = shown("within-ratio");
     assert_eq!(first!(within, "A", Note::Lost { .. }), 4_714_286);
@@ -51,16 +53,16 @@ fn claim_6_offsets_never_matter() {
     }
 }
 
-/// Node A is cut off while it holds. The delay is as small as it can be, so that nearly all of the
-/// margin is what the clocks leave.
+/// Returns the query for a test in which Node A is cut off while it holds the lease. The delay is
+/// minimal, so the margin depends almost only on the clocks.
 fn cut_off(query: &str) -> String {
     format!("latency=constant&delay=100us&skip=all&{query}")
 }
 
 #[test]
 fn the_ratio_is_exact() {
-    // Lease 15 s, deadline 10 s: safe to a ratio of 1.5. Rates in hundredths of a percent of a
-    // percent, that is, in parts per million.
+    // A 15 s lease with a 10 s deadline is safe up to a ratio of 1.5. Four decimals of a percentage
+    // give parts per million.
     let setting = "lease=15s&deadline=10s&renew=4s";
     for (skew, safe) in
         [("-28.5714%", true), ("-33.3333%", true), ("-33.3334%", false), ("-33.34%", false)]
@@ -71,10 +73,10 @@ fn the_ratio_is_exact() {
             keeps_its_promises(&trace);
         }
     }
-    // What is beyond the bound by much is seen: 10 s at 66 % end 151 ms after 15 s.
+    // Well beyond the bound, the overlap occurs: 10 s at 66% end 151 ms after the 15 s.
     let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
     breaks(&trace, ONE);
-    // Two clocks that differ by 1.4 are fine, whichever is wrong: 120 % and 85.8 %.
+    // A ratio of 1.4 is safe even if both clocks are wrong: 120% and 85.8%.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
     keeps_its_promises(&run(&cut_off(&format!("{setting}&{both}"))));
     // A fast holder stops early. That costs time, not safety.
@@ -94,27 +96,27 @@ fn with_equal_windows_clocks_must_be_true() {
 }
 
 #[test]
-fn rates_on_either_side_count_by_their_ratio() {
-    // Lease 5 s, deadline 4 s: safe to 1.25, which parts per million say exactly.
+fn only_the_ratio_of_clock_rates_matters() {
+    // A 5 s lease with a 4 s deadline is safe up to 1.25, which is exact in parts per million.
     let setting = "lease=5s&deadline=4s&renew=2s";
     for (clocks, safe) in [
         ("skew=-20%&do=1s.cut.A-L", true),
         ("skew=-20.0001%&do=1s.cut.A-L", false),
         ("do=0.clock.L.0,125%~1s.cut.A-L", true),
         ("do=0.clock.L.0,125.0001%~1s.cut.A-L", false),
-        // Both slow, or both fast, and by how much between them.
+        // Both sides slow or both fast: only their ratio matters.
         ("do=0.clock.L.0,50%~0.clock.A.0,40%~0.clock.B.0,40%~1s.cut.A-L", true),
         ("do=0.clock.L.0,50%~0.clock.A.0,39.9999%~1s.cut.A-L", false),
         ("do=0.clock.L.0,200%~0.clock.A.0,160%~0.clock.B.0,160%~1s.cut.A-L", true),
-        // Node B may be a holder, too, and its clock is true.
+        // Node B can also become the holder, and its clock runs at 100%.
         ("do=0.clock.L.0,200%~0.clock.A.0,160%~1s.cut.A-L", false),
         ("skew=-40%&do=0.clock.L.0,60%~1s.cut.A-L", true),
-        // Set to something else before any time had passed.
+        // A rate that is replaced at time 0 does not count.
         ("skew=-40%&do=0.clock.A.0,80%~1s.cut.A-L", true),
         ("do=0.clock.A.0,10%~0.clock.A.0,80%~1s.cut.A-L", true),
-        // It did run so, for a microsecond.
+        // A rate counts even if it lasted only a microsecond.
         ("do=1us.clock.A.0,79%~2us.clock.A.0,100%~1s.cut.A-L", false),
-        // However far off, with every rate at the bound.
+        // Offsets do not matter, even with the rates at the bound.
         ("skew=-20%&offset=-10s&do=0.clock.L.9s,100%~1s.cut.A-L", true),
     ] {
         let trace = run(&cut_off(&format!("{setting}&{clocks}")));
@@ -128,13 +130,13 @@ fn rates_on_either_side_count_by_their_ratio() {
 
 #[test]
 fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
-    // 130 % is within 1.515, and the excuse is not given for it.
+    // 130% is within the ratio of 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
     assert_eq!(*standing(&trace, ONE), Standing::Held);
 }
 
-/// A paused node does not hold longer because its clock is set when its lease is over.
+/// Setting a paused node's clock after its lease has expired must not extend the lease.
 #[test]
 fn a_clock_that_is_set_later_does_not_extend_a_lease() {
     let paused = "skip=all&do=1s.update.A.95~1010ms.pause.A";

@@ -1,4 +1,4 @@
-//! Claim 8, and what else may fail: the store, a trader's question, a node that gives back.
+//! Tests of claim 8 and of other failures: a crashed store, unanswered reads and released leases.
 
 use super::{see, shown};
 use crate::patterns::lease::message::{Note, Tenure};
@@ -18,11 +18,11 @@ fn claim_8_a_single_point_of_failure() {
 }
 
 #[test]
-fn a_lease_that_is_given_back_is_granted_at_once() {
+fn a_released_lease_is_granted_at_once() {
     let seen = see("latency=constant&skip=all&do=1s.release.A");
     assert_eq!(first!(seen, "L", Note::Freed { by: A }), 1_020_000);
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 1_080_000);
-    // A node that does not hold has nothing to give back.
+    // A node without the lease has nothing to release.
     let other = see("latency=constant&skip=all&do=1s.release.B");
     assert_eq!(times!(other, "L", Note::Freed { .. }), [0_u64; 0]);
     assert_eq!(first!(other, "B", Note::NothingToRelease), 1_000_000);
@@ -30,7 +30,7 @@ fn a_lease_that_is_given_back_is_granted_at_once() {
 }
 
 #[test]
-fn a_holder_that_comes_back_gets_a_new_token() {
+fn a_restarted_holder_gets_a_new_token() {
     let seen = see("latency=constant&skip=all&do=1s.update.A.95~1.03s.crash.A~1.5s.restart.A");
     let held = times!(seen, "A", Note::Holds { token: 34, tenure: Tenure::New, .. });
     assert_eq!(held, [1_540_000], "it need not wait for itself");
@@ -38,7 +38,7 @@ fn a_holder_that_comes_back_gets_a_new_token() {
 }
 
 #[test]
-fn a_write_is_sent_again_and_carried_out_once() {
+fn a_resent_write_is_applied_once() {
     let lost = see("latency=constant&skip=all&do=1s.update.A.95~0.drop.S-A.2~3s.read.T1.A");
     assert_eq!(metric(&lost, "accepted"), Some(1.0));
     first!(lost, "A", Note::Updated { price: 95, .. });
@@ -52,8 +52,8 @@ fn a_write_is_sent_again_and_carried_out_once() {
 
 #[test]
 fn a_holder_with_an_open_write_does_not_show_its_copy() {
-    // The store has set $95; the answer is on its way for a second. Node B is told $95 meanwhile,
-    // and so must Node A be that asks.
+    // The store has set $95, but its reply takes almost a second. Meanwhile Node B reads $95, so
+    // Node A must also ask the store.
     let seen = see("latency=constant&skip=all&do=1s.update.A.95~0.delay.S-A.2.900ms~\
                     1.2s.read.T1.B~1.5s.read.T2.A");
     first!(seen, "T1", Note::Traded { at: B, price: 95, .. });
@@ -63,7 +63,7 @@ fn a_holder_with_an_open_write_does_not_show_its_copy() {
 }
 
 #[test]
-fn a_trader_or_a_node_without_an_answer_says_so() {
+fn traders_and_nodes_report_timeouts() {
     let seen = see("latency=constant&skip=all&do=1s.crash.B~1.5s.read.T1.B");
     assert_eq!(first!(seen, "T1", Note::Unanswered { .. }), 2_500_000);
     assert_eq!(metric(&seen, "trades"), Some(0.0));
@@ -73,7 +73,8 @@ fn a_trader_or_a_node_without_an_answer_says_so() {
 
 #[test]
 fn a_paused_holder_finds_out_before_it_acts() {
-    // The question waits at its door, and so does the reminder of its clock. It looks at the clock.
+    // The command and the deadline timer are both queued during the pause. The node checks its
+    // clock before it acts.
     let seen = see("latency=constant&skip=all&do=1s.pause.A~2.5s.update.A.95~9s.resume.A");
     assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 9_000_000);
     assert_eq!(metric(&seen, "accepted"), Some(0.0));
@@ -94,8 +95,8 @@ fn the_answer_to_an_old_request_is_too_late() {
 
 #[test]
 fn a_holder_does_not_trust_its_copy_while_a_write_of_its_own_may_still_arrive() {
-    // Node A stops at 3.3 s and gives up asking after its write. At 4.22 s a late answer renews the
-    // same lease; at 4.52 s the write is accepted after all, with the same token.
+    // Node A steps down at 3.3 s and stops retrying its write. At 4.22 s a late grant renews the
+    // same lease. At 4.52 s the write is accepted after all, with the same token.
     let seen = see("latency=constant&skip=all&do=0.delay.L-A.2.2.2s~2.1s.cut.A-L~\
                     2.8s.update.A.95~0.delay.A-S.2.1.7s~4.7s.read.T1.A");
     first!(seen, "A", Note::Unknown { price: 95, .. });

@@ -1,4 +1,4 @@
-//! Claim 7: shorter leases are replaced sooner and cost more, measured over many seeds.
+//! Tests of claim 7, over many seeds: shorter leases fail over sooner and cost more renewals.
 
 use super::{run, shown};
 use crate::lesson::Lesson;
@@ -27,7 +27,7 @@ fn claim_7_shorter_leases_fail_over_faster_and_cost_more() {
 }
 
 #[test]
-fn what_is_measured_meets_what_theory_expects() {
+fn measurements_match_the_theory() {
     for query in [
         "workload=crash",
         "workload=crash&lease=2s",
@@ -41,7 +41,8 @@ fn what_is_measured_meets_what_theory_expects() {
         assert_eq!(theory.len(), 2, "{query}");
         for expected in theory {
             let seen = mean::<Lease>(query, expected.metric, 4 * SEEDS);
-            // A uniform share of a renewal has this standard error over so many seeds.
+            // Standard error of the mean, for a crash time that is uniform over one renewal
+            // interval.
             let spread = lesson.renew.as_ms() / 12.0_f64.sqrt() / (4.0 * SEEDS as f64).sqrt();
             let room = match expected.metric {
                 "unavailable_ms" => 4.0 * spread,

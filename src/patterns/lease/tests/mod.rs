@@ -1,14 +1,14 @@
-//! One test per claim: it opens the experiment that shows the claim, and asserts what must be seen.
-//! Claims that need statistics are asserted over many seeds.
+//! Tests of the lease pattern. Each claim has a test that runs its experiment and asserts the
+//! outcome. Statistical claims are checked over many seeds.
 
-/// The times, in microseconds, at which the node of this code announced this.
+/// Returns the times, in microseconds, at which node `$code` announced a note that matches `$note`.
 macro_rules! times {
     ($seen:expr, $code:expr, $note:pat) => {
         $seen.times($code, |note| matches!(note, $note))
     };
 }
 
-/// The first of them.
+/// Like `times!`, but returns only the first time, and panics if there is none.
 macro_rules! first {
     ($seen:expr, $code:expr, $note:pat) => {
         times!($seen, $code, $note)
@@ -41,13 +41,13 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<Lease>(query)
 }
 
-/// A run, and everything that was announced in it.
-struct Seen {
+/// A run with all of its notes.
+struct Observed {
     trace: Trace,
     notes: Vec<(Time, NodeId, Note)>,
 }
 
-impl Deref for Seen {
+impl Deref for Observed {
     type Target = Trace;
 
     fn deref(&self) -> &Trace {
@@ -55,30 +55,30 @@ impl Deref for Seen {
     }
 }
 
-impl Seen {
+impl Observed {
     fn times(&self, code: &str, is: impl Fn(&Note) -> bool) -> Vec<u64> {
         let node = self.node(code).expect("a node of this code");
         let mine = self.notes.iter().filter(|(_, who, note)| *who == node && is(note));
         mine.map(|(time, ..)| time.0).collect()
     }
 
-    /// Whether this was announced by anybody.
+    /// Whether any node announced a matching note.
     fn has(&self, is: impl Fn(&Note) -> bool) -> bool {
         self.notes.iter().any(|(.., note)| is(note))
     }
 }
 
-fn see(query: &str) -> Seen {
-    Seen { trace: run(query), notes: notes::<Lease>(query) }
+fn see(query: &str) -> Observed {
+    Observed { trace: run(query), notes: notes::<Lease>(query) }
 }
 
-/// The run of the experiment of this id.
-fn shown(id: &str) -> Seen {
+/// Runs the experiment `id`.
+fn shown(id: &str) -> Observed {
     see(experiment::<Lease>(id))
 }
 
-/// What lasted at the node of this code, from when to when, in microseconds; the end of the run
-/// when it lasted until then.
+/// Returns the bars of node `code` as (label, start, end), in microseconds. An open bar ends with
+/// the run.
 fn bars(trace: &Trace, code: &str) -> Vec<(String, u64, u64)> {
     let node = trace.node(code).expect("a node");
     let mine = trace.bars.iter().filter(|bar| bar.node == node);

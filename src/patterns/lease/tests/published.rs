@@ -1,4 +1,4 @@
-//! What others have published about their leases, asked of ours.
+//! Test cases taken from other lease implementations: client-go and etcd.
 
 use super::see;
 use crate::patterns::lease::coordinator::{Kept, Table};
@@ -10,15 +10,15 @@ use crate::sim::{LocalTime, NodeId, Span};
 
 const LEASE: Span = Span::seconds(10);
 
-/// A table that has kept the lease for this node since 0.
+/// Returns a table that reserves the lease for `holder` from time 0.
 fn kept(holder: NodeId, token: Option<u32>) -> Table {
     Table::Kept(Kept { holder, request: 1, token, window: Window::kept(LocalTime(0), LEASE) })
 }
 
-/// The cases of `testTryAcquireOrRenew` in client-go (package leaderelection): who may take a
-/// record of ten seconds, by what is known of it.
+/// The cases of `testTryAcquireOrRenew` in client-go (package leaderelection): whether a node may
+/// acquire a ten-second lease, given the current record.
 #[test]
-fn who_may_acquire_as_in_client_go() {
+fn acquisition_matches_client_go() {
     let (soon, end) = (LocalTime(9_999_999), LocalTime(10_000_000));
     for (case, table, now, expected) in [
         ("acquire from no object", Table::Free, soon, Ok(())),
@@ -34,10 +34,10 @@ fn who_may_acquire_as_in_client_go() {
     assert_eq!(waiting.grants(B, end), Ok(()));
 }
 
-/// The cases of etcd's lessor: a renewal counts the whole term anew; of what has expired or was
-/// revoked there is nothing to renew.
+/// The cases of etcd's lessor: a renewal restarts the full term, and an expired or revoked lease
+/// cannot be renewed.
 #[test]
-fn what_is_renewed_as_in_etcd() {
+fn renewal_matches_etcd() {
     let (soon, end) = (LocalTime(9_999_999), LocalTime(10_000_000));
     for (table, token, now, expected) in [
         (kept(A, Some(33)), 33, soon, Ok(())),
@@ -50,17 +50,17 @@ fn what_is_renewed_as_in_etcd() {
     ] {
         assert_eq!(table.renews(A, token, now), expected, "{table:?} at {now}");
     }
-    // A lessor that is promoted, as a coordinator that is back, extends all leases by a whole term.
-    let acts = "do=1s.cut.A-L~2s.crash.L~3s.restart.L";
-    let back = see(&format!("coordinator=durable&latency=constant&skip=all&{acts}"));
+    // Like a promoted lessor in etcd, a restarted coordinator extends all leases by a full term.
+    let interventions = "do=1s.cut.A-L~2s.crash.L~3s.restart.L";
+    let back = see(&format!("coordinator=durable&latency=constant&skip=all&{interventions}"));
     assert_eq!(first!(back, "L", Note::RanOut { of: A }), 8_000_000);
     keeps_its_promises(&back);
 }
 
-/// When the time is up on each side: the holder a deadline after it asked, the coordinator a lease
-/// after it answered, each by its own clock. Delays are constant; A is cut off after it asked.
+/// The holder's lease ends one deadline after its request, and the coordinator's one lease after
+/// its reply, each on its own clock. Delays are constant, and Node A is cut off after its request.
 #[test]
-fn when_the_time_is_up_on_each_side() {
+fn each_side_expires_by_its_own_clock() {
     for (query, holder, coordinator) in [
         // Asked at 0, granted at 20 ms.
         ("do=1s.cut.A-L", 10_000_000, 15_020_000),
@@ -70,10 +70,10 @@ fn when_the_time_is_up_on_each_side() {
         ("skew=25%&do=1s.cut.A-L", 8_000_000, 15_020_000),
         ("do=0.clock.L.0,150%~1s.cut.A-L", 10_000_000, 10_020_000),
         ("do=0.clock.L.0,50%~1s.cut.A-L~31s.read.T1.B", 10_000_000, 30_020_000),
-        // Renewed at 6 s of its own clock.
+        // Renewed at 6 s on the holder's clock.
         ("do=7s.cut.A-L", 16_000_000, 21_020_000),
         ("skew=-20%&do=8s.cut.A-L", 20_000_000, 22_520_000),
-        // A clock that is bent half way: 5 s at 100 %, then 5 s at 50 %.
+        // The rate changes halfway: 5 s at 100%, then 5 s at 50%.
         ("do=1s.cut.A-L~5s.clock.A.0,50%", 15_000_000, 15_020_000),
         ("do=1s.cut.A-L~5.02s.clock.L.0,200%", 10_000_000, 10_020_000),
     ] {

@@ -1,6 +1,7 @@
-//! A node that gives its lease back, or notices that it is over, writes no more under it.
+//! Tests that a node sends no more writes under a lease that it has released or knows to be
+//! expired.
 
-use super::{Seen, see};
+use super::{Observed, see};
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::ORDER;
 use crate::patterns::lease::message::{Loss, Message, Note, Tenure};
@@ -8,7 +9,7 @@ use crate::patterns::lease::roles::B;
 use crate::patterns::testing::{holds, keeps_its_promises, metric, moments};
 use crate::sim::NodeId;
 
-/// No write leaves a node after it has stopped using the token that is on it.
+/// Asserts that no node sends a write with a token that it has stopped using.
 #[track_caller]
 fn writes_only_while_it_holds(query: &str) {
     let mut over: Vec<(NodeId, u32)> = Vec::new();
@@ -28,12 +29,12 @@ fn writes_only_while_it_holds(query: &str) {
 }
 
 /// Whether a node has sent this price to the store.
-fn wrote(seen: &Seen, price: i64) -> bool {
+fn wrote(seen: &Observed, price: i64) -> bool {
     seen.has(|note| matches!(note, Note::Writing { price: it, .. } if *it == price))
 }
 
 #[test]
-fn a_write_that_is_prepared_is_finished_before_the_lease_is_given_back() {
+fn a_prepared_write_finishes_before_the_release() {
     let query = "work=1s&fencing=off&latency=constant&skip=all&\
                  do=1s.update.A.95~1.1s.release.A~3s.read.T1.B";
     let seen = see(query);
@@ -48,9 +49,10 @@ fn a_write_that_is_prepared_is_finished_before_the_lease_is_given_back() {
     assert!(part.is_some_and(|part| part.at.is_some()));
 }
 
-/// Prepared, on its way, delayed or sent again; one write or two; whatever the coordinator is.
+/// Covers one or two writes that are prepared, in flight, delayed or resent, with every kind of
+/// coordinator.
 #[test]
-fn after_a_release_no_write_of_the_old_holder_comes() {
+fn no_write_of_the_old_holder_follows_a_release() {
     let mut finished = 0;
     for seed in 0..120_u64 {
         let work = [0, 20, 300, 900][(seed % 4) as usize];
@@ -72,7 +74,7 @@ fn after_a_release_no_write_of_the_old_holder_comes() {
     assert!(finished > 60, "{finished}");
 }
 
-/// An answer that still comes to a renewal does not make it a holder again.
+/// A late reply to a renewal must not make the node a holder again.
 #[test]
 fn a_renewal_under_way_does_not_outlive_the_release() {
     for keeping in ["single", "durable", "replicated"] {
@@ -91,8 +93,8 @@ fn a_renewal_under_way_does_not_outlive_the_release() {
     }
 }
 
-/// The store is down, so the write stays open: the lease expires instead, and the next holder waits
-/// for that.
+/// The store is down, so the write stays pending. The lease expires instead of being released, and
+/// the next holder waits for the expiry.
 #[test]
 fn a_node_that_cannot_finish_lets_the_lease_expire() {
     let seen = see("latency=constant&skip=all&do=500ms.crash.S~1s.update.A.95~1.2s.release.A");
@@ -102,16 +104,16 @@ fn a_node_that_cannot_finish_lets_the_lease_expire() {
     keeps_its_promises(&seen);
 }
 
-/// Its lease expired, was not renewed, or went with its memory while it worked.
+/// While the node prepares a write, its lease expires, is not renewed, or is lost in a crash.
 #[test]
-fn what_was_prepared_for_a_lease_that_is_over_is_not_sent() {
-    for (acts, drops) in [
+fn a_write_prepared_under_a_lost_lease_is_not_sent() {
+    for (script, drops) in [
         ("1s.cut.A-L~3s.update.A.95", true),
         ("1.1s.crash.L~1.2s.restart.L~1.9s.update.A.95", true),
         ("1s.update.A.95~1.1s.crash.A~1.2s.restart.A", false),
     ] {
         let query = format!(
-            "work=1s&fencing=off&latency=constant&skip=all&do={acts}~8s.update.B.96~15s.read.T1.B"
+            "work=1s&fencing=off&latency=constant&skip=all&do={script}~8s.update.B.96~15s.read.T1.B"
         );
         let seen = see(&query);
         writes_only_while_it_holds(&query);

@@ -1,4 +1,4 @@
-//! Claim 9: a majority of three survives one crash, also one after the other.
+//! Tests of claim 9: three coordinators tolerate one crash at a time.
 
 use super::{see, shown};
 use crate::patterns::lease::message::Note;
@@ -19,10 +19,10 @@ fn claim_9_one_of_three_may_be_down() {
 }
 
 #[test]
-fn one_after_the_other_may_be_down() {
-    let acts = "do=1s.crash.L1~1.5s.restart.L1~8s.crash.L2~8.5s.restart.L2~15s.crash.L3";
-    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{acts}"));
-    // Each waits for five seconds, and then joins in when Node A renews.
+fn the_lease_survives_rolling_coordinator_restarts() {
+    let interventions = "do=1s.crash.L1~1.5s.restart.L1~8s.crash.L2~8.5s.restart.L2~15s.crash.L3";
+    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
+    // Each restarted coordinator waits five seconds, then rejoins when Node A renews.
     first!(seen, "L1", Note::Back { waits: Some(_), .. });
     assert_eq!(times!(seen, "A", Note::Lost { .. }), [0_u64; 0]);
     let joined = first!(seen, "L1", Note::Extended { to: A, token: 33 });
@@ -31,20 +31,20 @@ fn one_after_the_other_may_be_down() {
 }
 
 #[test]
-fn a_token_that_only_one_has_heard_of_is_not_given_twice() {
-    // Node A has two promises; its confirmation reaches one coordinator only, and it crashes.
-    let acts = "do=0.drop.A-L2.2~0.drop.A-L3.2~70ms.crash.A";
-    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{acts}"));
+fn a_token_confirmed_by_one_coordinator_is_not_reissued() {
+    // Node A has two promises, but its confirmation reaches only one coordinator before it crashes.
+    let interventions = "do=0.drop.A-L2.2~0.drop.A-L3.2~70ms.crash.A";
+    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
     first!(seen, "B", Note::Holds { token: 34, .. });
     keeps_its_promises(&seen);
 }
 
 #[test]
-fn five_that_ask_at_once_come_to_one() {
+fn five_competing_nodes_converge_on_a_holder() {
     let mut held = 0;
     for seed in 0..30 {
-        let acts = "do=1s.crash.A~1.5s.crash.L2";
-        let query = format!("coordinator=replicated&nodes=5&skip=all&seed={seed}&{acts}");
+        let interventions = "do=1s.crash.A~1.5s.crash.L2";
+        let query = format!("coordinator=replicated&nodes=5&skip=all&seed={seed}&{interventions}");
         let seen = see(&query);
         keeps_its_promises(&seen);
         let others = ["B", "C", "D", "E"];
@@ -55,9 +55,10 @@ fn five_that_ask_at_once_come_to_one() {
 }
 
 #[test]
-fn what_was_given_up_is_not_held_by_a_late_answer() {
-    // Answers take almost as long as the deadline, so nodes ask again and again, and give up what
-    // they asked for while a grant is on its way. At 18 s of this run one of them came to hold it.
+fn a_late_grant_for_an_abandoned_request_is_ignored() {
+    // Replies take almost as long as the deadline, so nodes keep retrying and abandon requests
+    // whose grants are in flight. Regression: at 18 s of this run, such a grant made a node the
+    // holder.
     let seen = see("coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
                     delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A");
     assert!(seen.has(|note| matches!(note, Note::Freed { .. })));

@@ -1,5 +1,5 @@
-//! The story: how long its sentences are, that every part comes somewhere, and that a question can
-//! have its other answers.
+//! Tests of the story: text lengths, coverage of every part, and runs for each question's other
+//! answers.
 
 use super::{run, see};
 use crate::lesson::{AnyLesson, Entry, Lesson};
@@ -22,7 +22,7 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// More runs than the experiments, in which the parts come that those do not tell.
+/// Extra runs that trigger the parts that no experiment covers.
 const MORE: &[&str] = &[
     "coordinator=replicated",
     "coordination=none",
@@ -34,7 +34,7 @@ const MORE: &[&str] = &[
 ];
 
 #[test]
-fn every_part_comes_somewhere_and_no_text_is_too_long() {
+fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
     let mut wrong = Vec::new();
     let mut check = |what: &str, text: &str, most: usize| {
         let length = text.chars().count();
@@ -78,32 +78,32 @@ fn every_part_comes_somewhere_and_no_text_is_too_long() {
     assert_eq!(idle.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// A learner who picked another answer can open a run in which that answer is correct.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn alternative_answers_are_correct_in_their_runs() {
     crate::patterns::testing::answers_are_elsewhere::<Lease>();
 }
 
-/// What the story says of a holder that does not stop is not what it says of one that does.
+/// A caption must change when a rule that it describes is switched off.
 #[test]
-fn a_part_says_only_what_the_rules_do() {
-    let told = |query: &str, id: &str| {
+fn captions_follow_the_active_rules() {
+    let caption = |query: &str, id: &str| {
         let trace = run(query);
         let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: no {id}"))
     };
-    let usual = told("", "holds");
+    let usual = caption("", "holds");
     for query in
         ["off=step-down", "off=margin", "off=own-clock", "off=count-from-request", "deadline=5s"]
     {
-        assert_ne!(told(query, "holds"), usual, "{query}");
+        assert_ne!(caption(query, "holds"), usual, "{query}");
     }
-    assert_ne!(told("fencing=off", "update"), told("", "update"));
-    assert_ne!(told("off=show-new-token", "takeover"), told("", "takeover"));
-    assert_ne!(told("coordinator=replicated", "expiry"), told("", "expiry"));
+    assert_ne!(caption("fencing=off", "update"), caption("", "update"));
+    assert_ne!(caption("off=show-new-token", "takeover"), caption("", "takeover"));
+    assert_ne!(caption("coordinator=replicated", "expiry"), caption("", "expiry"));
 }
 
-/// The badge of a holder is its token, and that of the store the highest that it has seen.
+/// A holder's badge is its token, and the store's badge is the highest token that it has seen.
 #[test]
 fn tokens_are_badges() {
     let seen = see("latency=constant&skip=all&do=1s.update.A.95");
@@ -113,9 +113,9 @@ fn tokens_are_badges() {
     assert_eq!(badges, ["#33", "", "#33", "#33", "", ""]);
 }
 
-/// Before the store has seen a token there are no lower ones that it could reject.
+/// Until the store has seen a token, it has no lower ones to reject.
 #[test]
-fn a_store_speaks_of_lower_tokens_only_when_it_rejects_them() {
+fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
         let seen = see(&format!("latency=constant&skip=all&{query}"));
         let card = seen.stage().cards(at.min(seen.last())).swap_remove(3);

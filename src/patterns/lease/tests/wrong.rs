@@ -1,4 +1,5 @@
-//! Every broken rule breaks a guarantee, and only because the rule is missing.
+//! Tests that every broken rule violates a guarantee, which holds in the same run with the rule
+//! restored.
 
 use super::{run, shown};
 use crate::lesson::{Choice, Lesson};

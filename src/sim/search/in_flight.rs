@@ -1,4 +1,4 @@
-//! A message on its way, as thousands of states share it.
+//! In-flight messages of the model checkers, each shared by thousands of states.
 
 use super::hash;
 use crate::sim::sorted::SortedMap;
@@ -7,8 +7,9 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// From whom, to whom, and what; in this order. The mail is copied and hashed whenever one of its
-/// letters comes or goes, so for the others that costs one number each.
+/// An in-flight message as `(from, to, message)`, reference-counted and with a cached hash. The
+/// whole set of messages is copied and hashed on every send and delivery, so each unchanged message
+/// should cost only one word.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Letter<M: Eq> {
     sent: Rc<(NodeId, NodeId, M)>,
@@ -16,13 +17,13 @@ pub struct Letter<M: Eq> {
 }
 
 impl<M: Clone + Eq + Hash> Letter<M> {
-    /// The letter of this message.
+    /// Wraps a copy of `message` and computes its hash.
     pub fn new(from: NodeId, to: NodeId, message: &M) -> Self {
         let sent = Rc::new((from, to, message.clone()));
         Letter { hash: hash(&sent) as u32, sent }
     }
 
-    /// Whether it is that of this message.
+    /// Whether sender, receiver and message all match.
     pub fn is(&self, from: NodeId, to: NodeId, message: &M) -> bool {
         self.0 == from && self.1 == to && self.2 == *message
     }
@@ -42,15 +43,15 @@ impl<M: Eq> Hash for Letter<M> {
     }
 }
 
-/// Puts one more of `letter` into the mail.
+/// Adds one copy of `letter` to the multiset `mail`.
 pub fn add<L: Ord>(mail: &mut SortedMap<L, u8>, letter: L) {
     let count = mail.entry(letter).or_insert(0);
     *count = count.saturating_add(1);
 }
 
-/// Takes one of the first letter out of the mail for which `is_it` is true.
-pub fn take<L>(mail: &mut SortedMap<L, u8>, is_it: impl Fn(&L) -> bool) {
-    if let Some((_, count)) = mail.iter_mut().find(|(letter, _)| is_it(letter)) {
+/// Removes from the multiset `mail` one copy of the first message that satisfies `is_match`.
+pub fn take<L>(mail: &mut SortedMap<L, u8>, is_match: impl Fn(&L) -> bool) {
+    if let Some((_, count)) = mail.iter_mut().find(|(letter, _)| is_match(letter)) {
         *count -= 1;
     }
     mail.retain(|_, count| *count > 0);

@@ -1,10 +1,10 @@
-//! Sorting whole numbers, of which surveys and models have hundreds of thousands.
+//! Radix sort for integers. Surveys and models sort hundreds of thousands of them.
 
-/// How many bits are a digit.
+/// Number of bits per digit.
 const DIGIT: u32 = 11;
 
-/// Sorts `numbers` as machines sorted punched cards: by their last digit, then by the one before it
-/// and so on. No two are compared, so it takes as long for any order.
+/// Sorts `numbers` with an LSD radix sort. It makes no comparisons, so its running time does not
+/// depend on the input order.
 pub fn sort_numbers(numbers: &mut Vec<u64>) {
     let mut sorted = vec![0; numbers.len()];
     let bits = u64::BITS - numbers.iter().fold(0, |all, number| all | number).leading_zeros();

@@ -1,0 +1,306 @@
+//! Memoizes the transitions of a state space.
+//!
+//! ```text
+//! slot, move          ─▶ every outcome: the next slot, and the node's effects
+//! history, outcome    ─▶ history
+//! mail, outcome       ─▶ mail         and likewise for the rest
+//! ```
+//!
+//! The state space is large because a few distinct steps interleave in many orders. Each step is
+//! computed once and then looked up by the ids of the parts that it affects. The successor's key is
+//! assembled from the resulting ids.
+
+use super::index::{Index, PairMap};
+use super::parts::Parts;
+use super::{Following, Move, Space, Start, State, hash};
+use crate::sim::protocol::Protocol;
+use crate::sim::random::{Odometer, Random};
+use crate::sim::time::Time;
+use crate::sim::world::{Applied, Outcome};
+use std::cell::RefCell;
+use std::ops::Range;
+
+/// A space whose moves can be memoized: a move affects one node, the mail and the rest, and changes
+/// each of them independently of the others.
+pub trait Local: Space {
+    /// Returns the true time that the protocol sees during this move.
+    fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;
+    /// Whether a move with this result may change the `rest` of the state.
+    fn spends(&self, mv: &Move<Self::Protocol>, applied: &Applied<Self::Protocol>) -> bool;
+    /// Applies a move to the mail and the rest of `state`. The move has already been applied to
+    /// `state.world`.
+    fn post(
+        &self,
+        state: &mut State<Self>,
+        mv: &Move<Self::Protocol>,
+        applied: &Applied<Self::Protocol>,
+    );
+}
+
+/// Computes every state that the move can lead to, without memoization.
+pub(in crate::sim) fn compute_successors<S: Local>(
+    space: &S,
+    state: &State<S>,
+    mv: &Move<S::Protocol>,
+) -> Vec<State<S>> {
+    let now = space.when(state, mv);
+    for_all_rolls(|random| {
+        let mut next = state.clone();
+        let applied = match mv {
+            Move::Event(event) => next.world.apply(space.protocol(), event, now, random),
+            _ => Applied::nothing(Outcome::Done),
+        };
+        debug_assert!(!matches!(applied.outcome, Outcome::Void(_)), "only enabled moves are made");
+        space.post(&mut next, mv, &applied);
+        next
+    })
+}
+
+/// Calls `one` for every sequence of rolls and collects the results.
+fn for_all_rolls<T>(mut one: impl FnMut(&mut Random) -> T) -> Vec<T> {
+    let mut random = Random::Exhaustive(Odometer::default());
+    let mut all = Vec::new();
+    loop {
+        all.push(one(&mut random));
+        let Random::Exhaustive(odometer) = &mut random else { unreachable!() };
+        if !odometer.turn() {
+            return all;
+        }
+    }
+}
+
+/// A wrapper that memoizes the transitions of a space, which makes the search faster.
+pub struct Recalling<S: Local> {
+    space: S,
+    cache: RefCell<Cache<S::Protocol>>,
+}
+
+struct Cache<P: Protocol> {
+    /// Every move seen so far with its time, indexed by id.
+    seen_moves: Vec<(Move<P>, Time)>,
+    index: Index,
+    outcomes: Vec<CachedOutcome<P>>,
+    /// Maps (slot, move) to an index into `ranges`, which gives the move's range in `outcomes`.
+    steps: PairMap,
+    ranges: Vec<Range<u32>>,
+    /// Maps (history, outcome) to the next history. `mails` and `rests` work the same way.
+    histories: PairMap,
+    mails: PairMap,
+    rests: PairMap,
+}
+
+/// One memoized outcome of a move.
+struct CachedOutcome<P: Protocol> {
+    /// The id of the node's slot after the move.
+    slot: u32,
+    applied: Applied<P>,
+    affects_history: bool,
+    spends: bool,
+}
+
+/// Placeholder slot id for moves that affect no node.
+const NO_SLOT: u32 = u32::MAX;
+
+impl<S: Local> Recalling<S> {
+    /// Wraps `space`, with an empty cache.
+    pub fn new(space: S) -> Self {
+        let cache = Cache {
+            seen_moves: Vec::new(),
+            index: Index::default(),
+            outcomes: Vec::new(),
+            steps: PairMap::default(),
+            ranges: Vec::new(),
+            histories: PairMap::default(),
+            mails: PairMap::default(),
+            rests: PairMap::default(),
+        };
+        Recalling { space, cache: RefCell::new(cache) }
+    }
+
+    /// Computes every outcome of a move in the state `key`.
+    fn outcomes(
+        &self,
+        parts: &mut Parts<Self>,
+        key: &[u32],
+        (mv, now): &(Move<S::Protocol>, Time),
+    ) -> Vec<CachedOutcome<S::Protocol>> {
+        let (Move::Event(event), Some(node)) = (mv, mv.node()) else {
+            let applied = Applied::nothing(Outcome::Done);
+            return vec![CachedOutcome {
+                slot: NO_SLOT,
+                applied,
+                affects_history: false,
+                spends: true,
+            }];
+        };
+        let (world, at) = (parts.world(key), node.index());
+        for_all_rolls(|random| {
+            let mut after = world.clone();
+            let applied = after.apply_without_history(self.space.protocol(), event, *now, random);
+            let slot = parts.slots.intern(&after.slots()[at], Some(key[at]));
+            let (affects_history, spends) =
+                (applied.affects_history(event), self.space.spends(mv, &applied));
+            CachedOutcome { slot, applied, affects_history, spends }
+        })
+    }
+
+    /// Updates `key` in place to the successor that this outcome of the move leads to.
+    fn apply_outcome(
+        &self,
+        cache: &mut Cache<S::Protocol>,
+        parts: &mut Parts<Self>,
+        key: &mut [u32],
+        (mv, outcome): (u32, u32),
+    ) {
+        let (mv, now) = &cache.seen_moves[mv as usize];
+        let CachedOutcome { slot, applied, affects_history, spends } =
+            &cache.outcomes[outcome as usize];
+        if let Some(node) = mv.node() {
+            key[node.index()] = *slot;
+        }
+        let [history, mail, rest] = [3, 2, 1].map(|place| key.len() - place);
+        if let (Move::Event(event), true) = (mv, affects_history) {
+            let was = key[history];
+            key[history] = cache.histories.get(was, outcome).unwrap_or_else(|| {
+                let mut updated = parts.histories.get(was);
+                applied.update_history(event, *now, &mut updated);
+                let updated = parts.histories.intern(&updated, Some(was));
+                cache.histories.insert(was, outcome, updated);
+                updated
+            });
+        }
+        let was = (key[mail], key[rest]);
+        let spent = if *spends { cache.rests.get(was.1, outcome) } else { Some(was.1) };
+        (key[mail], key[rest]) = match (cache.mails.get(was.0, outcome), spent) {
+            (Some(mail), Some(rest)) => (mail, rest),
+            _ => {
+                let mut state = parts.state(key);
+                self.space.post(&mut state, mv, applied);
+                let mail = parts.mails.intern(&state.mail, Some(was.0));
+                let rest = parts.rests.intern(&state.rest, Some(was.1));
+                cache.mails.insert(was.0, outcome, mail);
+                if *spends {
+                    cache.rests.insert(was.1, outcome, rest);
+                }
+                (mail, rest)
+            }
+        };
+    }
+}
+
+impl<P: Protocol> Cache<P> {
+    /// Returns the id of a move, and assigns one if the move is new.
+    fn intern(&mut self, mv: (Move<P>, Time)) -> u32 {
+        let hash = hash(&mv);
+        let known = self.index.find(hash, |number| self.seen_moves[number as usize] == mv);
+        known.unwrap_or_else(|| {
+            self.seen_moves.push(mv);
+            self.index.add(hash)
+        })
+    }
+}
+
+impl<S: Local> Space for Recalling<S> {
+    type Protocol = S::Protocol;
+    type Mail = S::Mail;
+    type Rest = S::Rest;
+
+    fn protocol(&self) -> &S::Protocol {
+        self.space.protocol()
+    }
+
+    fn starts(&self) -> Vec<Start<Self>> {
+        self.space.starts()
+    }
+
+    fn moves(&self, state: &State<Self>) -> Vec<Move<S::Protocol>> {
+        self.space.moves(state)
+    }
+
+    fn successors(&self, state: &State<Self>, mv: &Move<S::Protocol>) -> Vec<State<Self>> {
+        self.space.successors(state, mv)
+    }
+
+    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Following) -> bool {
+        let state = parts.state(key);
+        let moves = self.space.moves(&state);
+        let is_quiet = moves.iter().all(|mv| self.space.is_idle(mv));
+        let cache = &mut *self.cache.borrow_mut();
+        for (number, mv) in (0..).zip(moves) {
+            let slot = mv.node().map_or(NO_SLOT, |node| key[node.index()]);
+            let now = self.space.when(&state, &mv);
+            let mv = cache.intern((mv, now));
+            let step = cache.steps.get(slot, mv).unwrap_or_else(|| {
+                let first = cache.outcomes.len() as u32;
+                cache.outcomes.extend(self.outcomes(parts, key, &cache.seen_moves[mv as usize]));
+                let step = cache.ranges.len() as u32;
+                cache.ranges.push(first..cache.outcomes.len() as u32);
+                cache.steps.insert(slot, mv, step);
+                step
+            });
+            for outcome in cache.ranges[step as usize].clone() {
+                self.apply_outcome(cache, parts, next.add(number, key), (mv, outcome));
+            }
+        }
+        is_quiet
+    }
+
+    fn is_idle(&self, mv: &Move<S::Protocol>) -> bool {
+        self.space.is_idle(mv)
+    }
+
+    fn states_max(&self) -> u32 {
+        self.space.states_max()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::lesson::Lesson;
+    use crate::link::Link;
+    use crate::patterns::lease::Lease;
+    use crate::patterns::quorum::Quorum;
+    use crate::patterns::quorum::message::Command;
+    use crate::sim::search::Search;
+    use crate::sim::time::{NodeId, Span};
+    use crate::sim::{Checker, TimedChecker};
+
+    fn lesson<L: Lesson>(query: &str) -> L {
+        L::new(&L::params().resolve(&Link::parse(query).params).0)
+    }
+
+    /// Covers the untimed checker, with every kind of move enabled.
+    #[test]
+    fn memoized_search_matches_uncached_search() {
+        let quorum = lesson::<Quorum>("quorum?n=2&r=1&w=2&anti_entropy=20ms");
+        let write = Command::Write("latex".to_string());
+        let plain = Checker::new(quorum, vec![(NodeId(0), write), (NodeId(1), Command::Read)]);
+        let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..plain };
+        let checker = Checker { timeouts: 1, states_max: 20_000, ..checker };
+        let uncached = Search::new(checker.clone(), &[]).finish();
+        let memoized = checker.explore(&[]);
+        assert!(memoized.states > 1_000, "{} states", memoized.states);
+        assert_eq!(format!("{memoized:?}"), format!("{uncached:?}"));
+    }
+
+    /// Covers the timed checker, with drifting clocks.
+    #[test]
+    fn memoized_timed_search_matches_uncached_search() {
+        let lease = lesson::<Lease>("lease?lease=600ms&deadline=400ms&retry=300ms&work=0");
+        let checker = TimedChecker {
+            tick: Span::ms(100),
+            longest: 1,
+            rates: vec![(NodeId(0), vec![900_000, 1_000_000])],
+            crashes: 1,
+            restarts: 1,
+            drops: 1,
+            pauses: 1,
+            states_max: 20_000,
+            ..TimedChecker::new(lease, Vec::new())
+        };
+        let uncached = Search::new(checker.clone(), &[]).finish();
+        let memoized = checker.explore(&[]);
+        assert!(memoized.states > 1_000, "{} states", memoized.states);
+        assert_eq!(format!("{memoized:?}"), format!("{uncached:?}"));
+    }
+}

@@ -1,4 +1,4 @@
-//! The lines of the listing that the engine runs, and which of them are rules.
+//! The pseudocode lines that the engine reports, and the rules that can be switched off.
 
 use super::checks::{
     DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,
@@ -17,7 +17,7 @@ use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The lines of the pseudocode, from top to bottom.
     pub enum Line {
         LaterTerm = "later-term",
         CommittedOnly = "committed-only",
@@ -59,28 +59,29 @@ lines! {
     }
 }
 
-/// The lines of leases.
-const LEASED: [Line; 5] =
+/// Lines that exist only with lease reads.
+const LEASE_LINES: [Line; 5] =
     [Line::WaitAfterRestart, Line::HoldLease, Line::LeaseStart, Line::LeaseMargin, Line::LeaseRead];
 
 pub(super) fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
     lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
 }
 
-/// The lines that do not run under these settings, by whatever words they are switched off.
+/// Returns the lines that are disabled under these settings, whichever setting disables them.
 pub(super) fn switched_off(raft: &Raft) -> Lines {
     if raft.replication == Replication::None {
         return Lines::NONE;
     }
     let unless = |on: Switch, line: Line| if on == Switch::On { Lines::NONE } else { line.into() };
-    left_out(raft)
+    disabled_rules(raft)
         .with(unless(raft.prevote, Line::AskFirst))
         .with(unless(raft.check_quorum, Line::QuorumCheck))
 }
 
-/// Those of them that are left out on purpose, and not by a setting that is a matter of taste.
-fn left_out(raft: &Raft) -> Lines {
-    let off = if raft.leases() { raft.off } else { raft.off.without(all(LEASED)) };
+/// Returns the lines disabled by `off` or `mistake`, as opposed to optional features such as
+/// PreVote.
+fn disabled_rules(raft: &Raft) -> Lines {
+    let off = if raft.uses_leases() { raft.off } else { raft.off.without(all(LEASE_LINES)) };
     off.with(match raft.mistake {
         Mistake::None => Lines::NONE,
         Mistake::ForgetVote => Line::VoteOnDisk.into(),
@@ -94,16 +95,16 @@ fn left_out(raft: &Raft) -> Lines {
     })
 }
 
-/// The names of the lines that are left out on purpose.
-pub(super) fn names_left_out(raft: &Raft) -> impl Iterator<Item = &'static str> {
-    let off = left_out(raft);
+/// Returns the names of the lines disabled by `off` or `mistake`.
+pub(super) fn disabled_rule_names(raft: &Raft) -> impl Iterator<Item = &'static str> {
+    let off = disabled_rules(raft);
     Line::ALL.iter().filter(move |(line, _)| off.meets((*line).into())).map(|(_, name)| *name)
 }
 
-/// The words of `off` in links.
+/// The values that `off` accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&ALL_RULES);
 
-/// Three nodes in which Node C leads from 126 ms on, because its clock is fast until then.
+/// A link for three nodes in which Node C leads from 126 ms on, because its clock starts out fast.
 macro_rules! led_by_c {
     ($acts:literal) => {
         concat!(
@@ -118,18 +119,18 @@ const ALERT: &[&str] = &["alert.S1"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// So many lines can be switched off under every setting, the others where leaders have leases.
+/// Number of rules that can be switched off under any settings. The rest require lease reads.
 #[cfg(test)]
-const ALWAYS: usize = 16;
-/// The rules of the former, from top to bottom.
+const BASE_RULE_COUNT: usize = 16;
+/// The rules that do not require lease reads, from top to bottom.
 #[cfg(test)]
 pub(super) static RULES: std::sync::LazyLock<&[Rule]> =
-    std::sync::LazyLock::new(|| &ALL_RULES[..ALWAYS]);
-/// Those of leases, from top to bottom.
+    std::sync::LazyLock::new(|| &ALL_RULES[..BASE_RULE_COUNT]);
+/// The lease rules, from top to bottom.
 #[cfg(test)]
-pub(super) static LEASE_RULES: &[Rule] = ALL_RULES.split_at(ALWAYS).1;
+pub(super) static LEASE_RULES: &[Rule] = ALL_RULES.split_at(BASE_RULE_COUNT).1;
 
-/// Every line that can be switched off, from top to bottom; those of leases come last.
+/// Every rule that can be switched off, from top to bottom, with the lease rules last.
 pub(super) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "uncommitted")),

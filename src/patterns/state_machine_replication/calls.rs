@@ -1,4 +1,4 @@
-//! What clients asked and what they were told, in order: the material of linearizability.
+//! The history of client requests and replies, which the linearizability check examines.
 
 use super::machine::{Ask, View};
 use super::message::Note;
@@ -9,39 +9,39 @@ use crate::sim::linearizable::{Model, Operation};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, OpId, Span, Time};
 
-/// One request.
+/// One client request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// Whose, and which.
+    /// The client and its sequence number.
     pub op: OpId,
-    /// What was asked.
+    /// The requested operation.
     pub ask: Ask,
-    /// Its place in the order of all beginnings and endings.
+    /// Position of the invocation in the order of all invocations and responses.
     pub began: u32,
-    /// When it began.
+    /// Time of the invocation.
     pub began_at: Time,
-    /// Its ending, when it was answered: place, time, answer.
+    /// The response, if any: its position in that order, its time and its value.
     pub ended: Option<(u32, Time, View)>,
 }
 
-/// Every request.
+/// All client requests of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
     calls: Vec<Call>,
-    /// Answers from other nodes that said something else, each as a read that began with the
-    /// request: whoever is answered has looked at the machine.
+    /// Conflicting replies from other nodes. Each is recorded as a read invoked with the original
+    /// request, because every reply is an observation of the machine.
     others: Vec<Call>,
-    /// The request that each client waits for, by its place among the calls.
+    /// Index in `calls` of each client's pending request.
     open: SortedMap<NodeId, u32>,
-    /// Whether the last thing that happened was an answer.
+    /// Whether the last recorded event was a response.
     fresh: bool,
     clock: u32,
 }
 
-/// The machine as everybody should see it: one state, and every request takes effect at one moment.
-struct One;
+/// The sequential specification: a single machine on which every request takes effect atomically.
+struct SingleMachine;
 
-impl Model for One {
+impl Model for SingleMachine {
     type State = View;
     type Call = Ask;
     type Answer = View;
@@ -55,11 +55,11 @@ impl Model for One {
         (after, after)
     }
 
-    /// Readings are replaced by later ones and leave nothing else behind.
-    fn explains(&self, ask: &Ask, told: &View) -> bool {
+    /// A reading is overwritten by later ones and has no other lasting effect.
+    fn explains(&self, ask: &Ask, reply: &View) -> bool {
         match ask {
-            Ask::Reading(sensed, value) => told.reading(*sensed) == *value,
-            Ask::Alert | Ask::Reset => told.alerts > 0,
+            Ask::Reading(sensed, value) => reply.reading(*sensed) == *value,
+            Ask::Alert | Ask::Reset => reply.alerts > 0,
             Ask::Read => false,
         }
     }
@@ -96,49 +96,49 @@ impl Calls {
         }
     }
 
-    /// A client has crashed: it will not hear the answer.
+    /// Abandons the pending request of a crashed client, which will never see the reply.
     pub(super) fn forget(&mut self, client: NodeId) {
         self.open.remove(&client);
     }
 
-    /// All of them, in the order in which they began.
+    /// Returns all requests in invocation order.
     pub fn iter(&self) -> impl Iterator<Item = &Call> {
         self.calls.iter()
     }
 
-    /// How long each that was answered took.
+    /// Returns the latency of each completed request.
     pub fn latencies(&self) -> impl Iterator<Item = Span> {
         let took = |call: &Call| call.ended.map(|(_, at, _)| at.since(call.began_at));
         self.calls.iter().filter_map(took)
     }
 
-    /// Whether some order of all requests explains every answer; if not, the smallest set of
-    /// requests that has none, in words. What could not be judged counts as explained here, and
-    /// [`Calls::judged`] says so.
+    /// Checks that some sequential order of the requests explains every reply. The error describes
+    /// a minimal set of requests that has no such order. A history that exceeds the checker's
+    /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
-        // A beginning cannot break what held before it, and a long history has been judged while
-        // it was short.
+        // An invocation cannot make a linearizable history non-linearizable, and an overlong
+        // history was checked while it was still short.
         if !self.fresh || self.calls.len() + self.others.len() > JUDGED {
             return Ok(());
         }
         let (calls, ops) = self.operations();
         let words = |at: &usize| broken::request(calls[*at]);
-        let words: Vec<String> = unexplained(&One, &ops).iter().map(words).collect();
+        let words: Vec<String> = unexplained(&SingleMachine, &ops).iter().map(words).collect();
         if words.is_empty() { Ok(()) } else { Err(no_order(&words)) }
     }
 
-    /// Whether the whole history could be judged; if not, which bound was reached.
+    /// Returns whether the whole history could be checked. The error names the bound that was hit.
     pub fn judged(&self) -> Result<(), String> {
         if self.calls.len() + self.others.len() > JUDGED {
             return Err(too_long(JUDGED));
         }
-        judged(&One, &self.operations().1)
+        judged(&SingleMachine, &self.operations().1)
     }
 
-    /// What the judge is given: a read that was not answered says nothing.
+    /// Returns the checker's input. Unanswered reads are omitted because they constrain nothing.
     fn operations(&self) -> (Vec<&Call>, Vec<Operation<Ask, View>>) {
-        let says = |call: &&Call| call.ask != Ask::Read || call.ended.is_some();
-        let calls: Vec<&Call> = self.calls.iter().chain(&self.others).filter(says).collect();
+        let is_relevant = |call: &&Call| call.ask != Ask::Read || call.ended.is_some();
+        let calls: Vec<&Call> = self.calls.iter().chain(&self.others).filter(is_relevant).collect();
         let op = |call: &&Call| Operation {
             call: call.ask,
             invoked: call.began,
@@ -157,7 +157,7 @@ mod tests {
     use crate::sim::random::below;
 
     #[test]
-    fn machines_are_judged_as_by_trying_every_order() {
+    fn the_linearizability_check_agrees_with_brute_force() {
         let call = |rng: &mut _| match below(rng, 6) {
             0 | 1 => Ask::Read,
             2 => Ask::Alert,
@@ -165,7 +165,7 @@ mod tests {
             4 => Ask::Reading(Sensed::Vibration, 2 + 6 * below(rng, 2) as i32),
             _ => Ask::Reading(Sensed::Temperature, 20 + 70 * below(rng, 2) as i32),
         };
-        let (yes, no) = oracle::compare(&One, call, 4_000);
+        let (yes, no) = oracle::compare(&SingleMachine, call, 4_000);
         assert!(yes > 1_000 && no > 200, "{yes} have an order, {no} have none");
     }
 }

@@ -1,4 +1,4 @@
-//! What the stage and the inspector show of nodes, clients, event stream and subscribers.
+//! Cards and badges that display the state of servers, clients, the event stream and subscribers.
 
 use super::log::{Log, Position, What};
 use super::machine::{Machine, SENSED, Sensed, Session, Status};
@@ -11,13 +11,15 @@ use super::{Raft, Replication};
 use crate::lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
 use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
 
-/// A few characters for stage and diagram.
+/// Returns a node's short label for the stage and the diagram.
 pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         Node::Server(_) if raft.replication == Replication::None => (String::new(), Tone::Plain),
         Node::Server(server) => {
-            // The term of a node outside matters only while it still leads.
-            match words::seat_badge(raft.seat(world, id)).filter(|_| server.lead().is_none()) {
+            // The term of a non-voter matters only while it is still the leader.
+            match words::seat_badge(raft.membership_status(world, id))
+                .filter(|_| server.lead().is_none())
+            {
                 Some(outside) => (outside.to_string(), Tone::Warn),
                 None => (words::term(server.term), tone(server)),
             }
@@ -29,19 +31,19 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
     }
 }
 
-/// A node without what only the inspector shows.
+/// Returns a node's card without the rows that only the inspector shows.
 pub(super) fn glance(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     match world.node(id) {
         Node::Server(server) => Card {
             line: line(raft, world, (id, server)),
             tone: tone(server),
-            cells: cells(server, Words::Left),
+            cells: cells(server, Labels::ConfigOnly),
             marks: marks(raft, server),
             picture: picture(server).filter(|_| world.is_up(id)),
             ..Card::default()
         },
         Node::Sensor(client) => {
-            Card { line: words::waits(client), tone: asking(client), ..Card::default() }
+            Card { line: words::waits(client), tone: client_tone(client), ..Card::default() }
         }
         Node::Stream(stream) => {
             let last = stream.items.last();
@@ -52,22 +54,22 @@ pub(super) fn glance(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
             Card { line: words::last_event(subscriber), ..Card::default() }
         }
         Node::Desk(desk) => {
-            let is_only_told = desk.client.told.is_some() && desk.subscriber.last.is_none();
-            let line = match desk.client.open.is_some() || is_only_told {
+            let has_only_reply = desk.client.told.is_some() && desk.subscriber.last.is_none();
+            let line = match desk.client.open.is_some() || has_only_reply {
                 true => words::waits(&desk.client),
                 false => words::last_event(&desk.subscriber),
             };
-            Card { line, tone: asking(&desk.client), ..Card::default() }
+            Card { line, tone: client_tone(&desk.client), ..Card::default() }
         }
     }
 }
 
-/// The temperature that this node's copy of the machine knows; none where it cannot read its log.
+/// Returns a gauge of the temperature in this replica, or `None` if its log is unreadable.
 fn picture(server: &Server) -> Option<Picture> {
     (server.role != Role::Halted).then(|| words::gauge(&server.machine.view))
 }
 
-/// A node for the inspector.
+/// Returns a node's full card for the inspector.
 pub(super) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     let mut card = glance(raft, world, id);
     let mut rows = Vec::new();
@@ -79,7 +81,7 @@ pub(super) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     }
     if let Some(client) = world.node(id).client() {
         rows.push(Row::durable(words::LAST_REQUEST, words::number(client.sequence)));
-        rows.push(Row::volatile(words::REQUEST, words::waits(client)).tone(asking(client)));
+        rows.push(Row::volatile(words::REQUEST, words::waits(client)).tone(client_tone(client)));
         if raft.replication == Replication::Raft {
             rows.push(Row::volatile(words::ASKS, node(client.leader)));
         }
@@ -95,7 +97,7 @@ pub(super) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     card
 }
 
-/// What lasts at a node.
+/// Returns a node's ongoing states, such as its role and lease, which are drawn as bars.
 pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasting> {
     let Node::Server(server) = world.node(id) else { return Vec::new() };
     if !world.is_up(id) {
@@ -107,10 +109,10 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
         Role::Halted => Some(Lasting::new(words::WAITS_FOR_REPAIR, Tone::Bad)),
         Role::PreCandidate(_) | Role::Follower(_) => None,
     };
-    let outside = words::seat(raft.seat(world, id)).filter(|_| role.is_none());
+    let outside = words::seat(raft.membership_status(world, id)).filter(|_| role.is_none());
     let role = role.or(outside.map(|words| Lasting::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
-    // With replication every node shuts the machine down; without, it matters which ones do.
+    // With replication all nodes shut the machine down. Without it, show which ones do.
     let stopped = stopped && raft.replication == Replication::None;
     let stopped = stopped.then(|| Lasting::new(words::SHUT_DOWN, Tone::Good));
     let lease = lease(server).map(|until| Lasting {
@@ -121,17 +123,17 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
     role.into_iter().chain(stopped).chain(lease).collect()
 }
 
-/// What a leader's stopwatch shows when its lease is over, if it has had one.
+/// Returns the expiry of a leader's lease on its monotonic clock, if it has held one.
 fn lease(server: &Server) -> Option<LocalTime> {
     server.lead()?.lease.0.until
 }
 
-/// A moment of a node's stopwatch as its clock shows it.
-pub(super) fn shown(clock: &Clock, at: LocalTime) -> LocalTime {
+/// Converts a reading of a node's monotonic clock to its wall-clock time.
+pub(super) fn wall_time(clock: &Clock, at: LocalTime) -> LocalTime {
     LocalTime(at.0.saturating_add(clock.offset_us()))
 }
 
-/// The timer of which the stage shows how much is left.
+/// Returns the timer whose remaining time the stage shows.
 pub(super) fn awaits(world: &World<Raft>, id: NodeId) -> Option<Timer> {
     match world.node(id) {
         Node::Server(server) => match server.role {
@@ -152,7 +154,7 @@ fn tone(server: &Server) -> Tone {
     }
 }
 
-fn asking(client: &Client) -> Tone {
+fn client_tone(client: &Client) -> Tone {
     if client.open.is_some() { Tone::Active } else { Tone::Plain }
 }
 
@@ -162,7 +164,7 @@ fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> St
         return words::machine(machine);
     }
     match &server.role {
-        Role::Follower(leader) => match words::seat(raft.seat(world, id)) {
+        Role::Follower(leader) => match words::seat(raft.membership_status(world, id)) {
             Some(outside) if leader.is_none() => words::outside(machine, outside),
             _ => words::follows(machine, *leader),
         },
@@ -173,7 +175,7 @@ fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> St
     }
 }
 
-/// So many of the votes that it takes.
+/// Formats the number of granted votes against the number needed.
 fn counted(voters: Voters, votes: &Votes) -> String {
     let yes = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
     words::counted(yes, voters.majority())
@@ -202,7 +204,7 @@ fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
         rows.push(kept(Row::durable(words::VOTE, vote(server.vote)), voted));
         rows.extend(votes_row(raft, server));
         rows.extend(voters_row(raft, server));
-        let until = lease(server).map(|until| words::until(shown(clock, until)));
+        let until = lease(server).map(|until| words::until(wall_time(clock, until)));
         rows.extend(until.map(|until| Row::volatile(words::LEASE, until)));
     }
     rows.push(log_row(raft, server));
@@ -218,7 +220,7 @@ fn vote(of: Option<NodeId>) -> String {
     of.map_or(words::NO_VOTE.to_string(), node)
 }
 
-/// What is left of a node that is down: its disk.
+/// Returns the rows of a crashed node, which has only its disk.
 fn disk_rows(raft: &Raft, disk: &Disk) -> Vec<Row> {
     let mut rows = Vec::new();
     if raft.replication == Replication::Raft {
@@ -239,7 +241,7 @@ fn lost_row(disk: &Disk) -> Option<Row> {
     Some(Row::durable(words::LOST_LOG, words::lost(disk.lost?)).tone(Tone::Bad))
 }
 
-/// By whose votes a node goes, where that is not simply all nodes.
+/// Returns the voters in this node's configuration, unless all nodes vote.
 fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
     let voters = raft.voters(server);
     let cell = |id: NodeId| {
@@ -252,7 +254,7 @@ fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
     (!is_whole).then(|| row.cells(raft.servers().map(cell).collect()))
 }
 
-/// Who has answered a candidate, and how.
+/// Returns each voter's response to a candidate.
 fn votes_row(raft: &Raft, server: &Server) -> Option<Row> {
     let (Role::PreCandidate(votes) | Role::Candidate(votes)) = &server.role else { return None };
     let cell = |id: NodeId| {
@@ -268,7 +270,7 @@ fn votes_row(raft: &Raft, server: &Server) -> Option<Row> {
     Some(row.cells(voters.iter().map(cell).collect()))
 }
 
-/// The machine as this node has it, and the session table.
+/// Returns the rows for this node's state machine and session table.
 fn machine_rows(raft: &Raft, machine: &Machine) -> Vec<Row> {
     let view = &machine.view;
     let tone = match view.status {
@@ -325,20 +327,20 @@ fn subscriber_rows(subscriber: &Subscriber) -> [Row; 3] {
     ]
 }
 
-// The log as a strip: entries by term, and how far who has come in it.
+// The log strip: entries grouped by term, with markers for indexes such as commitIndex.
 
-/// Whether entries are told in words, which the stage does not need.
+/// Which log entries get a text label. The stage needs fewer labels than the inspector.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-enum Words {
-    /// Only those that change the voters are.
-    Left,
-    /// They are told.
-    Told,
+enum Labels {
+    /// Only configuration entries.
+    ConfigOnly,
+    /// All entries.
+    All,
 }
 
-/// The entries of a node's log, each of the group of its term; before them one cell for the
-/// snapshot. What a damaged disk has does not survive a crash.
-fn cells(server: &Server, words: Words) -> Vec<Cell> {
+/// Returns a cell for the snapshot, then one per log entry, grouped by term. Nothing on a damaged
+/// disk is shown as durable.
+fn cells(server: &Server, labels: Labels) -> Vec<Cell> {
     let (log, disk) = (&server.log, &server.disk);
     let sound = disk.health == Health::Sound;
     let base = log.base().index;
@@ -346,11 +348,11 @@ fn cells(server: &Server, words: Words) -> Vec<Cell> {
         true => sound && disk.snapshot.last.index == base,
         false => sound && index <= server.saved,
     };
-    log_cells(log, kept, words)
+    log_cells(log, kept, labels)
 }
 
-/// The entries of `log`, of which those are durable that are `kept`.
-fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, told: Words) -> Vec<Cell> {
+/// Returns the cells of `log`. `kept` says whether the entry at an index is durable.
+fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, labels: Labels) -> Vec<Cell> {
     let base = log.base().index;
     let keep = |index| if kept(index) { Durability::Durable } else { Durability::Volatile };
     let mut cells = Vec::with_capacity(log.entries().len() + 1);
@@ -359,10 +361,10 @@ fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, told: Words) -> Vec<Cell> {
     }
     for (index, entry) in (base + 1..).zip(log.entries()) {
         let keep = keep(index);
-        let (value, tone) = match (&entry.what, told) {
+        let (value, tone) = match (&entry.what, labels) {
             (What::Voters(_), _) => (words::entry(entry), Tone::Active),
-            (_, Words::Left) => (String::new(), Tone::Plain),
-            (_, Words::Told) => (words::entry(entry), Tone::Plain),
+            (_, Labels::ConfigOnly) => (String::new(), Tone::Plain),
+            (_, Labels::All) => (words::entry(entry), Tone::Plain),
         };
         // Without replication there are no terms.
         let group = Some(u64::from(entry.term)).filter(|term| *term > 0);
@@ -371,12 +373,13 @@ fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, told: Words) -> Vec<Cell> {
     cells
 }
 
-/// What is committed and applied, as the node knows; and at a leader what it knows of the others.
+/// Returns markers for commitIndex and lastApplied, and on a leader for each follower's matchIndex
+/// and nextIndex.
 fn marks(raft: &Raft, server: &Server) -> Vec<Mark> {
     let base = server.log.base().index;
     let cell = |index: u32| match index.checked_sub(base) {
         Some(at) => at + u32::from(base > 0),
-        // What is before the snapshot has no cell but that of the snapshot.
+        // Indexes that were compacted map to the snapshot's cell.
         None => u32::from(index > 0),
     };
     if raft.replication == Replication::None {
@@ -394,22 +397,22 @@ fn marks(raft: &Raft, server: &Server) -> Vec<Mark> {
     marks
 }
 
-/// The log for the inspector.
+/// Returns the inspector's log row.
 fn log_row(raft: &Raft, server: &Server) -> Row {
     let row = match server.disk.health {
         Health::Sound => Row::durable(words::LOG, words::log(&server.log)),
         Health::Damaged => Row::volatile(words::LOG, words::log(&server.log)),
     };
-    row.cells(cells(server, Words::Told)).marks(marks(raft, server))
+    row.cells(cells(server, Labels::All)).marks(marks(raft, server))
 }
 
-/// The log on the disk of a node that is down.
+/// Returns the log row of a crashed node, read from its disk.
 fn log_row_on_disk(disk: &Disk) -> Row {
     match disk.health {
         Health::Sound => Row::durable(words::LOG, words::log(&disk.log)).cells(log_cells(
             &disk.log,
             |_| true,
-            Words::Told,
+            Labels::All,
         )),
         Health::Damaged => Row::durable(words::LOG, words::DAMAGED).tone(Tone::Bad),
     }

@@ -1,10 +1,11 @@
-//! What the checker proves of replication, and the shortest runs that break what a rule is for.
+//! Bounded model checks: guarantees that hold, and the shortest counterexample for each disabled
+//! rule.
 //!
-//! In a check timers go off at any moment, and so many in all: with every election everything
-//! begins anew, and there is no end of them. Whether a node hears a leader is a matter of time,
-//! which does not pass there: a leader that was heard once is still heard. So PreVote and
-//! CheckQuorum, which only ever keep votes and messages back, are off unless a check is about them.
-//! `tests/runs/checker` goes further than a page has time for.
+//! In a check, timers fire at any moment. Their total is bounded, because elections could otherwise
+//! repeat forever. Time does not pass in a check, so a node that has heard from a leader once
+//! always counts that leader as alive. PreVote and CheckQuorum only ever suppress votes and
+//! messages, so they are off unless the check is about them. `tests/runs/checker` uses larger
+//! bounds than the page has time for.
 
 use super::guarantees::{
     ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
@@ -13,24 +14,24 @@ use super::text::check;
 use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::tables::{breaks, holds};
 
-/// Messages in any order, each late or never, and so many timers.
+/// Bounds in which messages are reordered, delayed or lost, and at most `most` timers fire.
 pub(super) const fn timers(most: u8) -> Bounds {
     Bounds { timers: Timers::AtMost(most), ..Bounds::CALM }
 }
 
-/// The same, with a crash and a restart.
+/// Like `timers`, plus one crash and one restart.
 pub(super) const fn crash(most: u8) -> Bounds {
     Bounds { crashes: 1, restarts: 1, ..timers(most) }
 }
 
-/// The same, with a message that comes twice.
+/// Like `timers`, plus one duplicated message.
 pub(super) const fn twice(most: u8) -> Bounds {
     Bounds { duplicates: 1, ..timers(most) }
 }
 
-/// Figure 8 (b): A has led term 1 and C term 2, each with an entry that is nowhere else. To count
-/// copies of older terms is wrong only after four elections, too many for a search from the start.
-/// With three nodes S1 of the figure is A, and S5 is C.
+/// Starts from Figure 8 (b): A has led term 1 and C term 2, each with an unreplicated entry.
+/// Committing older terms by counting replicas fails only after four elections, which is too deep
+/// for a search from the initial state. With three nodes, the figure's S1 is A and its S5 is C.
 pub(super) const FIGURE_8: Bounds = Bounds {
     opening: &[
         "timer.A",
@@ -51,8 +52,8 @@ pub(super) const FIGURE_8: Bounds = Bounds {
     ..timers(2)
 };
 
-/// Two leaders of four nodes: A leads term 1, and C term 2, and none of their entries has arrived.
-/// Both have been asked to change who votes.
+/// Starts with two leaders among four nodes: A in term 1 and C in term 2. None of their entries has
+/// been delivered, and each has been asked for a membership change.
 pub(super) const TWO_LEADERS: Bounds = Bounds {
     opening: &[
         "timer.A",
@@ -71,8 +72,8 @@ pub(super) const TWO_LEADERS: Bounds = Bounds {
     ..timers(1)
 };
 
-/// Node A leads and has committed its first entry, and Node C has answered its heartbeat: it has a
-/// lease, as long as no time passes. One node may crash and restart.
+/// Starts with Node A as leader and its first entry committed. Node C has acknowledged a heartbeat,
+/// so A holds a lease as long as no time passes. One node may crash and restart.
 pub(super) const LEASE_AND_RESTART: Bounds = Bounds {
     opening: &[
         "timer.A",
@@ -88,8 +89,8 @@ pub(super) const LEASE_AND_RESTART: Bounds = Bounds {
     ..crash(1)
 };
 
-/// Node A is elected, after these moves of PreVote if it needs any, and commits the removal of
-/// Node C, which is not told. No message is on its way.
+/// Starts after Node A is elected (using the given PreVote moves, if any) and has committed the
+/// removal of Node C, which does not know about it. No message is in flight.
 macro_rules! removed {
     ($($asked:literal),*) => {
         Bounds {
@@ -113,7 +114,7 @@ macro_rules! removed {
     };
 }
 
-/// With neither PreVote nor nodes that stick to their leader, a removed node deposes it.
+/// Without PreVote and leader stickiness, a removed node deposes the leader.
 pub(super) const DISTURBS: Check = breaks(
     check("disturbs"),
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
@@ -125,7 +126,7 @@ pub(super) const DISTURBS: Check = breaks(
 
 const ALERT: &[&str] = &["alert.S1"];
 
-/// The settings of a check.
+/// The base settings of a check.
 macro_rules! small {
     ($rest:literal) => {
         concat!("sensors=1&workload=idle&prevote=off&check_quorum=off&", $rest)
@@ -134,8 +135,9 @@ macro_rules! small {
 
 pub(super) use small;
 
-/// The settings of a check of leases, which need CheckQuorum. A lease of a tenth of the election
-/// timeout is over before anybody else stands, so the run that is found needs no wrong clock.
+/// The base settings of a lease check, which needs CheckQuorum. The lease is a tenth of the
+/// election timeout and expires before another node campaigns, so the counterexample needs no clock
+/// drift.
 macro_rules! leased {
     ($rest:literal) => {
         concat!(
@@ -148,7 +150,7 @@ macro_rules! leased {
 
 pub(super) use leased;
 
-/// A node gets a vote with nothing in its log.
+/// A node with an empty log becomes a voter.
 pub(super) const EMPTY_VOTER: Check = breaks(
     check("copy-first"),
     small!("nodes=2&standby=1&force=off&off=copy-first"),
@@ -158,7 +160,7 @@ pub(super) const EMPTY_VOTER: Check = breaks(
     2,
 );
 
-/// What is tried in every order, and the shortest runs that break what a rule is for.
+/// The exhaustive checks, and the shortest counterexample for each disabled rule.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
     holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),

@@ -1,7 +1,9 @@
-//! Sensors and operators: one request after the other, numbered, repeated until it is answered.
+//! Clients (sensors and operators), which send one numbered request at a time and retry until it is
+//! answered.
 //!
-//! A client asks whom it takes for the leader. It is sent on by those who know better; without an
-//! answer it asks the next node. The number stays the same, so that the session table knows it.
+//! A client sends to the node that it believes is the leader and follows redirects. After a timeout
+//! it tries the next node. Retries keep the sequence number, so the session table can detect
+//! duplicates.
 
 use super::machine::{Ask, Sensed, View};
 use super::message::{Command, Message, Note, Timer};
@@ -9,75 +11,81 @@ use super::state::{Client, Open};
 use super::{Raft, Replication, Workload};
 use crate::sim::{Context, Input, NodeId, OpId};
 
-/// So many readings a sensor sends by itself when the workload is steady.
-const STEADY: u32 = 100;
-/// After so many tries a run does not wait for the answer any longer; the client still does.
-const PATIENCE: u8 = 20;
+/// Number of readings that a sensor sends under the steady workload.
+const STEADY_READINGS: u32 = 100;
+/// Number of retries that keep a run going. The client continues to retry in the background.
+const FOREGROUND_RETRIES: u8 = 20;
 
-fn timer(tries: u8) -> Timer {
-    if tries < PATIENCE { Timer::Retry } else { Timer::Persist }
+fn retry_timer(tries: u8) -> Timer {
+    if tries < FOREGROUND_RETRIES { Timer::Retry } else { Timer::Persist }
 }
 
 impl Client {
-    /// After a crash only the last number is known.
+    /// Returns the client after a crash, which loses its pending and queued requests but not its
+    /// sequence number.
     pub(super) fn reboot(&self) -> Client {
         Client { open: None, queue: Vec::new(), told: None, ..self.clone() }
     }
 }
 
 impl Raft {
-    pub(super) fn client(&self, c: &mut Client, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_client(
+        &self,
+        c: &mut Client,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
-            Input::Boot => self.steady(c, io),
+            Input::Boot => self.send_steady_reading(c, io),
             Input::Command(Command::Ask(ask)) => {
                 c.queue.push(ask);
-                self.ask_next(c, io);
+                self.start_next_request(c, io);
             }
             Input::Timer(Timer::Retry | Timer::Persist) => {
                 let next = NodeId((c.leader.0 + 1) % self.nodes);
-                self.ask_again(c, next, io);
+                self.retry_request(c, next, io);
             }
             Input::Message { message: Message::Reply { sequence, view }, .. } => {
                 let op = OpId { at: io.me(), number: sequence };
                 let Some(open) = c.open.filter(|open| open.sequence == sequence) else {
-                    return self.told_again(c, op, view, io);
+                    return self.handle_extra_reply(c, op, view, io);
                 };
                 io.note(Note::Answered { op, ask: open.ask, view });
                 io.disarm(Timer::Retry);
                 io.disarm(Timer::Persist);
                 (c.open, c.told) = (None, Some(view));
-                self.ask_next(c, io);
-                self.steady(c, io);
+                self.start_next_request(c, io);
+                self.send_steady_reading(c, io);
             }
             Input::Message { message: Message::Redirect { sequence, leader }, .. }
                 if c.open.is_some_and(|open| open.sequence == sequence) =>
             {
-                self.redirected(c, leader, io);
+                self.handle_redirect(c, leader, io);
             }
             _ => {}
         }
     }
 
-    /// A further answer to what has been answered. Without replication every node speaks for
-    /// itself, and who hears them sees whether they say the same.
-    fn told_again(&self, c: &Client, op: OpId, view: View, io: &mut Context<'_, Self>) {
+    /// Handles another reply to a completed request. Without replication every node replies
+    /// independently, so the client can notice when they disagree.
+    fn handle_extra_reply(&self, c: &Client, op: OpId, view: View, io: &mut Context<'_, Self>) {
         let answered = c.sequence - u32::from(c.open.is_some());
-        let first = c.told.filter(|told| *told != view && op.number == answered);
+        let first = c.told.filter(|reply| *reply != view && op.number == answered);
         if let Some(first) = first.filter(|_| self.replication == Replication::None) {
             io.note(Note::Contradicted { op, first, view });
         }
     }
 
-    /// The next reading of a steady workload.
-    fn steady(&self, c: &mut Client, io: &mut Context<'_, Self>) {
+    /// Sends the next reading of the steady workload.
+    fn send_steady_reading(&self, c: &mut Client, io: &mut Context<'_, Self>) {
         let sensor = io.me() < self.stream();
-        if sensor && self.workload == Workload::Steady && c.sequence < STEADY {
+        if sensor && self.workload == Workload::Steady && c.sequence < STEADY_READINGS {
             c.queue.push(Ask::Reading(Sensed::Temperature, 20 + (c.sequence % 50) as i32));
-            self.ask_next(c, io);
+            self.start_next_request(c, io);
         }
     }
 
-    fn ask_next(&self, c: &mut Client, io: &mut Context<'_, Self>) {
+    fn start_next_request(&self, c: &mut Client, io: &mut Context<'_, Self>) {
         if c.open.is_some() || c.queue.is_empty() {
             return;
         }
@@ -87,8 +95,8 @@ impl Raft {
         io.note(Note::Asked { op: OpId { at: io.me(), number: sequence }, ask });
         c.open = Some(Open { sequence, ask, tries: 0 });
         match self.replication {
-            Replication::Raft => self.send_open(c, io),
-            // It tells whoever listens, once, and does not wait for the second answer.
+            Replication::Raft => self.send_pending(c, io),
+            // Send once to each listening node. The first reply completes the request.
             Replication::None => {
                 for node in self.listeners(io.me()) {
                     io.send(node, Message::Request { sequence, ask });
@@ -97,32 +105,32 @@ impl Raft {
         }
     }
 
-    fn send_open(&self, c: &Client, io: &mut Context<'_, Self>) {
+    fn send_pending(&self, c: &Client, io: &mut Context<'_, Self>) {
         if let Some(Open { sequence, ask, tries }) = c.open {
             io.send(c.leader, Message::Request { sequence, ask });
-            io.arm(timer(tries), self.retry);
+            io.arm(retry_timer(tries), self.retry);
         }
     }
 
-    fn ask_again(&self, c: &mut Client, node: NodeId, io: &mut Context<'_, Self>) {
+    fn retry_request(&self, c: &mut Client, node: NodeId, io: &mut Context<'_, Self>) {
         let Some(open) = &mut c.open else { return };
-        open.tries = (open.tries + 1).min(PATIENCE);
+        open.tries = (open.tries + 1).min(FOREGROUND_RETRIES);
         c.leader = node;
         io.note(Note::AsksAgain { op: OpId { at: io.me(), number: open.sequence }, node });
-        self.send_open(c, io);
+        self.send_pending(c, io);
     }
 
-    fn redirected(&self, c: &mut Client, leader: Option<NodeId>, io: &mut Context<'_, Self>) {
+    fn handle_redirect(&self, c: &mut Client, leader: Option<NodeId>, io: &mut Context<'_, Self>) {
         let Some(open) = c.open else { return };
         let op = OpId { at: io.me(), number: open.sequence };
         io.note(Note::Redirected { op, leader });
         match leader {
             Some(leader) => {
                 c.leader = leader;
-                self.send_open(c, io);
+                self.send_pending(c, io);
             }
-            // An election may be under way: somebody else may know soon.
-            None => io.arm(timer(open.tries), self.heartbeat),
+            // An election may be in progress, so try another node soon.
+            None => io.arm(retry_timer(open.tries), self.heartbeat),
         }
     }
 }

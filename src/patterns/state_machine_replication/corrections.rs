@@ -12,7 +12,7 @@ pub(super) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
     match message {
         // The rejection used to echo the round of the earlier term.
         Message::Append { term, round, .. } | Message::Install { term, round, .. } => {
-            !now.protocol.leases() && *term < server.term && *round > 0
+            !now.protocol.uses_leases() && *term < server.term && *round > 0
         }
         // The vote used to be granted although a lease relied on this node.
         Message::Vote { term, round: Round::Real, .. } if *term == server.term => {

@@ -1,33 +1,34 @@
-//! What the event stream published, and what subscribers took of it.
+//! Tracks the events that the stream published and that subscribers consumed.
 
 use super::message::Item;
 use super::text::broken;
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
 
-/// Events and who took them.
+/// Published events and each subscriber's progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Deliveries {
     /// Every event, oldest first.
     items: Vec<Item>,
-    /// The index of the log entry behind the last transition.
+    /// Log index of the last published transition.
     last: u32,
-    /// The number of the last event that each subscriber took.
+    /// Number of the last event that each subscriber consumed.
     taken: SortedMap<NodeId, u32>,
 }
 
 impl Deliveries {
-    /// Every event, oldest first; their numbers count from 1.
+    /// Returns every event, oldest first. Event numbers start at 1.
     pub fn items(&self) -> &[Item] {
         &self.items
     }
 
-    /// The number of the last event that `who` took.
+    /// Returns the number of the last event that `who` consumed.
     pub fn taken(&self, who: NodeId) -> u32 {
         self.taken.get(&who).copied().unwrap_or(0)
     }
 
-    /// Books a published event; what is wrong with it. So many entries are `committed`.
+    /// Records a published event and returns the violation, if any. `committed` is the number of
+    /// committed entries.
     pub(super) fn publish(&mut self, number: u32, item: Item, committed: u32) -> Option<String> {
         self.items.push(item);
         if number as usize != self.items.len() {
@@ -41,8 +42,8 @@ impl Deliveries {
         (transition.index > committed).then(|| broken::published_early(transition))
     }
 
-    /// Books an event that `who` takes; what is wrong with it.
-    pub(super) fn take(&mut self, who: NodeId, number: u32, item: Item) -> Option<String> {
+    /// Records that `who` consumed an event and returns the violation, if any.
+    pub(super) fn consume(&mut self, who: NodeId, number: u32, item: Item) -> Option<String> {
         let before = self.taken.insert(who, number).unwrap_or(0);
         if number != before + 1 {
             return Some(broken::taken_after(number, before));

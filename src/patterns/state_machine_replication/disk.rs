@@ -1,14 +1,14 @@
-//! What is written when, and what waits for it.
+//! Persistence: writes a server's state to disk and holds back messages until it is durable.
 //!
 //! ```text
-//! term, vote, log   change ──▶ write ├── forced ──┤ durable
-//! answer            waits ────────────────────────┤ leaves
-//! more changes                       one write at a time: they are in the next
+//! term, vote, log   change ──▶ write ├── fsync ──┤ durable
+//! response          held ────────────────────────┤ sent
+//! later changes                      batched into the next write (one write at a time)
 //! ```
 //!
-//! Term, vote and log are on disk before any answer that rests on them leaves, and before an own
-//! vote or an own match index is counted (figure 2 of the paper). A leader sends its entries while
-//! it writes them (Ongaro 2014, 10.2.1).
+//! The term, vote and log are durable before any message that depends on them is sent, and before a
+//! node counts its own vote or its own matchIndex (Figure 2 of the paper). A leader replicates
+//! entries in parallel with writing them (Ongaro 2014, 10.2.1).
 
 use super::Raft;
 use super::algorithm::Line;
@@ -18,18 +18,18 @@ use super::state::{Disk, Health, Server, Write};
 use crate::sim::{Context, NodeId};
 use std::rc::Rc;
 
-/// Nothing in the log has changed, but term, vote or snapshot have.
+/// Value of `unsaved` when the term, vote or snapshot changed but no log entry did.
 const NO_ENTRY: u32 = u32::MAX;
 
 impl Server {
-    /// Marks that the log has changed from `from` on; with `None`, only what is beside it.
-    pub(super) fn changed(&mut self, from: Option<u32>) {
+    /// Marks the log as dirty from index `from` on. `None` marks only the term, vote and snapshot.
+    pub(super) fn mark_dirty(&mut self, from: Option<u32>) {
         let from = from.unwrap_or(NO_ENTRY);
         self.unsaved = Some(self.unsaved.unwrap_or(NO_ENTRY).min(from));
         self.saved = self.saved.min(from.saturating_sub(1));
     }
 
-    /// What has changed, as a write, with this as the vote.
+    /// Takes the dirty state as a write, with `vote` as the vote to persist.
     fn take_write(&mut self, vote: Option<NodeId>) -> Option<Write> {
         let from = self.unsaved.take()?;
         let from = from.clamp(self.log.first(), self.log.last().index + 1);
@@ -45,7 +45,7 @@ impl Server {
 }
 
 impl Disk {
-    fn take(&mut self, write: &Write) {
+    fn apply_write(&mut self, write: &Write) {
         self.term = write.term;
         self.vote = write.vote;
         self.log.compact(write.snapshot.last);
@@ -55,9 +55,9 @@ impl Disk {
 }
 
 impl Raft {
-    /// Sends `message` once everything that it rests on is on the disk; to the node itself, it is
-    /// handled then.
-    pub(super) fn answer(
+    /// Sends `message` once all earlier changes are durable. A node's vote for itself is counted at
+    /// that point instead of being sent.
+    pub(super) fn send_when_durable(
         &self,
         s: &mut Server,
         to: NodeId,
@@ -66,19 +66,19 @@ impl Raft {
     ) {
         match (&s.unsaved, &s.writing) {
             (None, None) => self.release(s, to, message, io),
-            _ if !self.keeps(Line::DiskFirst) => self.release(s, to, message, io),
+            _ if !self.is_enabled(Line::DiskFirst) => self.release(s, to, message, io),
             (Some(_), _) => s.later.push((to, message)),
             (None, Some(_)) => s.waiting.push((to, message)),
         }
     }
 
-    /// Begins a write if something has changed and none is under way. True when it is durable at
-    /// once, so that more may follow from it.
-    pub(super) fn save(&self, s: &mut Server, io: &mut Context<'_, Self>) -> bool {
+    /// Starts a write if the state is dirty and no write is in progress. Returns `true` if the
+    /// write completed immediately, which may enable further progress.
+    pub(super) fn start_write(&self, s: &mut Server, io: &mut Context<'_, Self>) -> bool {
         if s.writing.is_some() {
             return false;
         }
-        let vote = s.vote.filter(|_| self.keeps(Line::VoteOnDisk));
+        let vote = s.vote.filter(|_| self.is_enabled(Line::VoteOnDisk));
         s.writing = s.take_write(vote);
         match (&s.writing, self.force) {
             (None, _) => false,
@@ -87,28 +87,28 @@ impl Raft {
                 false
             }
             (Some(_), None) => {
-                self.written(s, io);
+                self.finish_write(s, io);
                 true
             }
         }
     }
 
-    /// A write is durable: what has waited for it leaves.
-    pub(super) fn written(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Completes the current write and releases the messages that waited for it.
+    pub(super) fn finish_write(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let Some(write) = s.writing.take() else { return };
-        s.disk.take(&write);
-        // What has changed again since is not what was written.
+        s.disk.apply_write(&write);
+        // Entries that changed again during the write are not durable yet.
         let last = write.from + write.entries.len() as u32 - 1;
         s.saved = last.min(s.unsaved.unwrap_or(NO_ENTRY).saturating_sub(1));
         let Disk { term, health, .. } = s.disk;
         io.note(Note::Saved { term, last: s.disk.log.last(), health });
-        self.restored(s, io);
+        self.maybe_finish_recovery(s, io);
         for (to, message) in std::mem::take(&mut s.waiting) {
             self.release(s, to, message, io);
         }
     }
 
-    /// Lets a message go whose ground is durable, unless the term it speaks for is over.
+    /// Sends a message whose state is now durable, or drops it if its term has ended.
     fn release(&self, s: &mut Server, to: NodeId, message: Message, io: &mut Context<'_, Self>) {
         let term = match &message {
             Message::Vote { term, round: Round::Real, .. }
@@ -132,13 +132,13 @@ impl Raft {
         }
         match message {
             Message::Voted { term, answer, round } if to == io.me() => {
-                self.voted(s, to, (term, answer, round), io);
+                self.handle_vote_response(s, to, (term, answer, round), io);
             }
             message => io.send(to, message),
         }
     }
 
-    /// The disk with the log breaks. Nobody notices before the log is read again.
+    /// Corrupts the log disk. The damage goes unnoticed until the log is read at the next start.
     pub(super) fn damage(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         s.disk.health = Health::Damaged;
         io.note(Note::Damaged);

@@ -1,4 +1,4 @@
-//! Who leads: election timeouts, votes before and in an election (Ongaro 2014, 3.4, 4.2.3, 9.6).
+//! Leader election: timeouts, PreVote, RequestVote and CheckQuorum (Ongaro 2014, 3.4, 4.2.3, 9.6).
 
 use super::Raft;
 use super::algorithm::Line;
@@ -10,74 +10,77 @@ use crate::lesson::Switch;
 use crate::sim::{Context, NodeId};
 
 impl Raft {
-    /// Nothing was heard from a leader, or an election was not decided in time.
+    /// Handles an election timeout: no leader was heard from, or an election was not decided in
+    /// time.
     pub(super) fn election_timeout(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         match &s.role {
             Role::Leader(_) | Role::Halted => return,
             Role::Candidate(_) => io.note(Note::SplitVote { term: s.term }),
             Role::Follower(_) | Role::PreCandidate(_) => {}
         }
-        // Who votes no longer, and knows that, has no election to stand for.
-        if !self.may_stand(s, io.me()) {
+        // A node that knows it has been removed does not campaign.
+        if !self.may_campaign(s, io.me()) {
             s.role = Role::Follower(None);
             return;
         }
         io.line(Line::RandomTimeout);
-        self.wait(s, io);
-        // Whoever has lost entries that it vouched for must not lead without them.
+        self.reset_election_timer(s, io);
+        // A node that lost acknowledged entries must not become leader without them.
         if s.disk.lost.is_some() {
             s.role = Role::Follower(None);
             return;
         }
         match self.prevote == Switch::On && io.line(Line::AskFirst) {
-            true => self.stand_first(s, io),
-            false => self.stand(s, io),
+            true => self.become_pre_candidate(s, io),
+            false => self.become_candidate(s, io),
         }
     }
 
-    /// Asks everybody whether they would vote for this node in the next term.
-    fn stand_first(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Starts a PreVote round: asks the other voters whether they would grant a vote in the next
+    /// term.
+    fn become_pre_candidate(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (term, round) = (s.term + 1, Round::Pre);
         io.note(Note::Stands { term, round });
         s.role = Role::PreCandidate(Votes::new());
         let message = Message::Vote { term, last: s.log.last(), round };
-        for other in self.electors(s, io.me()) {
-            self.answer(s, other, message.clone(), io);
+        for other in self.other_voters(s, io.me()) {
+            self.send_when_durable(s, other, message.clone(), io);
         }
-        self.voted(s, io.me(), (term, Answer::Yes, round), io);
+        self.handle_vote_response(s, io.me(), (term, Answer::Yes, round), io);
     }
 
-    /// Enters a new term, votes for itself and asks everybody for their vote.
-    fn stand(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Starts an election: increments the term, votes for itself and sends RequestVote.
+    fn become_candidate(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let me = io.me();
         io.line(Line::Stand);
         (s.term, s.vote) = (s.term + 1, Some(me));
-        s.changed(None);
+        s.mark_dirty(None);
         let (term, round) = (s.term, Round::Real);
         io.note(Note::Stands { term, round });
         s.role = Role::Candidate(Votes::new());
         let message = Message::Vote { term, last: s.log.last(), round };
-        self.answer(s, me, Message::Voted { term, answer: Answer::Yes, round }, io);
-        for other in self.electors(s, me) {
-            self.answer(s, other, message.clone(), io);
+        self.send_when_durable(s, me, Message::Voted { term, answer: Answer::Yes, round }, io);
+        for other in self.other_voters(s, me) {
+            self.send_when_durable(s, other, message.clone(), io);
         }
     }
 
-    /// Whether this node hears a leader, as far as that counts in this round: in PreVote always, in
-    /// an election only where leaders that hear nobody step down. Where leaders rely on whom it
-    /// heard, a restarted node waits as long as it may have heard one.
-    pub(super) fn hears(&self, s: &Server, round: Round, io: &Context<'_, Self>) -> Hears {
-        let counts = round == Round::Pre || self.keeps(Line::QuorumCheck);
+    /// Returns whether this node has heard from a leader recently (leader stickiness). This always
+    /// applies to PreVote, but applies to a real vote only with CheckQuorum. With leases, a
+    /// restarted node waits one election timeout, because it may have heard from a leader before
+    /// the crash.
+    pub(super) fn leader_contact(&self, s: &Server, round: Round, io: &Context<'_, Self>) -> Hears {
+        let counts = round == Round::Pre || self.is_enabled(Line::QuorumCheck);
         let recent = |at| io.stopwatch().since(at) < self.election;
         match s.restarted.0 {
             _ if !counts => Hears::Nobody,
             _ if s.lead().is_some() || s.heard.is_some_and(recent) => Hears::Leader,
-            Some(at) if recent(at) && self.keeps(Line::WaitAfterRestart) => Hears::Forgotten,
+            Some(at) if recent(at) && self.is_enabled(Line::WaitAfterRestart) => Hears::Forgotten,
             _ => Hears::Nobody,
         }
     }
 
-    pub(super) fn asked_for_vote(
+    pub(super) fn handle_vote_request(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -85,8 +88,8 @@ impl Raft {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnVote);
-        let hears = self.hears(s, round, io);
-        let mine = match self.keeps(Line::CompareLogs) {
+        let hears = self.leader_contact(s, round, io);
+        let mine = match self.is_enabled(Line::CompareLogs) {
             true => s.vouches(),
             false => Position::default(),
         };
@@ -103,29 +106,44 @@ impl Raft {
         match (verdict, round) {
             (Ok(()), Round::Pre) => {
                 io.note(Note::WouldVote { term, candidate: from });
-                self.answer(s, from, Message::Voted { term, answer: Answer::Yes, round }, io);
+                self.send_when_durable(
+                    s,
+                    from,
+                    Message::Voted { term, answer: Answer::Yes, round },
+                    io,
+                );
             }
             (Ok(()), Round::Real) => {
                 if s.vote.is_none() {
                     s.vote = Some(from);
-                    s.changed(None);
+                    s.mark_dirty(None);
                 }
-                self.wait(s, io);
-                self.answer(s, from, Message::Voted { term, answer: Answer::Yes, round }, io);
+                self.reset_election_timer(s, io);
+                self.send_when_durable(
+                    s,
+                    from,
+                    Message::Voted { term, answer: Answer::Yes, round },
+                    io,
+                );
             }
-            // As if it had not been asked.
+            // Ignore the request: no response is sent.
             (Err(why @ (Refusal::HearsLeader | Refusal::Restarted)), Round::Real) => {
                 io.note(Note::Refuses { term, candidate: from, why });
             }
             (Err(why), _) => {
                 io.note(Note::Refuses { term, candidate: from, why });
                 let term = s.term;
-                self.answer(s, from, Message::Voted { term, answer: Answer::No, round }, io);
+                self.send_when_durable(
+                    s,
+                    from,
+                    Message::Voted { term, answer: Answer::No, round },
+                    io,
+                );
             }
         }
     }
 
-    pub(super) fn voted(
+    pub(super) fn handle_vote_response(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -138,7 +156,7 @@ impl Raft {
             (Role::Candidate(_), Round::Real, _) => s.term,
             _ => return,
         };
-        // A no to a question before an election comes from a node of this term or an earlier one.
+        // A PreVote rejection carries the voter's own term, which may be earlier than ours.
         if term != asked && (round, answer) != (Round::Pre, Answer::No) {
             return;
         }
@@ -147,30 +165,32 @@ impl Raft {
         votes.insert(from, answer);
         match round {
             Round::Pre => io.line(Line::AskFirst),
-            // An own vote counts when it is on disk, and that is another line.
+            // The node's own vote is counted when it is durable, which is a different pseudocode
+            // line.
             Round::Real => from != io.me() && io.line(Line::Win),
         };
         let all: Vec<_> = voters.iter().map(|id| votes.get(&id).copied()).collect();
         match (rules::tally(&all), round) {
-            (Tally::Won, Round::Pre) => self.stand(s, io),
-            (Tally::Won, Round::Real) => self.lead(s, io),
+            (Tally::Won, Round::Pre) => self.become_candidate(s, io),
+            (Tally::Won, Round::Real) => self.become_leader(s, io),
             (Tally::Lost, _) => self.step_down(s, Why::Outvoted, io),
             (Tally::Pending, _) => {}
         }
     }
 
-    /// Follows the leader of its term, and waits for it anew.
-    pub(super) fn follow(&self, s: &mut Server, leader: NodeId, io: &mut Context<'_, Self>) {
+    /// Recognizes `leader` as the leader of the current term and resets the election timer.
+    pub(super) fn follow_leader(&self, s: &mut Server, leader: NodeId, io: &mut Context<'_, Self>) {
         self.step_down(s, Why::Leader(leader), io);
         if s.role != Role::Follower(Some(leader)) {
             io.note(Note::Follows { term: s.term, leader });
             s.role = Role::Follower(Some(leader));
         }
         s.heard = Some(io.stopwatch());
-        self.wait(s, io);
+        self.reset_election_timer(s, io);
     }
 
-    /// Without a majority that it hears, a leader steps down: others may have elected another.
+    /// Steps down unless a majority has responded since the last check, because the others may have
+    /// elected a new leader.
     pub(super) fn check_quorum(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (voters, me) = (self.voters(s), io.me());
         let Role::Leader(lead) = &mut s.role else { return };

@@ -1,4 +1,4 @@
-//! When a run ends. Heartbeats never stop, so the pattern tells the simulator how long to go on.
+//! Decides when a run ends. Heartbeats never stop, so the simulator cannot wait for silence.
 //!
 //! Replication and publishing travel in background messages. A run must not end while such work can
 //! still finish, and must not wait for work that a crash or a partition blocks.
@@ -65,7 +65,7 @@ impl Raft {
         let Some((leader, server, lead)) = first_leader else { return false };
         let (end, voters) = (server.log.last(), self.voters(server));
         let is_idle = |id: NodeId| match world.node(id).server() {
-            Some(other) if !voters.has(id) => !world.is_up(id) || !self.may_stand(other, id),
+            Some(other) if !voters.has(id) => !world.is_up(id) || !self.may_campaign(other, id),
             Some(other) => {
                 (other.leader(id), other.term) == (Some(leader), server.term)
                     && (other.log.last(), other.applied) == (end, end.index)
@@ -132,7 +132,7 @@ impl Raft {
     fn can_replicate(&self, world: &World<Raft>, (id, server): (NodeId, &Server)) -> bool {
         let Some(lead) = server.lead() else { return false };
         // Without these rules logs may never converge.
-        if !self.keeps(Line::EntryBefore) || !self.keeps(Line::CutOnConflict) {
+        if !self.is_enabled(Line::EntryBefore) || !self.is_enabled(Line::CutOnConflict) {
             return false;
         }
         let last = server.log.last();

@@ -1,37 +1,37 @@
-//! When somebody led and how long entries took: the material of a run's figures.
+//! Election and commit timings, from which a run's metrics are computed.
 
 use super::message::Note;
 use super::rules::Round;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Span, Time};
 
-/// When things happened.
+/// Election and commit timings of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Figures {
-    /// Since when nobody leads, if nobody does.
+    /// Start of the current leaderless period, if any.
     vacant: Option<Time>,
-    /// The first term in which somebody stood since then.
+    /// The first term in which a node campaigned during that period.
     stood: Option<u32>,
-    /// How long each vacancy lasted, and whether its first election was decided.
+    /// Duration of each completed leaderless period, and the outcome of its first election.
     pub vacancies: Vec<(Span, First)>,
-    /// When each entry was taken up that is not committed yet, by index.
+    /// Time at which a leader appended each uncommitted entry, by index.
     taken: SortedMap<u32, Time>,
-    /// How long entries took to be committed, all together, and how many there were.
+    /// Total commit latency, and the number of entries that it covers.
     pub commits: (Span, u32),
-    /// Elections that nobody had won when a candidate gave up.
+    /// Number of times that a candidate timed out without winning.
     pub split_votes: u32,
 }
 
-/// What came of the first election of a vacancy.
+/// Outcome of the first election in a leaderless period.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum First {
-    /// Somebody won it.
+    /// A candidate won it.
     Won,
-    /// Nobody did; a later one was won.
+    /// The vote was split, so a later election was needed.
     Split,
 }
 
-/// At the start nobody leads.
+/// A run starts without a leader.
 impl Default for Figures {
     fn default() -> Figures {
         Figures {
@@ -56,8 +56,8 @@ impl Figures {
         }
     }
 
-    /// Somebody leads this term.
-    pub(super) fn led(&mut self, now: Time, term: u32) {
+    /// Records that a leader was elected for `term`.
+    pub(super) fn record_leader(&mut self, now: Time, term: u32) {
         if let Some(since) = self.vacant.take() {
             let first = if self.stood == Some(term) { First::Won } else { First::Split };
             self.vacancies.push((now.since(since), first));
@@ -65,27 +65,29 @@ impl Figures {
         self.stood = None;
     }
 
-    /// Nobody leads any more.
-    pub(super) fn lost(&mut self, now: Time) {
+    /// Records that no leader remains.
+    pub(super) fn record_leader_lost(&mut self, now: Time) {
         self.vacant = Some(now);
     }
 
-    /// A leader has taken up an entry; one that was not committed may have been there.
-    pub(super) fn taken(&mut self, now: Time, index: u32) {
+    /// Records that a leader appended an entry. It may replace an uncommitted entry at `index`.
+    pub(super) fn record_append(&mut self, now: Time, index: u32) {
         self.taken.insert(index, now);
     }
 
-    /// The entry is committed.
-    pub(super) fn committed(&mut self, now: Time, index: u32) {
+    /// Records that the entry at `index` is committed.
+    pub(super) fn record_commit(&mut self, now: Time, index: u32) {
         if let Some(since) = self.taken.remove(&index) {
             let (total, count) = self.commits;
             self.commits = (Span(total.0 + now.since(since).0), count + 1);
         }
     }
 
-    /// What came of the first election after a leader was lost, or of the very first where none
-    /// was, when the highest term is `term`. It is split as soon as somebody stands in a later
-    /// term: runs that end before anybody has won count, or the unlucky would be missing.
+    /// Returns the outcome of the first election after a leader was lost, or of the initial
+    /// election if none was. `term` is the highest term of any node.
+    ///
+    /// An election counts as split as soon as a node campaigns in a later term. Otherwise runs that
+    /// end without a winner would be left out and bias the result.
     pub fn first_election(&self, term: u32) -> Option<First> {
         let open = match self.stood {
             Some(stood) if self.vacant.is_some() && term > stood => Some(First::Split),
@@ -97,7 +99,7 @@ impl Figures {
         }
     }
 
-    /// Since when nobody leads, if nobody does.
+    /// Returns the start of the current leaderless period, if any.
     pub fn vacant(&self) -> Option<Time> {
         self.vacant
     }

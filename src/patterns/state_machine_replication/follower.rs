@@ -1,4 +1,4 @@
-//! A follower: entries and snapshots of the leader, and snapshots of its own (Ongaro 2014, 3.5, 5).
+//! Follower logic: AppendEntries, InstallSnapshot and log compaction (Ongaro 2014, 3.5, 5).
 
 use super::Raft;
 use super::algorithm::Line;
@@ -10,8 +10,8 @@ use crate::sim::{Context, NodeId};
 use std::rc::Rc;
 
 impl Raft {
-    /// Entries of a leader, which may be of a term that is over.
-    pub(super) fn append(
+    /// Handles AppendEntries, which may come from a stale leader.
+    pub(super) fn handle_append_entries(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -23,16 +23,21 @@ impl Raft {
         if term < s.term {
             return self.reject_stale(s, from, prev.index, io);
         }
-        self.follow(s, from, io);
+        self.follow_leader(s, from, io);
         let fit = rules::append_entries(&s.log, s.commit, prev, entries, leader_commit);
         let (replace_from, matched, commit) = match fit {
             Fit::Matches { replace_from, matched, commit } => (replace_from, matched, commit),
             Fit::Mismatch(hint) if io.line(Line::EntryBefore) => {
                 io.note(Note::Mismatch { at: prev, hint });
                 let at = prev.index;
-                return self.answer(s, from, Message::Rejected { term, at, hint, round }, io);
+                return self.send_when_durable(
+                    s,
+                    from,
+                    Message::Rejected { term, at, hint, round },
+                    io,
+                );
             }
-            // Without that rule entries are taken, whatever is before them.
+            // With the consistency check disabled, entries are accepted whatever precedes them.
             Fit::Mismatch(_) => {
                 let matched = prev.index + entries.len() as u32;
                 let first = (!entries.is_empty()).then_some(prev.index + 1);
@@ -42,21 +47,22 @@ impl Raft {
         if let Some(from) = replace_from {
             self.replace(s, from, &entries[(from - prev.index) as usize - 1..], io);
         }
-        if s.log.last().index > matched && !self.keeps(Line::CutOnConflict) {
+        if s.log.last().index > matched && !self.is_enabled(Line::CutOnConflict) {
             self.replace(s, matched + 1, &[], io);
         }
         self.commit_to(s, commit, io);
-        self.answer(s, from, Message::Accepted { term, matched, round }, io);
+        self.send_when_durable(s, from, Message::Accepted { term, matched, round }, io);
     }
 
-    /// Rejects a message of an earlier term, without echoing its round. Rounds restart in every
-    /// term, so if the sender leads again, the old number would confirm reads it has yet to take.
+    /// Rejects a message from an earlier term without echoing its round. Rounds restart in every
+    /// term, so if the sender became leader again, the old number would confirm reads that it has
+    /// not yet received.
     fn reject_stale(&self, s: &mut Server, to: NodeId, at: u32, io: &mut Context<'_, Self>) {
         let (term, hint) = (s.term, s.log.last());
-        self.answer(s, to, Message::Rejected { term, at, hint, round: 0 }, io);
+        self.send_when_durable(s, to, Message::Rejected { term, at, hint, round: 0 }, io);
     }
 
-    /// Cuts the log off before `from` and goes on with `entries`.
+    /// Truncates the log from index `from` on and appends `entries`.
     fn replace(&self, s: &mut Server, from: u32, entries: &[Entry], io: &mut Context<'_, Self>) {
         let (last, voters) = (s.log.last().index, self.voters(s));
         if from <= last {
@@ -66,15 +72,15 @@ impl Raft {
         }
         let prev = Position::new(s.log.term(from - 1).unwrap_or(0), from - 1);
         s.log.replace(from, entries);
-        s.changed(Some(from.min(last + 1)));
+        s.mark_dirty(Some(from.min(last + 1)));
         if !entries.is_empty() {
             io.line(Line::AppendNew);
             io.note(Note::Logged { prev, entries: entries.to_vec() });
         }
-        self.go_by_voters(s, voters, io);
+        self.switch_to_config(s, voters, io);
     }
 
-    /// What a node knows to be committed grows to `index`.
+    /// Raises commitIndex to `index`. Never lowers it.
     pub(super) fn commit_to(&self, s: &mut Server, index: u32, io: &mut Context<'_, Self>) {
         if index > s.commit {
             let entries = s.log.slice(s.commit + 1, index - s.commit).to_vec();
@@ -83,8 +89,9 @@ impl Raft {
         }
     }
 
-    /// A snapshot of a leader, for a node that is too far behind for its log.
-    pub(super) fn install(
+    /// Handles InstallSnapshot, which a leader sends when it has compacted entries that this node
+    /// needs.
+    pub(super) fn handle_install_snapshot(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -96,25 +103,25 @@ impl Raft {
         if term < s.term {
             return self.reject_stale(s, from, last.index, io);
         }
-        self.follow(s, from, io);
+        self.follow_leader(s, from, io);
         let matched = s.commit.max(last.index);
         if last.index > s.commit {
             io.line(Line::Snapshot);
             let voters = self.voters(s);
             s.log.compact(last);
-            s.changed(Some(last.index + 1));
+            s.mark_dirty(Some(last.index + 1));
             s.commit = s.commit.max(s.log.base().index);
             s.machine = snapshot.machine.clone();
             s.snapshot = snapshot;
             s.applied = last.index;
             io.note(Note::Installed { last });
-            self.go_by_voters(s, voters, io);
+            self.switch_to_config(s, voters, io);
             self.commit_to(s, last.index, io);
         }
-        self.answer(s, from, Message::Accepted { term, matched, round }, io);
+        self.send_when_durable(s, from, Message::Accepted { term, matched, round }, io);
     }
 
-    /// After so many applied entries the state stands for them.
+    /// Takes a snapshot and compacts the log once enough entries have been applied.
     pub(super) fn take_snapshot(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let Some(every) = self.snapshot else { return };
         if s.applied < s.log.base().index.saturating_add(every) || s.role == Role::Halted {
@@ -125,7 +132,7 @@ impl Raft {
         let last = Position::new(term, s.applied);
         s.snapshot = Rc::new(Snapshot { last, machine: s.machine.clone() });
         s.log.compact(last);
-        s.changed(None);
+        s.mark_dirty(None);
         io.note(Note::Snapshot { last });
     }
 }

@@ -1,4 +1,4 @@
-//! What replication guarantees and under which settings (figure 3 of the paper, and more).
+//! Raft's guarantees (Figure 3 of the paper and others), and the settings under which each holds.
 
 use super::history::Wrong;
 use super::log::{Log, What};
@@ -13,62 +13,62 @@ use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Property, Status as NodeStatus, World};
 
-/// Election safety.
+/// Election Safety: at most one leader per term.
 pub const ONE_LEADER: &str = "one_leader";
-/// One vote.
+/// A node votes for at most one candidate per term.
 pub const ONE_VOTE: &str = "one_vote";
-/// Leader append-only.
+/// Leader Append-Only: a leader never overwrites or deletes its own entries.
 pub const APPEND_ONLY: &str = "append_only";
-/// Leader completeness.
+/// Leader Completeness: every later leader has all committed entries.
 pub const COMPLETE: &str = "complete";
-/// Terms and commit indexes.
+/// Terms never decrease, and commitIndex decreases only in a crash.
 pub const FORWARD: &str = "forward";
-/// What PreVote is for.
+/// A disruptive node cannot depose a leader that a majority follows (PreVote).
 pub const NOT_DEPOSED: &str = "not_deposed";
-/// What a leader's empty entry is for.
+/// A leader can commit the entries of earlier terms (the no-op entry).
 pub const CAN_COMMIT: &str = "can_commit";
-/// What CheckQuorum is for.
+/// A leader that cannot reach a majority steps down (CheckQuorum).
 pub const HEARD: &str = "heard";
-/// What random timeouts are for.
+/// A connected majority elects a leader (randomized timeouts).
 pub const ELECTED: &str = "elected";
-/// Log matching.
+/// Log Matching: logs that share an entry are identical up to that entry.
 pub const MATCHING: &str = "matching";
-/// State-machine safety.
+/// State Machine Safety: all nodes apply the same entry at each index.
 pub const SAME: &str = "same";
-/// The order of the three indexes.
+/// lastApplied ≤ commitIndex ≤ last log index.
 pub const IN_ORDER: &str = "in_order";
-/// What a majority has.
+/// Every committed entry is on disk at a majority.
 pub const DURABLE: &str = "durable";
-/// What copying the log first is for.
+/// A new node catches up before it becomes a voter.
 pub const COPIED: &str = "copied";
-/// Sessions.
+/// Each request takes effect at most once (client sessions).
 pub const ONCE: &str = "once";
-/// What clients see.
+/// The client history is linearizable.
 pub const LINEARIZABLE: &str = "linearizable";
-/// What the stream has.
+/// The event stream holds only committed transitions, in order.
 pub const PUBLISHED: &str = "published";
-/// What subscribers get.
+/// Subscribers consume each event once, in order.
 pub const TAKEN: &str = "taken";
-/// What leases are for.
+/// No later leader exists while a leader serves reads from its lease.
 pub const ALONE: &str = "reads_alone";
-/// Something good happens.
+/// Reachability: a leader is elected.
 pub const LED: &str = "led";
-/// Something good happens.
+/// Reachability: an entry is committed.
 pub const COMMITTED: &str = "committed";
-/// What it is all for.
+/// Reachability: every voter shuts the machine down, which is the scenario's goal.
 pub const STOPPED: &str = "stopped";
 
-type Held = Result<(), String>;
+type Outcome = Result<(), String>;
 
-/// What is to be seen under these settings. That a node copies the log before it votes is of
-/// interest only where nodes stand by, and that nobody else leads only where leaders have leases.
+/// Returns the guarantees for these settings. `COPIED` applies only with standby nodes, and `ALONE`
+/// only with lease reads.
 pub(super) fn of(raft: &Raft) -> Vec<Property<Raft>> {
     let mut all = all();
     if raft.standby > 0 {
         all.push(guarantee(COPIED, Always, copied).of_history().given(replicated));
     }
-    if raft.leases() {
-        all.push(guarantee(ALONE, Always, alone).of_history().given(leases_are_kept));
+    if raft.uses_leases() {
+        all.push(guarantee(ALONE, Always, alone).of_history().given(leases_are_protected));
     }
     all
 }
@@ -80,10 +80,10 @@ pub(super) fn all() -> Vec<Property<Raft>> {
         guarantee(APPEND_ONLY, Always, append_only).of_history().given(replicated),
         guarantee(COMPLETE, Always, complete).given(replicated),
         guarantee(FORWARD, Always, forward).given(replicated),
-        guarantee(NOT_DEPOSED, Always, not_deposed).given(asks_first),
+        guarantee(NOT_DEPOSED, Always, not_deposed).given(uses_prevote),
         guarantee(CAN_COMMIT, Always, can_commit).given(replicated),
         guarantee(HEARD, Finally, heard).given(checks_quorum),
-        guarantee(ELECTED, Finally, elected).given(never),
+        guarantee(ELECTED, Finally, elected).given(only_probabilistic),
         guarantee(MATCHING, Always, matching).given(replicated),
         guarantee(SAME, Always, same).of_history().given(replicated),
         guarantee(IN_ORDER, Always, in_order).given(replicated),
@@ -91,7 +91,7 @@ pub(super) fn all() -> Vec<Property<Raft>> {
         guarantee(ONCE, Always, once).of_history().given(replicated),
         guarantee(LINEARIZABLE, Always, linearizable)
             .of_history()
-            .given(leases_are_kept)
+            .given(leases_are_protected)
             .within(|_, world| world.history().calls.judged()),
         guarantee(PUBLISHED, Always, published).of_history().given(replicated),
         guarantee(TAKEN, Always, taken).of_history(),
@@ -101,14 +101,14 @@ pub(super) fn all() -> Vec<Property<Raft>> {
     ]
 }
 
-fn replicated(raft: &Raft) -> Held {
+fn replicated(raft: &Raft) -> Outcome {
     match raft.replication {
         Replication::Raft => Ok(()),
         Replication::None => Err(unless::ALONE.to_string()),
     }
 }
 
-fn asks_first(raft: &Raft) -> Held {
+fn uses_prevote(raft: &Raft) -> Outcome {
     replicated(raft)?;
     match raft.prevote {
         Switch::On => Ok(()),
@@ -116,7 +116,7 @@ fn asks_first(raft: &Raft) -> Held {
     }
 }
 
-fn checks_quorum(raft: &Raft) -> Held {
+fn checks_quorum(raft: &Raft) -> Outcome {
     replicated(raft)?;
     match raft.check_quorum {
         Switch::On => Ok(()),
@@ -124,8 +124,8 @@ fn checks_quorum(raft: &Raft) -> Held {
     }
 }
 
-/// A lease relies on nodes that vote for no other leader while they hear one.
-fn leases_are_kept(raft: &Raft) -> Held {
+/// Leases require CheckQuorum, so that a node refuses votes while it hears from a leader.
+fn leases_are_protected(raft: &Raft) -> Outcome {
     replicated(raft)?;
     match (raft.reads, raft.check_quorum) {
         (ReadsBy::Lease, Switch::Off) => Err(unless::LEASE_WITHOUT_CHECK_QUORUM.to_string()),
@@ -133,26 +133,26 @@ fn leases_are_kept(raft: &Raft) -> Held {
     }
 }
 
-/// No time can be named by which an election is won.
-fn never(raft: &Raft) -> Held {
+/// Liveness is only probabilistic: no deadline for winning an election is guaranteed.
+fn only_probabilistic(raft: &Raft) -> Outcome {
     replicated(raft)?;
     Err(unless::CHANCE.to_string())
 }
 
-/// What goes beyond the settings: a disk that breaks takes away what was on it, a leader that has
-/// had no time yet may not have noticed that it is alone, and a clock may be slower than leases
-/// allow for.
+/// Returns why a violation is outside the guarantee's assumptions: a damaged disk loses its
+/// contents, a leader may not have had time to notice that it is isolated, or a clock drifted more
+/// than the lease allows for.
 pub(super) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Option<String> {
     let history = world.history();
     match guarantee {
-        ALONE | LINEARIZABLE if raft.leases() => {
+        ALONE | LINEARIZABLE if raft.uses_leases() => {
             let (slowest, fastest) = history.rates(raft.servers());
             let allowed = u64::from(fastest) * u64::from(100 - raft.drift.min(100));
             let is_safe = u64::from(slowest) * 100 >= allowed;
             (!is_safe).then(|| unless::drift(slowest, fastest, raft.drift))
         }
         DURABLE | COPIED => history.damaged.first().map(|who| unless::broken_disk(*who)),
-        HEARD if history.has_fuse() => Some(unless::FUSE.to_string()),
+        HEARD if history.has_mid_step_crash() => Some(unless::FUSE.to_string()),
         HEARD => {
             let wrong = |who: &NodeId| world.slot(*who).clock.rate_ppm() != TRUE_RATE_PPM;
             history.leading.keys().copied().find(wrong).map(unless::wrong_clock)
@@ -161,50 +161,50 @@ pub(super) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Optio
     }
 }
 
-fn right(world: &World<Raft>, what: Wrong) -> Held {
+fn no_violation(world: &World<Raft>, what: Wrong) -> Outcome {
     match world.history().wrong.get(&what) {
         Some(words) => Err(words.clone()),
         None => Ok(()),
     }
 }
 
-fn one_leader(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Leaders)
+fn one_leader(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Leaders)
 }
 
-fn one_vote(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Votes)
+fn one_vote(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Votes)
 }
 
-fn append_only(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::LeaderCut)
+fn append_only(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::LeaderCut)
 }
 
-fn same(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Applied)
+fn same(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Applied)
 }
 
-fn once(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Twice)
+fn once(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Twice)
 }
 
-fn published(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Published)
+fn published(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Published)
 }
 
-fn taken(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Taken)
+fn taken(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Taken)
 }
 
-fn alone(_: &Raft, world: &World<Raft>) -> Held {
-    right(world, Wrong::Alone)
+fn alone(_: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Wrong::Alone)
 }
 
-fn linearizable(_: &Raft, world: &World<Raft>) -> Held {
+fn linearizable(_: &Raft, world: &World<Raft>) -> Outcome {
     world.history().calls.linearizable()
 }
 
-/// Every node that keeps a log, with its id, and whether it is up.
+/// Returns every server with its id and status.
 fn servers<'w>(
     raft: &Raft,
     world: &'w World<Raft>,
@@ -215,7 +215,7 @@ fn servers<'w>(
     })
 }
 
-/// Every node that leads, as far as it knows, and is not down.
+/// Returns the nodes that have not crashed and consider themselves leaders.
 fn leaders<'w>(
     raft: &Raft,
     world: &'w World<Raft>,
@@ -226,9 +226,8 @@ fn leaders<'w>(
     servers(raft, world).filter(leads).map(|(id, server, _)| (id, server))
 }
 
-/// Because logs match, it is enough to look at the last entry that was committed in an earlier
-/// term than the leader's.
-fn complete(raft: &Raft, world: &World<Raft>) -> Held {
+/// By Log Matching, it suffices to check the last entry committed in a term before the leader's.
+fn complete(raft: &Raft, world: &World<Raft>) -> Outcome {
     let history = world.history();
     for (id, server) in leaders(raft, world) {
         let earlier = history.frontier.iter().rev().find(|(term, _)| **term < server.term);
@@ -241,7 +240,7 @@ fn complete(raft: &Raft, world: &World<Raft>) -> Held {
     Ok(())
 }
 
-fn forward(raft: &Raft, world: &World<Raft>) -> Held {
+fn forward(raft: &Raft, world: &World<Raft>) -> Outcome {
     for (id, server, status) in servers(raft, world) {
         let reached = world.history().reached.get(&id).copied().unwrap_or_default();
         if server.term.min(server.disk.term) < reached.term {
@@ -254,18 +253,18 @@ fn forward(raft: &Raft, world: &World<Raft>) -> Held {
     Ok(())
 }
 
-/// A leader gives way to a later term only if a majority would have voted for a candidate of that
-/// term, or follows it no longer. Where sets have changed, the candidate's may be another one: then
-/// it is enough that it was not alone.
-fn not_deposed(raft: &Raft, world: &World<Raft>) -> Held {
+/// A leader may be deposed by a higher term only if a majority granted a PreVote for that term or
+/// no longer follows the leader. After a membership change the candidate may use a different
+/// configuration, so one supporter besides itself is enough.
+fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((leader, term)) = world.history().deposed() else { return Ok(()) };
     let Some(deposed) = world.node(leader).server() else { return Ok(()) };
     let follows = |(id, server, _): &(NodeId, &Server, NodeStatus)| {
-        // The candidate may have reached a follower first, which has not voted for it.
-        let is_dragged = server.role == Role::Follower(None)
+        // The candidate's term may have reached a follower first, without winning its vote.
+        let has_adopted_term = server.role == Role::Follower(None)
             && server.term == deposed.term
             && server.vote.is_none();
-        *id != leader && is_dragged
+        *id != leader && has_adopted_term
             || server.role == Role::Follower(Some(leader)) && server.term == term
     };
     let voters = raft.voters(deposed);
@@ -280,8 +279,8 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Held {
     }
 }
 
-/// With an entry of its own term a leader commits all that are before it.
-fn can_commit(raft: &Raft, world: &World<Raft>) -> Held {
+/// A leader commits earlier entries only by committing an entry of its own term.
+fn can_commit(raft: &Raft, world: &World<Raft>) -> Outcome {
     let stuck = |(_, server): &(NodeId, &Server)| {
         let last = server.log.last();
         last.index > server.commit && last.term != server.term
@@ -292,28 +291,28 @@ fn can_commit(raft: &Raft, world: &World<Raft>) -> Held {
     }
 }
 
-/// So many of the voters `id` can talk to now, itself among them.
-fn reached(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
+/// Returns the number of running voters that `id` is connected to, including itself.
+fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
     let both = |other: &NodeId| world.reaches(id, *other) && world.reaches(*other, id);
     voters.iter().filter(|other| world.is_up(*other) && (*other == id || both(other))).count()
 }
 
-fn heard(raft: &Raft, world: &World<Raft>) -> Held {
+fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
     let alone = |(id, server): &(NodeId, &Server)| {
         let voters = raft.voters(server);
-        world.is_up(*id) && reached(voters, world, *id) < voters.majority()
+        world.is_up(*id) && reachable_voters(voters, world, *id) < voters.majority()
     };
     match leaders(raft, world).find(alone) {
         None => Ok(()),
         Some((id, server)) => {
             let voters = raft.voters(server);
-            Err(broken::heard(id, server.term, reached(voters, world, id), voters.count()))
+            Err(broken::heard(id, server.term, reachable_voters(voters, world, id), voters.count()))
         }
     }
 }
 
-fn elected(raft: &Raft, world: &World<Raft>) -> Held {
-    let voters = raft.electorate(world);
+fn elected(raft: &Raft, world: &World<Raft>) -> Outcome {
+    let voters = raft.latest_voters(world);
     let groups = world.groups(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
     let is_majority = |group: &&Vec<NodeId>| group.len() >= voters.majority();
     let Some(group) = groups.iter().find(is_majority) else { return Ok(()) };
@@ -323,22 +322,22 @@ fn elected(raft: &Raft, world: &World<Raft>) -> Held {
     }
 }
 
-/// Looks at the log that was written last, from where it was written: what is before that place was
-/// looked at when it was written.
-fn matching(raft: &Raft, world: &World<Raft>) -> Held {
+/// Checks only the most recently modified log, from the modified index on. Earlier entries were
+/// checked when they were written.
+fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((mine, from)) = world.history().touched else { return Ok(()) };
     let Some(server) = world.node(mine).server() else { return Ok(()) };
     for (id, other, _) in servers(raft, world).filter(|(id, ..)| *id != mine) {
-        if let Some(index) = part(&server.log, &other.log, from) {
+        if let Some(index) = first_divergence(&server.log, &other.log, from) {
             return Err(broken::matching([mine, id], index));
         }
     }
     Ok(())
 }
 
-/// The first index, from the one before `from` on, at which two logs part, although they have an
-/// entry of one term at a later index.
-fn part(a: &Log, b: &Log, from: u32) -> Option<u32> {
+/// Returns the first index, starting at `from - 1`, at which two logs differ although their terms
+/// agree at that index or a later one.
+fn first_divergence(a: &Log, b: &Log, from: u32) -> Option<u32> {
     let last = a.last().index.min(b.last().index);
     let first = from.max(a.first()).max(b.first());
     let common = (first..=last).rev().find(|index| a.term(*index) == b.term(*index))?;
@@ -349,7 +348,7 @@ fn part(a: &Log, b: &Log, from: u32) -> Option<u32> {
     (first..=common).find(|index| a.get(*index) != b.get(*index))
 }
 
-fn in_order(raft: &Raft, world: &World<Raft>) -> Held {
+fn in_order(raft: &Raft, world: &World<Raft>) -> Outcome {
     for (id, server, _) in servers(raft, world) {
         let (applied, commit, last) = (server.applied, server.commit, server.log.last().index);
         if applied > commit || commit > last {
@@ -359,17 +358,18 @@ fn in_order(raft: &Raft, world: &World<Raft>) -> Held {
     Ok(())
 }
 
-fn durable(raft: &Raft, world: &World<Raft>) -> Held {
+fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((_, place)) = world.history().frontier.last_key_value() else { return Ok(()) };
     let has = |server: &Server| {
         let log = &server.disk.log;
         log.base().index >= place.index || log.term(place.index) == Some(place.term)
     };
     let history = world.history();
-    let voters = history.voters.unwrap_or(raft.founders());
+    let voters = history.voters.unwrap_or(raft.initial_voters());
     let have = servers(raft, world).filter(|(id, server, _)| voters.has(*id) && has(server));
     let (have, nodes) = (have.count(), voters.count());
-    // A leader may have counted by the next set already, whose majorities meet those of this one.
+    // The leader may already have used the next configuration, whose majorities only intersect
+    // those of this one.
     let needed = match history.has_changed_voters() {
         true => nodes + 1 - voters.majority(),
         false => voters.majority(),
@@ -380,8 +380,8 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Held {
     }
 }
 
-/// A leader that has just added a node knows that this has a part of its log.
-fn copied(raft: &Raft, world: &World<Raft>) -> Held {
+/// A leader that has just added a voter must have an acknowledgment from it for part of the log.
+fn copied(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some(leader) = world.history().changed_voters() else { return Ok(()) };
     let Some(server) = world.node(leader).server() else { return Ok(()) };
     let Some((index, voters)) = server.log.voters() else { return Ok(()) };
@@ -394,7 +394,7 @@ fn copied(raft: &Raft, world: &World<Raft>) -> Held {
     }
 }
 
-/// Who voted for this node before entry `index` of its log.
+/// Returns the configuration that was in effect before entry `index` of this server's log.
 pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters {
     let log = &server.log;
     let mut earlier = (log.first()..index).rev().filter_map(|index| log.get(index));
@@ -402,25 +402,25 @@ pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters 
         What::Voters(voters) => Some(voters),
         What::Noop | What::Apply(_) => None,
     });
-    set.or(server.snapshot.machine.voters.0).unwrap_or(raft.founders())
+    set.or(server.snapshot.machine.voters.0).unwrap_or(raft.initial_voters())
 }
 
-fn led(_: &Raft, world: &World<Raft>) -> Held {
+fn led(_: &Raft, world: &World<Raft>) -> Outcome {
     match world.history().leaders.is_empty() {
         true => Err(broken::NOT_LED.to_string()),
         false => Ok(()),
     }
 }
 
-fn committed(_: &Raft, world: &World<Raft>) -> Held {
+fn committed(_: &Raft, world: &World<Raft>) -> Outcome {
     match world.history().committed().is_empty() {
         true => Err(broken::NOT_COMMITTED.to_string()),
         false => Ok(()),
     }
 }
 
-fn stopped(raft: &Raft, world: &World<Raft>) -> Held {
-    let voters = raft.electorate(world);
+fn stopped(raft: &Raft, world: &World<Raft>) -> Outcome {
+    let voters = raft.latest_voters(world);
     let on = |(id, server, _): (NodeId, &Server, _)| {
         !voters.has(id) || server.machine.view.status == Status::ShutDown
     };

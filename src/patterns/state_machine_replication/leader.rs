@@ -1,4 +1,4 @@
-//! A leader: its log, the others' logs, and what a majority has (Ongaro 2014, 3.5, 3.6).
+//! Leader logic: log replication and advancing commitIndex (Ongaro 2014, 3.5, 3.6).
 
 use super::algorithm::Line;
 use super::log::{Entry, Position, What};
@@ -9,22 +9,22 @@ use super::{Raft, Workload};
 use crate::sim::{Context, NodeId, Span};
 use std::rc::Rc;
 
-/// Why a leader writes to a follower.
+/// The reason for sending AppendEntries to a follower.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-enum Occasion {
-    /// There may be entries that it does not have.
-    News,
-    /// It shall hear from its leader, whatever there is to say.
-    Round,
+enum SendReason {
+    /// The follower may lack entries. Nothing is sent if it is up to date.
+    NewEntries,
+    /// A heartbeat round. A message is sent even without new entries.
+    Heartbeat,
 }
 
 impl Raft {
-    /// Leads: nothing is known of the others' logs, and the first entry of the term says nothing,
-    /// so that what it follows can be committed.
-    pub(super) fn lead(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Becomes leader: resets each follower's progress, and appends a no-op so that entries from
+    /// earlier terms can be committed.
+    pub(super) fn become_leader(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let next = s.log.last().index + 1;
         let mut lead = Lead::default();
-        lead.peers.extend(self.electors(s, io.me()).map(|other| (other, Peer::new(next))));
+        lead.peers.extend(self.other_voters(s, io.me()).map(|other| (other, Peer::new(next))));
         for entry in s.log.entries() {
             if let What::Apply(request) = entry.what {
                 lead.taken.insert(request.client, request);
@@ -34,75 +34,75 @@ impl Raft {
         io.note(Note::Leads { term: s.term });
         io.disarm(Timer::Election);
         io.arm(Timer::Heartbeat, self.heartbeat);
-        if self.keeps(Line::QuorumCheck) {
+        if self.is_enabled(Line::QuorumCheck) {
             io.arm(Timer::Quorum, self.election_most);
         }
-        // The first leader of all is the one that fails.
+        // Only the very first leader fails in this workload.
         if self.workload == Workload::Election && next == 1 {
             io.arm_between(Timer::Fail, Span(0), self.heartbeat);
         }
         if io.line(Line::EmptyEntry) {
-            self.put(s, What::Noop, io);
+            self.append_entry(s, What::Noop, io);
         } else {
-            self.new_round(s, io);
+            self.broadcast_heartbeat(s, io);
         }
         self.publish(s, io);
     }
 
-    /// Appends an entry to its log and sends it to the others while it is written.
-    pub(super) fn put(&self, s: &mut Server, what: What, io: &mut Context<'_, Self>) {
+    /// Appends an entry to the leader's log and replicates it in parallel with the disk write.
+    pub(super) fn append_entry(&self, s: &mut Server, what: What, io: &mut Context<'_, Self>) {
         let (prev, entry) = (s.log.last(), Entry { term: s.term, what });
         let index = s.log.push(entry);
-        s.changed(Some(index));
+        s.mark_dirty(Some(index));
         io.note(match what {
             What::Noop | What::Voters(_) => Note::Logged { prev, entries: vec![entry] },
             What::Apply(request) => Note::TakesUp { request, index },
         });
         if let What::Voters(voters) = what {
             io.note(Note::Counts { voters });
-            self.write_to_voters(s, io.me());
+            self.sync_peers(s, io.me());
         }
-        self.send_all(s, Occasion::News, io);
+        self.broadcast_append(s, SendReason::NewEntries, io);
     }
 
-    /// Time for a round of messages.
-    pub(super) fn heartbeat(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Handles the heartbeat timer.
+    pub(super) fn tick_heartbeat(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         io.line(Line::SendHeartbeat);
-        self.new_round(s, io);
+        self.broadcast_heartbeat(s, io);
         io.arm(Timer::Heartbeat, self.heartbeat);
-        self.watch_learner(s, io);
+        self.check_learner_progress(s, io);
         self.publish(s, io);
     }
 
-    /// Writes to everybody, so that their answers say that they still follow; the round's number.
-    pub(super) fn new_round(&self, s: &mut Server, io: &mut Context<'_, Self>) -> u32 {
+    /// Starts a heartbeat round, whose responses confirm leadership. Returns the round's number.
+    pub(super) fn broadcast_heartbeat(&self, s: &mut Server, io: &mut Context<'_, Self>) -> u32 {
         let Role::Leader(lead) = &mut s.role else { return 0 };
         lead.round += 1;
         let round = lead.round;
-        if self.leases() {
+        if self.uses_leases() {
             lead.lease.0.rounds.push((round, io.stopwatch()));
         }
-        self.send_all(s, Occasion::Round, io);
+        self.broadcast_append(s, SendReason::Heartbeat, io);
         round
     }
 
-    fn send_all(&self, s: &mut Server, occasion: Occasion, io: &mut Context<'_, Self>) {
+    fn broadcast_append(&self, s: &mut Server, reason: SendReason, io: &mut Context<'_, Self>) {
         for other in self.others(io.me()) {
-            self.send(s, other, occasion, io);
+            self.send_append(s, other, reason, io);
         }
     }
 
-    /// Begins to send its log to a node that does not vote yet.
-    pub(super) fn write_to(&self, s: &mut Server, learner: NodeId, io: &mut Context<'_, Self>) {
+    /// Starts replicating to a learner (a node that does not vote yet).
+    pub(super) fn add_learner(&self, s: &mut Server, learner: NodeId, io: &mut Context<'_, Self>) {
         let next = s.log.last().index + 1;
         if let Role::Leader(lead) = &mut s.role {
             lead.peers.insert(learner, Peer::new(next));
         }
-        self.send(s, learner, Occasion::Round, io);
+        self.send_append(s, learner, SendReason::Heartbeat, io);
     }
 
-    /// Sends its log to those that vote now, and no longer to those that do not.
-    fn write_to_voters(&self, s: &mut Server, me: NodeId) {
+    /// Makes the set of tracked peers match the current voters.
+    fn sync_peers(&self, s: &mut Server, me: NodeId) {
         let (voters, next) = (self.voters(s), s.log.last().index);
         let Role::Leader(lead) = &mut s.role else { return };
         lead.peers.retain(|id, _| voters.has(*id));
@@ -111,13 +111,19 @@ impl Raft {
         }
     }
 
-    /// Sends a follower what it lacks, as far as its pace allows.
-    fn send(&self, s: &mut Server, to: NodeId, occasion: Occasion, io: &mut Context<'_, Self>) {
+    /// Sends a follower the entries or the snapshot that it lacks, as far as flow control allows.
+    fn send_append(
+        &self,
+        s: &mut Server,
+        to: NodeId,
+        reason: SendReason,
+        io: &mut Context<'_, Self>,
+    ) {
         let Server { term, log, role, snapshot, commit, .. } = s;
         let Role::Leader(lead) = role else { return };
         let (term, round) = (*term, lead.round);
         let Some(peer) = lead.peers.get_mut(&to) else { return };
-        if occasion == Occasion::News {
+        if reason == SendReason::NewEntries {
             let waits = matches!(peer.pace, Pace::Probe(Sent::Yes) | Pace::Snapshot(_));
             if waits || peer.next > log.last().index {
                 return;
@@ -140,8 +146,8 @@ impl Raft {
         io.send(to, Message::Append { term, prev, entries, commit: *commit, round });
     }
 
-    /// A follower has the log up to `matched` on its disk.
-    pub(super) fn accepted(
+    /// Handles a successful response: the follower has persisted the log up to `matched`.
+    pub(super) fn handle_append_accepted(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -158,16 +164,16 @@ impl Raft {
         match peer.pace {
             Pace::Snapshot(index) if there < index => {}
             Pace::Stream => peer.next = peer.next.max(there + 1),
-            // Of what was sent while probing nothing is known but this.
+            // Of the entries sent while probing, only these are known to have arrived.
             Pace::Probe(_) | Pace::Snapshot(_) => {
                 (peer.pace, peer.next) = (Pace::Stream, there + 1);
             }
         }
-        self.send(s, from, Occasion::News, io);
+        self.send_append(s, from, SendReason::NewEntries, io);
     }
 
-    /// A follower does not have the entry before those it was sent: further back.
-    pub(super) fn rejected(
+    /// Handles a failed consistency check by moving the follower's nextIndex back.
+    pub(super) fn handle_append_rejected(
         &self,
         s: &mut Server,
         from: NodeId,
@@ -179,7 +185,7 @@ impl Raft {
         let Role::Leader(lead) = role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
         peer.heard = Answer::Yes;
-        // It has lost what it once had, and takes part again with an empty log.
+        // The follower has lost entries that it acknowledged, and rejoined with an empty log.
         if round > peer.round && Some(hint.index) < peer.matched {
             peer.matched = None;
         }
@@ -195,11 +201,12 @@ impl Raft {
         }
         peer.next = rules::next_index(log, at, hint, matched);
         peer.pace = Pace::Probe(Sent::No);
-        self.send(s, from, Occasion::News, io);
+        self.send_append(s, from, SendReason::NewEntries, io);
     }
 
-    /// The commit index moves on to what a majority has on disk, if that is of this term.
-    pub(super) fn advance(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Advances commitIndex to the highest index on a majority of disks, if that entry is from the
+    /// current term.
+    pub(super) fn maybe_commit(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let Role::Leader(lead) = &s.role else { return };
         let matched = |id: NodeId| match id == io.me() {
             true => Some(s.saved),
@@ -207,7 +214,7 @@ impl Raft {
         };
         let indexes: Vec<_> = self.voters(s).iter().map(matched).collect();
         let index = rules::acknowledged(&indexes).unwrap_or(0);
-        let entry_term = match self.keeps(Line::OwnTerm) {
+        let entry_term = match self.is_enabled(Line::OwnTerm) {
             true => s.log.term(index),
             false => Some(s.term),
         };

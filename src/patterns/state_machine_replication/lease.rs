@@ -1,19 +1,20 @@
-//! Reads by lease: for how long a leader answers without asking anybody (Ongaro 2014, 6.4.1).
+//! Lease reads, which let a leader serve reads without contacting a quorum (Ongaro 2014, 6.4.1).
 //!
 //! ```text
 //! leader     sends HEARTBEAT ├────────── lease ──────────┤                 on its own clock
-//! follower            hears it ├────── shortest election timeout ──────┤   on its own clock
+//! follower         receives it ├─────── minimum election timeout ──────┤   on its own clock
 //!                                                        └─── margin ──┘
 //! ```
 //!
-//! A node that hears a leader votes for no other one until an election timeout is over
-//! (CheckQuorum), and two majorities have a node in common. So no other node can lead while the
-//! lease of this one lasts, as long as no clock is slower than another by more than the bound.
-//! A restarted node has forgotten whom it heard, and waits as if it had heard a leader just then.
+//! A node that hears from a leader grants no vote for one election timeout (CheckQuorum), and any
+//! two majorities intersect. So no other leader can be elected during the lease, provided that
+//! clock drift stays within the bound. A restarted node does not remember when it last heard from a
+//! leader, so it waits as if it just had.
 //!
-//! A step takes no time here. Where it does, a pause between the look at the lease and the answer
-//! does no harm: what is answered was so at the look, and the client had asked by then. A clock
-//! that stands still while its node is paused is a slow clock, and does.
+//! A step takes no simulated time. In a real system, a pause between checking the lease and
+//! replying is harmless: the value was current at the check, and the client had already sent its
+//! request. A clock that stops while its node is paused is not harmless, because it is a slow
+//! clock.
 
 use super::algorithm::Line;
 use super::message::{Message, Note};
@@ -22,8 +23,8 @@ use super::state::{Role, Server};
 use super::{Raft, ReadsBy};
 use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
 
-/// Node C leads by a clock that runs at 40 %, and is cut off with the operators. Node D is elected,
-/// and has shut the machine down at 613 ms; the operators read at 625 ms.
+/// Node C leads with a clock that runs at 40%, and is partitioned off with the operators. Node D is
+/// elected and shuts the machine down at 613 ms. The operators read at 625 ms.
 macro_rules! slow_leader {
     ($more:literal) => {
         concat!(
@@ -35,15 +36,15 @@ macro_rules! slow_leader {
     };
 }
 
-/// The lease allows for less.
+/// A leader whose clock is slower than the drift bound allows.
 pub const SLOW_LEADER: &str = slow_leader!("");
-/// The lease allows for just that.
+/// The slow leader, with a drift bound that exactly covers its clock.
 pub const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
-/// The same without the margin.
+/// The slow leader with that drift bound, but with the lease's safety margin switched off.
 pub const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");
 
-/// Node A has not heard Node C for long. It asks Node B for its vote when that has just answered a
-/// heartbeat of Node C and restarted.
+/// Node A has not heard from Node C for a while. It requests a vote from Node B, which has just
+/// acknowledged a heartbeat from Node C and then restarted.
 macro_rules! restarted {
     ($more:literal) => {
         concat!(
@@ -55,12 +56,12 @@ macro_rules! restarted {
     };
 }
 
-/// Node B waits.
+/// A voter restarts during a lease, and waits before it grants a vote.
 pub const RESTARTED: &str = restarted!("");
-/// It votes at once.
+/// A voter restarts during a lease, and grants a vote immediately.
 pub const RESTARTED_MISTAKE: &str = restarted!("&off=wait-after-restart");
 
-/// What Node B answers to a heartbeat of 347 ms reaches Node C at 675 ms, when Node A leads.
+/// Node B's response to the heartbeat sent at 347 ms reaches Node C at 675 ms, when Node A leads.
 macro_rules! late_answer {
     ($more:literal) => {
         concat!(
@@ -72,31 +73,30 @@ macro_rules! late_answer {
     };
 }
 
-/// The lease counts from the heartbeat.
+/// A delayed heartbeat response, with the lease measured from when the heartbeat was sent.
 pub const LATE_ANSWER: &str = late_answer!("");
-/// It counts from the answer.
+/// A delayed heartbeat response, with the lease wrongly measured from its arrival.
 pub const LATE_ANSWER_MISTAKE: &str = late_answer!("&off=lease-start");
 
-/// What a leader knows of its lease.
+/// A leader's lease state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lease {
-    /// The rounds of messages that no majority has answered, the oldest first: the number of each,
-    /// and what the leader's stopwatch showed when it began.
+    /// Heartbeat rounds not yet acknowledged by a majority, oldest first: each round's number and
+    /// its start time on the leader's monotonic clock.
     pub rounds: Vec<(u32, LocalTime)>,
-    /// What the stopwatch shows when the lease is over; `None` before the first one.
+    /// Expiry on the leader's monotonic clock, or `None` before the first lease.
     pub until: Option<LocalTime>,
 }
 
 impl Lease {
-    /// How much of it is left when the stopwatch shows `now`; `None` when it is over.
+    /// Returns the time remaining at `now`, or `None` if there is no valid lease.
     pub fn left(&self, now: LocalTime) -> Option<Span> {
         self.until.map(|until| until.since(now)).filter(|left| left.0 > 0)
     }
 }
 
-/// How long a lease lasts: the shortest election timeout, less so many percent of it by which one
-/// clock may be slower than another. The thesis divides by a bound b ≥ 1 on how much faster a
-/// clock may be; `slower` is 1 − 1/b.
+/// Returns the lease duration: the minimum election timeout, less `slower` percent for clock drift.
+/// The thesis divides by a drift bound b ≥ 1 instead; `slower` corresponds to 1 − 1/b.
 ///
 /// ```
 /// use patternscope::patterns::state_machine_replication::lease::lasts;
@@ -109,15 +109,15 @@ pub fn lasts(election: Span, slower: u32) -> Span {
 }
 
 impl Raft {
-    /// Whether leaders have leases.
-    pub(super) fn leases(&self) -> bool {
+    /// Whether reads use leases.
+    pub(super) fn uses_leases(&self) -> bool {
         self.reads == ReadsBy::Lease
     }
 
-    /// A majority may have answered a round of messages: then the leader has a lease from when it
-    /// began that round. When the answers came says nothing, because they may be late.
+    /// Extends the lease from the start of the latest round that a majority has acknowledged. The
+    /// arrival time of the responses is irrelevant, because they may have been delayed.
     pub(super) fn renew_lease(&self, s: &mut Server, io: &mut Context<'_, Self>) {
-        if !self.leases() {
+        if !self.uses_leases() {
             return;
         }
         let (voters, me, now) = (self.voters(s), io.me(), io.stopwatch());
@@ -142,9 +142,10 @@ impl Raft {
         lease.until = lease.until.max(Some(until));
     }
 
-    /// Answers a read at once. False when the leader has no lease, or has committed no entry of its
-    /// own term, so that it may not know what is committed: then it has to ask.
-    pub(super) fn read_alone(
+    /// Serves a read from the lease. Returns `false` if the leader must fall back to ReadIndex: it
+    /// has no lease, or has not committed an entry of its term and so may not know what is
+    /// committed.
+    pub(super) fn try_lease_read(
         &self,
         s: &Server,
         (client, sequence): (NodeId, u32),
@@ -166,16 +167,16 @@ impl Raft {
     pub(super) fn protect_lease(&self, s: &Server, hears: Hears) -> Result<(), Refusal> {
         let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
         match hears {
-            _ if !self.leases() || !is_undecided => Ok(()),
+            _ if !self.uses_leases() || !is_undecided => Ok(()),
             Hears::Leader => Err(Refusal::HearsLeader),
             Hears::Forgotten => Err(Refusal::Restarted),
             Hears::Nobody => Ok(()),
         }
     }
 
-    /// A node starts again, and has forgotten whom it heard.
-    pub(super) fn forgets(&self, s: &mut Server, io: &Context<'_, Self>) {
-        if self.leases() {
+    /// Records the restart time, because the node no longer knows when it last heard from a leader.
+    pub(super) fn record_restart(&self, s: &mut Server, io: &Context<'_, Self>) {
+        if self.uses_leases() {
             s.restarted.0 = Some(io.stopwatch());
         }
     }

@@ -1,4 +1,4 @@
-//! The pseudocode beside the run, for every variant.
+//! The pseudocode shown beside the run, for every variant.
 
 use super::algorithm::{ALL_RULES, Line, all, switched_off};
 use super::{Raft, Replication};
@@ -152,12 +152,12 @@ pub(super) fn algorithm(raft: &Raft) -> Algorithm {
     } else {
         code.remove(Line::Snapshot);
     }
-    if raft.leases() {
+    if raft.uses_leases() {
         code.add_after(Line::OwnTerm, LEASE);
     } else {
         code.remove(Line::WaitAfterRestart);
     }
-    if !raft.keeps(Line::QuorumCheck) {
+    if !raft.is_enabled(Line::QuorumCheck) {
         code.reword(Line::HearsLeader, "if PreVote and a leader is alive: reject");
     }
     if raft.force.is_none() {

@@ -1,4 +1,4 @@
-//! A replicated log: entries with terms, after a prefix that a snapshot stands for.
+//! The replicated log: entries with terms, following a prefix that is compacted into a snapshot.
 //!
 //! ```text
 //! index      1   2   3 │ 4   5   6   7
@@ -11,8 +11,8 @@ use super::voters::Voters;
 use crate::patterns::kit::history::Shown;
 use std::fmt;
 
-/// A place in a log: the term of the entry there, and its index from 1. The order is that of "at
-/// least as up-to-date" (Ongaro and Ousterhout 2014, 5.4.1): by term, then by index.
+/// The term and 1-based index of a log entry. Positions are ordered by term, then by index, which
+/// is the "at least as up-to-date" relation (Ongaro and Ousterhout 2014, 5.4.1).
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The term; 0 before the first entry.
@@ -22,13 +22,13 @@ pub struct Position {
 }
 
 impl Position {
-    /// The place of an entry of this term at this index.
+    /// Creates a position.
     pub const fn new(term: u32, index: u32) -> Position {
         Position { term, index }
     }
 }
 
-/// "3@T2": entry 3, of term 2; "0" before the first entry.
+/// Formats entry 3 of term 2 as "3@T2", and the position before the first entry as "0".
 impl fmt::Display for Position {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.index {
@@ -38,52 +38,52 @@ impl fmt::Display for Position {
     }
 }
 
-/// What an entry says.
+/// The payload of a log entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum What {
-    /// Nothing: a new leader's first entry.
+    /// A no-op, which a new leader appends first.
     Noop,
-    /// Apply this request of a client.
+    /// A client request to apply.
     Apply(Request),
-    /// From here on these nodes vote.
+    /// A configuration: the voters from this entry on.
     Voters(Voters),
 }
 
-/// An entry of a log.
+/// A log entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// The term of the leader that took it up.
+    /// The term of the leader that created the entry.
     pub term: u32,
-    /// What it says.
+    /// The payload.
     pub what: What,
 }
 
-/// A log. It always has an end, and the place before its first entry always has a term.
+/// A log. It always has a last position, and the position before its first entry always has a term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     base: Position,
     entries: Vec<Entry>,
-    /// The index of the last entry that says who votes, so that it need not be looked for; 0 when
-    /// there is none.
+    /// Cached index of the last configuration entry, or 0 if there is none.
     last_voters: Shown<u32>,
 }
 
 impl Log {
-    /// A log whose entries up to `base` are in a snapshot, and then these.
+    /// Creates a log that is compacted up to `base` and continues with `entries`.
     pub fn new(base: Position, entries: Vec<Entry>) -> Log {
         let mut log = Log { base, entries, last_voters: Shown(0) };
         log.find_voters();
         log
     }
 
-    /// Looks for the last entry that says who votes.
+    /// Recomputes `last_voters`.
     fn find_voters(&mut self) {
         let says = |entry: &Entry| matches!(entry.what, What::Voters(_));
         let at = self.entries.iter().rposition(says);
         self.last_voters = Shown(at.map_or(0, |at| self.first() + at as u32));
     }
 
-    /// The last entry that says who votes, with its index; `None` when none that is here does.
+    /// Returns the last configuration entry and its index, or `None` if none is left after
+    /// compaction.
     pub fn voters(&self) -> Option<(u32, Voters)> {
         match self.get(self.last_voters.0)?.what {
             What::Voters(voters) => Some((self.last_voters.0, voters)),
@@ -91,28 +91,28 @@ impl Log {
         }
     }
 
-    /// A log from index 1 on, with entries of these terms that say nothing.
+    /// Creates a log of no-op entries with the given terms, starting at index 1.
     pub fn of_terms(terms: &[u32]) -> Log {
         let entry = |term: &u32| Entry { term: *term, what: What::Noop };
         Log::new(Position::default(), terms.iter().map(entry).collect())
     }
 
-    /// The last place that is in the snapshot; (0, 0) when there is none.
+    /// Returns the last position included in the snapshot, or (0, 0) without a snapshot.
     pub fn base(&self) -> Position {
         self.base
     }
 
-    /// The index of the first entry that is here; of the next one when there is none.
+    /// Returns the first index after the snapshot, whether or not it holds an entry yet.
     pub fn first(&self) -> u32 {
         self.base.index + 1
     }
 
-    /// Every entry that is here.
+    /// Returns the entries after the snapshot.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// The last place.
+    /// Returns the position of the last entry, or the base if there are no entries.
     pub fn last(&self) -> Position {
         match self.entries.last() {
             Some(entry) => Position::new(entry.term, self.base.index + self.entries.len() as u32),
@@ -120,7 +120,7 @@ impl Log {
         }
     }
 
-    /// The term at `index`; `None` beyond the end and before the base.
+    /// Returns the term at `index`, or `None` if `index` is before the base or past the end.
     pub fn term(&self, index: u32) -> Option<u32> {
         match index.checked_sub(self.base.index)? {
             0 => Some(self.base.term),
@@ -128,20 +128,20 @@ impl Log {
         }
     }
 
-    /// The entry at `index`, if it is here.
+    /// Returns the entry at `index`, unless it is compacted or past the end.
     pub fn get(&self, index: u32) -> Option<&Entry> {
         let at = index.checked_sub(self.base.index + 1)?;
         self.entries.get(at as usize)
     }
 
-    /// The entries from `from` on, at most `most` of them; none when `from` is not here.
+    /// Returns at most `most` entries starting at `from`, or none if `from` is out of range.
     pub fn slice(&self, from: u32, most: u32) -> &[Entry] {
         let Some(at) = from.checked_sub(self.base.index + 1) else { return &[] };
         let rest = self.entries.get(at as usize..).unwrap_or_default();
         &rest[..rest.len().min(most as usize)]
     }
 
-    /// Adds `entry` at the end; its index.
+    /// Appends `entry` and returns its index.
     pub fn push(&mut self, entry: Entry) -> u32 {
         self.entries.push(entry);
         let index = self.last().index;
@@ -151,7 +151,8 @@ impl Log {
         index
     }
 
-    /// Replaces everything from `from` on by `entries`. What the base covers stays.
+    /// Replaces all entries from index `from` on with `entries`. The compacted prefix is
+    /// unaffected.
     pub fn replace(&mut self, from: u32, entries: &[Entry]) {
         let hidden = (self.base.index + 1).saturating_sub(from);
         self.entries.truncate((from.max(self.first()) - self.first()) as usize);
@@ -159,8 +160,8 @@ impl Log {
         self.find_voters();
     }
 
-    /// Drops what a snapshot up to `base` stands for. What follows it stays if the log has that
-    /// place with that term, and goes if not.
+    /// Discards the entries that a snapshot up to `base` covers. Later entries are kept if the log
+    /// matches `base`, and discarded otherwise.
     pub fn compact(&mut self, base: Position) {
         if base.index <= self.base.index {
             return;

@@ -1,42 +1,42 @@
-//! The replicated state machine: the machine on the factory floor, and who has asked it for what.
+//! The replicated state machine: the factory machine's state and the client session table.
 //!
-//! Every node applies the same requests in the same order, so all of them come to the same state.
-//! A client numbers its requests; the session table keeps the last number of each and its answer,
-//! so that a request that comes twice is applied once (Ongaro 2014, 6.3).
+//! Every node applies the same requests in the same order, so all reach the same state. Clients
+//! number their requests. The session table keeps each client's last sequence number and reply, so
+//! that a duplicate request is applied only once (Ongaro 2014, 6.3).
 
 use super::text;
 use super::voters::{Rare, Voters};
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
 
-/// What the machine does.
+/// The machine's operating state.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Status {
-    /// It runs.
+    /// Running normally.
     #[default]
     Running,
-    /// A reading is above its limit: it runs slowly.
+    /// Running slowly, because a reading is above its limit.
     Slowed,
-    /// There was an alert: it stands still until an operator resets it.
+    /// Stopped by an alert, until an operator resets it.
     ShutDown,
 }
 
-/// What a sensor measures.
+/// A quantity that a sensor measures.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sensed {
     /// In degrees Celsius.
     Temperature,
-    /// In millimetres a second.
+    /// In millimeters per second.
     Vibration,
     /// In kilowatts.
     Energy,
 }
 
-/// Everything that can be measured, in the order of the readings.
+/// All measured quantities, in the order in which readings are stored.
 pub const SENSED: [Sensed; 3] = [Sensed::Temperature, Sensed::Vibration, Sensed::Energy];
 
 impl Sensed {
-    /// Its word in links, and in sentences.
+    /// Returns the name used in links and sentences.
     pub fn word(self) -> &'static str {
         match self {
             Sensed::Temperature => "temperature",
@@ -45,7 +45,7 @@ impl Sensed {
         }
     }
 
-    /// Its unit.
+    /// Returns the unit symbol.
     pub fn unit(self) -> &'static str {
         match self {
             Sensed::Temperature => "°C",
@@ -54,7 +54,7 @@ impl Sensed {
         }
     }
 
-    /// Above this the machine runs slowly.
+    /// Returns the threshold above which the machine slows down.
     pub fn limit(self) -> i32 {
         match self {
             Sensed::Temperature => 80,
@@ -64,38 +64,38 @@ impl Sensed {
     }
 }
 
-/// What a client asks of the machine.
+/// An operation that a client requests.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Ask {
-    /// A sensor has measured this.
+    /// Records a sensor reading.
     Reading(Sensed, i32),
-    /// "High Temperature Alert": shut down.
+    /// "High Temperature Alert": shuts the machine down.
     Alert,
-    /// An operator: run again.
+    /// An operator's command to start the machine again.
     Reset,
-    /// What do you do? It changes nothing, and is not logged.
+    /// Reads the state. Reads change nothing and are not logged.
     Read,
 }
 
-/// A request of a client, as the log keeps it.
+/// A client request as stored in the log.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
-    /// Who asks.
+    /// The client that sent it.
     pub client: NodeId,
-    /// The client's number of it, from 1.
+    /// The client's sequence number, starting at 1.
     pub sequence: u32,
-    /// What.
+    /// The operation.
     pub ask: Ask,
 }
 
-/// What can be seen of the machine; the answer to every request.
+/// The machine's observable state, which is the reply to every request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct View {
-    /// What it does.
+    /// The operating state.
     pub status: Status,
     /// The last readings, in the order of [`SENSED`].
     pub readings: [i32; 3],
-    /// So many alerts have been applied.
+    /// Number of alerts applied.
     pub alerts: u32,
 }
 
@@ -106,13 +106,13 @@ impl Default for View {
 }
 
 impl View {
-    /// The last reading of this kind.
+    /// Returns the last reading of `sensed`.
     pub fn reading(&self, sensed: Sensed) -> i32 {
         self.readings[sensed as usize]
     }
 
-    /// What it says that `other` does not: the state of the machine, or else a reading, or else how
-    /// many alerts there were.
+    /// Describes how this view differs from `other`: by its status, or else by a reading, or else
+    /// by its number of alerts.
     pub fn unlike(&self, other: &View) -> String {
         let differs = |sensed: &Sensed| self.reading(*sensed) != other.reading(*sensed);
         match SENSED.into_iter().find(differs) {
@@ -122,7 +122,7 @@ impl View {
         }
     }
 
-    /// What `ask` makes of it.
+    /// Returns the state after applying `ask`.
     pub fn after(mut self, ask: Ask) -> View {
         match ask {
             Ask::Reading(sensed, value) => self.readings[sensed as usize] = value,
@@ -141,54 +141,54 @@ impl View {
     }
 }
 
-/// The last request of a client that was applied.
+/// A client's session: its last applied request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session {
-    /// Its number.
+    /// The request's sequence number.
     pub sequence: u32,
-    /// What was answered.
+    /// The cached reply.
     pub answer: View,
 }
 
-/// A change of what the machine does, for the event stream.
+/// A change of the machine's status, to be published to the event stream.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transition {
-    /// The index of the log entry that brought it about.
+    /// Index of the log entry that caused the change.
     pub index: u32,
-    /// What the machine does from then on.
+    /// The new status.
     pub status: Status,
 }
 
-/// Whether a request has been applied before.
+/// Whether a request is new or a duplicate.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Turn {
-    /// It has not.
+    /// The request is applied for the first time.
     First,
-    /// It has: nothing changes.
+    /// The request is a duplicate and changes nothing.
     Again,
 }
 
-/// The state that every node comes to, entry by entry.
+/// The state that every node builds by applying log entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Machine {
-    /// What can be seen.
+    /// The observable state.
     pub view: View,
     /// The session table.
     pub sessions: SortedMap<NodeId, Session>,
-    /// Every transition, oldest first. Their numbers in the event stream count from 1.
+    /// Every transition, oldest first. The event stream numbers them from 1.
     pub transitions: Vec<Transition>,
-    /// Who votes by the last change that was applied, so that a snapshot holds it; `None` before
-    /// the first change.
+    /// The last applied configuration, kept here so that snapshots include it. `None` before the
+    /// first membership change.
     pub voters: Rare<Option<Voters>>,
 }
 
 impl Machine {
-    /// Whether a request of this client and number has been applied.
+    /// Whether the client's request with this sequence number has been applied.
     pub fn has_applied(&self, client: NodeId, sequence: u32) -> bool {
         self.sessions.get(&client).is_some_and(|session| session.sequence >= sequence)
     }
 
-    /// Applies `request`, which is at `index` of the log, whatever the session table says of it.
+    /// Applies `request`, which is at log index `index`, without checking for duplicates.
     pub fn apply(&mut self, index: u32, request: Request) {
         let before = self.view.status;
         self.view = self.view.after(request.ask);

@@ -1,4 +1,4 @@
-//! What is measured: the figures of a run, what theory expects of them, and both over many seeds.
+//! Metrics of a run, their theoretical expectations, and sweeps that compare both over many seeds.
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::measures::split_vote;
@@ -13,13 +13,13 @@ use crate::lesson::phrase::said_of;
 use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Switch, Theory};
 use crate::sim::Span;
 
-/// The mean in milliseconds, if there is anything.
+/// Returns the mean in milliseconds, or `None` without samples.
 fn mean(total: Span, count: u32) -> Option<f64> {
     (count > 0).then(|| total.as_ms() / f64::from(count))
 }
 
-/// Figures of a run. Vacancies that ended are elections; the one at the start counts with the rest
-/// when no other ended.
+/// Returns the metrics of a run. Election time is the mean of the completed leaderless periods. The
+/// initial period counts only if it is the only one.
 pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
     let history = run.world.history();
     let figures = &history.figures;
@@ -54,12 +54,13 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// `n` over `k`.
+/// Returns the binomial coefficient C(n, k).
 fn choose(n: u32, k: u32) -> f64 {
     (0..k).map(|i| f64::from(n - i) / f64::from(i + 1)).product()
 }
 
-/// The chance that at least `least` of `n` happen, each with probability `p`.
+/// Returns the probability that at least `least` of `n` independent events occur, each with
+/// probability `p`.
 pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
     let one = |k: u32| {
         let (yes, no) = (libm::pow(p, f64::from(k)), libm::pow(1.0 - p, f64::from(n - k)));
@@ -68,14 +69,14 @@ pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
     (least..=n).map(one).sum()
 }
 
-/// The chance of a split vote: that nobody wins the first election after a leader has failed, when
-/// `alive` of `nodes` stand at moments drawn from one range, and everybody hears of a candidate
-/// after `latency`, in units of that range (Ongaro 2014, chapter 9).
+/// Returns the probability of a split vote in the first election after a leader fails (Ongaro 2014,
+/// chapter 9). `alive` of the `nodes` draw their timeouts uniformly from one range, and `latency`
+/// is the time for a candidate's request to reach the others, as a fraction of that range.
 ///
-/// It is split when c = alive − ⌊nodes/2⌋ + 1 nodes stand before they hear of the first, so that
-/// too few are left to vote for it. The span from the first to the c-th of `alive` uniform draws is
-/// below l with probability Σ_{k ≥ c−1} C(alive, k) l^k (1 − l)^{alive − k}. It is 1 when no
-/// majority is alive.
+/// The vote splits when c = alive − ⌊nodes/2⌋ + 1 nodes time out before they hear from the first
+/// candidate, which leaves too few to vote for it. The span from the first to the c-th of `alive`
+/// uniform draws is below l with probability Σ_{k ≥ c−1} C(alive, k) l^k (1 − l)^{alive − k}. The
+/// result is 1 if no majority is alive.
 pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
     if alive <= nodes / 2 {
         return 1.0;
@@ -87,11 +88,11 @@ pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
     at_least(c - 1, alive, latency.clamp(0.0, 1.0))
 }
 
-/// The chance that a round trip of two such delays takes at most `t`, in units of the mean delay.
+/// Returns the probability that the RTT is at most `t`, in units of the mean one-way delay.
 fn round_trip(latency: Latency, t: f64) -> f64 {
     match latency {
         Latency::Constant => f64::from(u8::from(t >= 2.0)),
-        // The sum of two draws from 0.5 to 1.5.
+        // The sum of two uniform draws from 0.5 to 1.5.
         Latency::Uniform => match t {
             _ if t <= 1.0 => 0.0,
             _ if t <= 2.0 => (t - 1.0) * (t - 1.0) / 2.0,
@@ -102,8 +103,9 @@ fn round_trip(latency: Latency, t: f64) -> f64 {
     }
 }
 
-/// The mean time until ⌊nodes/2⌋ of the others have answered, in units of the mean delay: the mean
-/// of an order statistic, by Simpson's rule over the chance that fewer have.
+/// Returns the mean time until ⌊nodes/2⌋ followers have responded, in units of the mean delay. This
+/// is the mean of an order statistic, computed by integrating its survival function with Simpson's
+/// rule.
 pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
     let needed = nodes / 2;
     if needed == 0 {
@@ -125,7 +127,7 @@ pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
     sum * width / 3.0
 }
 
-/// What to expect of a run.
+/// Returns the theoretical expectations for these settings.
 pub(super) fn expected(raft: &Raft) -> Vec<Theory> {
     let plain = raft.replication == Replication::Raft
         && raft.mistake == Mistake::None
@@ -144,16 +146,19 @@ pub(super) fn expected(raft: &Raft) -> Vec<Theory> {
     }
 }
 
-/// A follower's answer takes a round trip and a forced write; alone, only the write is left.
+/// Returns the expected commit latency: a quorum round trip plus an fsync, or only the fsync for a
+/// single node.
 pub fn commit_ms(raft: &Raft) -> f64 {
     let force = raft.force.unwrap_or_default().as_ms();
-    quorum_round_trip(raft.founders().count() as u32, raft.latency) * raft.delay.as_ms() + force
+    quorum_round_trip(raft.initial_voters().count() as u32, raft.latency) * raft.delay.as_ms()
+        + force
 }
 
-/// After the leader has failed, the others' timeouts count from its last message. A candidate is
-/// heard after a forced write and a delay.
+/// Returns the expected share of split votes and the election time. The followers' timeouts start
+/// at the failed leader's last message, and a candidate's request arrives after one fsync and one
+/// delay.
 fn elections(raft: &Raft) -> Vec<Theory> {
-    let nodes = raft.founders().count() as u32;
+    let nodes = raft.initial_voters().count() as u32;
     let alive = nodes - 1;
     let range = raft.election_most.as_ms() - raft.election.as_ms();
     let force = raft.force.unwrap_or_default().as_ms();
@@ -162,9 +167,9 @@ fn elections(raft: &Raft) -> Vec<Theory> {
         return Vec::new();
     }
     let split = split_vote(nodes, alive, heard / range);
-    // A round begins with the first of `alive` timeouts. A candidate is elected two delays and two
-    // forced writes later. A split one is followed by another, whose timeouts count from about when
-    // the candidates stood; where many are split, about is not good enough.
+    // A round starts at the earliest of `alive` timeouts, and a candidate wins two delays and two
+    // fsyncs later. After a split vote, the next timeouts start roughly when the candidates
+    // campaigned. That approximation is too coarse when split votes are frequent.
     let round = raft.election.as_ms() + range / f64::from(alive + 1);
     let won = 2.0 * heard;
     let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
@@ -175,7 +180,7 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     [shares].into_iter().chain((split < 0.1).then_some(time)).collect()
 }
 
-/// What is measured over many seeds: elections against theory, and what consensus costs.
+/// Sweeps over many seeds: elections compared with theory, and the cost of consensus.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "election",

@@ -1,13 +1,13 @@
-//! Changing who votes, one node at a time (Ongaro 2014, 4.1 to 4.3).
+//! Single-server membership changes (Ongaro 2014, 4.1 to 4.3).
 //!
 //! ```text
-//! add D     ──▶ D copies the log ──▶ an entry of this term is committed, ──▶ the new set is an
-//! remove E  ───────────────────────▶ and so is the last change               entry, and counts
+//! add D     ──▶ D catches up ──▶ an entry of this term and the ──▶ the new configuration is
+//! remove E  ───────────────────▶ previous change are committed     appended and takes effect
 //! ```
 //!
-//! A node goes by the last set in its log as soon as it is there. So the entry that adds a node is
-//! committed with the vote of that node, and a leader that removes itself commits the entry without
-//! its own. Two sets that differ by one node have no majorities that are disjoint.
+//! A node uses the latest configuration in its log as soon as it is appended. So a new node counts
+//! toward committing the entry that adds it, and a leader that removes itself does not count toward
+//! committing that entry. Majorities of two configurations that differ by one node always overlap.
 
 use super::algorithm::Line;
 use super::log::What;
@@ -17,36 +17,41 @@ use super::voters::{Change, Learner, Seat, Voters};
 use super::{Raft, Replication};
 use crate::sim::{Context, NodeId, World};
 
-/// So many rounds a node may take to copy the log.
-const ROUNDS: u8 = 10;
+/// Maximum number of replication rounds for a learner to catch up.
+const MAX_CATCH_UP_ROUNDS: u8 = 10;
 
 impl Raft {
-    /// The nodes that vote at first. The others stand by.
-    pub(super) fn founders(&self) -> Voters {
+    /// Returns the initial voters. The remaining nodes are on standby.
+    pub(super) fn initial_voters(&self) -> Voters {
         Voters::first(self.nodes.saturating_sub(self.standby).max(1))
     }
 
-    /// The nodes whose votes this one counts: those of the last set in its log, committed or not,
-    /// or else in its snapshot.
+    /// Returns this server's configuration: the latest one in its log, committed or not, or else
+    /// the one in its snapshot.
     pub fn voters(&self, s: &Server) -> Voters {
         let last = s.log.voters().map(|(_, voters)| voters);
-        last.or(s.snapshot.machine.voters.0).unwrap_or(self.founders())
+        last.or(s.snapshot.machine.voters.0).unwrap_or(self.initial_voters())
     }
 
-    /// All of them but this node.
-    pub(super) fn electors(&self, s: &Server, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    /// Returns the voters other than `me`.
+    pub(super) fn other_voters(
+        &self,
+        s: &Server,
+        me: NodeId,
+    ) -> impl Iterator<Item = NodeId> + use<> {
         self.voters(s).iter().filter(move |id| *id != me)
     }
 
-    /// Whether a node may stand for election. One that is not in the last set may as long as it
-    /// does not know that set to be committed: it may be the only one that can win (figure 4.6).
-    pub(super) fn may_stand(&self, s: &Server, me: NodeId) -> bool {
-        let is_open = s.log.voters().is_some_and(|(index, _)| index > s.commit);
-        is_open || self.voters(s).has(me)
+    /// Whether a node may campaign. A node outside its latest configuration still may until it
+    /// knows that configuration to be committed, because it could be the only node that can win
+    /// (Figure 4.6).
+    pub(super) fn may_campaign(&self, s: &Server, me: NodeId) -> bool {
+        let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
+        is_uncommitted || self.voters(s).has(me)
     }
 
-    /// A person asks this node for a change. Who follows a leader passes it on.
-    pub(super) fn asked_to_change(
+    /// Handles a user's membership change command. A follower forwards it to its leader.
+    pub(super) fn handle_change_command(
         &self,
         s: &mut Server,
         change: Change,
@@ -57,13 +62,18 @@ impl Raft {
                 io.note(Note::Reconfigures { change, course: Course::PassedOn(leader) });
                 io.send(leader, Message::Reconfigure { change });
             }
-            None => self.take_change(s, change, io),
+            None => self.enqueue_change(s, change, io),
         }
     }
 
-    /// A leader takes up a change, unless it comes to nothing.
-    pub(super) fn take_change(&self, s: &mut Server, change: Change, io: &mut Context<'_, Self>) {
-        let (voters, waits) = (self.voters(s), self.waits(s));
+    /// Queues a membership change on the leader, or announces why it is dropped.
+    pub(super) fn enqueue_change(
+        &self,
+        s: &mut Server,
+        change: Change,
+        io: &mut Context<'_, Self>,
+    ) {
+        let (voters, blocker) = (self.voters(s), self.change_blocker(s));
         let course = match &mut s.role {
             Role::Leader(lead) => {
                 let queue = &mut lead.changes.0.queue;
@@ -72,9 +82,9 @@ impl Raft {
                 match change {
                     _ if planned.after(change) != planned => {
                         queue.push(change);
-                        match waits {
+                        match blocker {
                             None if is_next => return,
-                            None if !self.keeps(Line::OneChange) => return,
+                            None if !self.is_enabled(Line::OneChange) => return,
                             None => Course::AfterLastChange,
                             Some(course) => course,
                         }
@@ -94,47 +104,48 @@ impl Raft {
         io.note(Note::Reconfigures { change, course });
     }
 
-    /// What a leader waits for before it changes who votes, if there is anything.
+    /// Returns the reason why a leader cannot append a membership change yet, if any.
     ///
-    /// An entry of its own term is committed only by a majority of the set before, so that no
-    /// change of an earlier leader, of which this one knows nothing, can still come to count
-    /// (Ongaro 2015, on the mailing list of Raft).
-    fn waits(&self, s: &Server) -> Option<Course> {
-        let is_open = s.log.voters().is_some_and(|(index, _)| index > s.commit);
+    /// The leader must first commit an entry of its own term. That takes a majority of the old
+    /// configuration, so an earlier leader's change that this leader has not seen can no longer
+    /// take effect (Ongaro 2015, on the raft-dev mailing list).
+    fn change_blocker(&self, s: &Server) -> Option<Course> {
+        let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         let is_new = s.log.term(s.commit) != Some(s.term);
-        if is_open && self.keeps(Line::OneChange) {
+        if is_uncommitted && self.is_enabled(Line::OneChange) {
             return Some(Course::AfterLastChange);
         }
-        (is_new && self.keeps(Line::CommitFirst)).then_some(Course::AfterOwnCommit)
+        (is_new && self.is_enabled(Line::CommitFirst)).then_some(Course::AfterOwnCommit)
     }
 
-    /// A leader makes the changes that are due, and leaves when it does not vote any longer.
-    pub(super) fn change_voters(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Appends the queued changes that are ready, and steps down once the leader's own removal is
+    /// committed.
+    pub(super) fn process_changes(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         if s.lead().is_none() {
             return;
         }
-        if !self.may_stand(s, io.me()) {
+        if !self.may_campaign(s, io.me()) {
             io.line(Line::Leave);
             return self.step_down(s, Why::Removed, io);
         }
         while let Some(change) = s.lead().and_then(|lead| lead.changes.0.queue.first().copied()) {
             let voters = self.voters(s).after(change);
-            // An earlier change was given up, and this one was queued on top of it.
+            // This change was queued behind an aborted one and now has no effect.
             if voters == self.voters(s) {
                 let course = match change {
                     Change::Remove(id) if voters.has(id) => Course::LastVoter,
                     _ => Course::NotNeeded,
                 };
                 io.note(Note::Reconfigures { change, course });
-                s.forget_change();
+                s.pop_change();
                 continue;
             }
             if let Change::Add(node) = change
-                && !self.has_copied(s, node, io)
+                && !self.has_caught_up(s, node, io)
             {
                 return;
             }
-            if self.waits(s).is_some() {
+            if self.change_blocker(s).is_some() {
                 return;
             }
             if matches!(change, Change::Add(_)) {
@@ -143,14 +154,14 @@ impl Raft {
             io.line(Line::CommitFirst);
             io.line(Line::OneChange);
             io.line(Line::NewVoters);
-            s.forget_change();
-            self.put(s, What::Voters(voters), io);
+            s.pop_change();
+            self.append_entry(s, What::Voters(voters), io);
         }
     }
 
-    /// Whether a node that is to be added has copied the log: all of it, or what was there when a
-    /// round began that took less than an election timeout.
-    fn has_copied(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) -> bool {
+    /// Whether a learner has caught up: it has the whole log, or has finished a catch-up round
+    /// within one election timeout. Starts the next round otherwise.
+    fn has_caught_up(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) -> bool {
         let (now, last) = (io.stopwatch(), s.log.last().index);
         let Role::Leader(lead) = &mut s.role else { return false };
         let Some(learner) = &mut lead.changes.0.learner else {
@@ -162,7 +173,7 @@ impl Raft {
             let learner = Learner { node, round, until, began: now, matched: None, since: now };
             lead.changes.0.learner = Some(learner);
             io.note(Note::Reconfigures { change, course: Course::CopiesFirst });
-            self.write_to(s, node, io);
+            self.add_learner(s, node, io);
             return false;
         };
         let matched = lead.peers.get(&node).and_then(|peer| peer.matched);
@@ -173,14 +184,14 @@ impl Raft {
             return true;
         }
         (learner.round, learner.until, learner.began) = (learner.round + 1, last, now);
-        if learner.round > ROUNDS {
-            self.give_up(s, node, io);
+        if learner.round > MAX_CATCH_UP_ROUNDS {
+            self.abort_catch_up(s, node, io);
         }
         false
     }
 
-    /// A leader gives up on a node that has copied nothing more for an election timeout.
-    pub(super) fn watch_learner(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Aborts the catch-up of a learner that has made no progress for an election timeout.
+    pub(super) fn check_learner_progress(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let now = io.stopwatch();
         let Role::Leader(lead) = &mut s.role else { return };
         let Some(learner) = &mut lead.changes.0.learner else { return };
@@ -189,49 +200,55 @@ impl Raft {
             (learner.matched, learner.since) = (matched, now);
         } else if matched < Some(learner.until) && now.since(learner.since) >= self.election_most {
             let node = learner.node;
-            self.give_up(s, node, io);
+            self.abort_catch_up(s, node, io);
         }
     }
 
-    fn give_up(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) {
-        s.forget_change();
+    fn abort_catch_up(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) {
+        s.pop_change();
         if let Role::Leader(lead) = &mut s.role {
             lead.peers.remove(&node);
         }
         io.note(Note::Reconfigures { change: Change::Add(node), course: Course::NoProgress });
     }
 
-    /// A node's log has changed, and perhaps with it who votes, which were these `before`.
-    pub(super) fn go_by_voters(&self, s: &mut Server, before: Voters, io: &mut Context<'_, Self>) {
+    /// Announces a new configuration and resets the election timer, if a log change made the voters
+    /// differ from `before`.
+    pub(super) fn switch_to_config(
+        &self,
+        s: &mut Server,
+        before: Voters,
+        io: &mut Context<'_, Self>,
+    ) {
         let voters = self.voters(s);
         if voters != before {
             io.note(Note::Counts { voters });
-            self.wait(s, io);
+            self.reset_election_timer(s, io);
         }
     }
 
-    /// Who votes, for the audience: by the log that is most up to date.
-    pub(super) fn electorate(&self, world: &World<Raft>) -> Voters {
+    /// Returns the voters as an observer sees them: those of the most up-to-date log.
+    pub(super) fn latest_voters(&self, world: &World<Raft>) -> Voters {
         if !world.history().has_changed_voters() {
-            return self.founders();
+            return self.initial_voters();
         }
         let servers = self.servers().filter_map(|id| world.node(id).server());
         let latest = servers.max_by_key(|server| server.log.last());
-        latest.map_or(self.founders(), |server| self.voters(server))
+        latest.map_or(self.initial_voters(), |server| self.voters(server))
     }
 
-    /// What a node is to its cluster.
-    pub(super) fn seat(&self, world: &World<Raft>, id: NodeId) -> Seat {
+    /// Returns a node's membership status.
+    pub(super) fn membership_status(&self, world: &World<Raft>, id: NodeId) -> Seat {
         let copies = |leader: NodeId| {
             let lead = world.node(leader).server().and_then(Server::lead);
             let learner = lead.and_then(|lead| lead.changes.0.learner);
             learner.is_some_and(|learner| learner.node == id)
         };
-        if self.electorate(world).has(id) {
+        if self.latest_voters(world).has(id) {
             Seat::Votes
         } else if self.servers().any(copies) {
             Seat::Copies
-        } else if self.founders().has(id) || world.history().has_voted(id) {
+        } else if self.initial_voters().has(id) || world.history().was_voter(id) {
             Seat::Removed
         } else {
             Seat::StandsBy
@@ -240,8 +257,8 @@ impl Raft {
 }
 
 impl Server {
-    /// The first change that a leader was asked for is made, or will not be.
-    fn forget_change(&mut self) {
+    /// Removes the first queued change, which has been appended or abandoned.
+    fn pop_change(&mut self) {
         if let Role::Leader(lead) = &mut self.role {
             lead.changes.0.queue.remove(0);
             lead.changes.0.learner = None;

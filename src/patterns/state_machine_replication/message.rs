@@ -1,5 +1,4 @@
-//! What nodes, clients, event stream and subscribers say to each other, are asked, and announce;
-//! `text` has the words.
+//! Messages, timers, commands and announcements. Their display text is in `text`.
 
 use super::log::{Entry, Position};
 use super::machine::{Ask, Machine, Request, Status, Transition, Turn, View};
@@ -9,245 +8,247 @@ use super::voters::{Change, Voters};
 use crate::sim::{NodeId, OpId, Span};
 use std::rc::Rc;
 
-/// A state and the last log entry that is in it.
+/// A snapshot of the state machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot {
-    /// The last entry that is in it.
+    /// The last included entry.
     pub last: Position,
-    /// The state, with the session table.
+    /// The state, including the session table.
     pub machine: Machine,
 }
 
-/// A number of the event stream, with what it stands for.
+/// An event in the event stream.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Item {
-    /// The machine does something else.
+    /// The machine's status changed.
     Transition(Transition),
-    /// This node cannot replay its log and waits for a person.
+    /// This node cannot replay its log and needs manual repair.
     Unreadable(NodeId),
 }
 
-/// A message. `round` is the number of the leader's round of messages: an answer carries it back,
-/// so that the leader knows who followed it after a moment.
+/// A message. A numeric `round` is the leader's heartbeat round. Responses echo it, so the leader
+/// knows which nodes still followed it after that round began.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// RequestVote, and PreVote.
+    /// RequestVote or PreVote.
     Vote { term: u32, last: Position, round: Round },
-    /// The answer to it. In a PreVote that is granted, `term` is the one that was asked about.
+    /// The response to RequestVote or PreVote. A granted PreVote carries the requested `term`.
     Voted { term: u32, answer: Answer, round: Round },
-    /// AppendEntries; without entries, a heartbeat.
+    /// AppendEntries. Without entries it is a heartbeat.
     Append { term: u32, prev: Position, entries: Vec<Entry>, commit: u32, round: u32 },
-    /// The log is the leader's up to `matched`, on disk.
+    /// Success: the follower's log matches the leader's up to `matched`, and is durable.
     Accepted { term: u32, matched: u32, round: u32 },
-    /// The log has no entry `at`; `hint` is where it may agree.
+    /// Failure: the follower has no matching entry at index `at`. The logs may agree at `hint`.
     Rejected { term: u32, at: u32, hint: Position, round: u32 },
     /// InstallSnapshot.
     Install { term: u32, snapshot: Rc<Snapshot>, round: u32 },
-    /// A client asks.
+    /// A client request.
     Request { sequence: u32, ask: Ask },
-    /// It is done, or this is the state.
+    /// The reply to a request, with the machine's state.
     Reply { sequence: u32, view: View },
-    /// I do not lead. This node does, as far as I know.
+    /// A non-leader's reply, naming the leader if it knows one.
     Redirect { sequence: u32, leader: Option<NodeId> },
-    /// A leader to the event stream: the transitions from this number on.
+    /// From a leader to the event stream: the transitions numbered from `first` on.
     Publish { first: u32, transitions: Vec<Transition> },
-    /// The event stream has the transitions before this number.
+    /// The event stream acknowledges all transitions before `next`.
     Published { next: u32 },
-    /// A node that cannot replay its log to the event stream; its number tells reports apart.
+    /// From a node to the event stream: the node cannot replay its log. `number` distinguishes its
+    /// reports.
     Report { number: u32 },
-    /// The event stream has the report.
+    /// The event stream acknowledges a report.
     Reported { number: u32 },
-    /// A subscriber wants everything from this number on.
+    /// A subscriber requests all events from `next` on.
     Subscribe { next: u32 },
-    /// It wants nothing more.
+    /// A subscriber cancels its subscription.
     Unsubscribe,
-    /// The event stream to a subscriber.
+    /// An event, sent from the stream to a subscriber.
     Event { number: u32, item: Item },
-    /// A subscriber has taken everything before this number.
+    /// A subscriber acknowledges all events before `next`.
     Taken { next: u32 },
-    /// The event stream knows whether somebody wants events.
+    /// The event stream acknowledges `Subscribe` or `Unsubscribe`.
     Noted { wants: Wants },
-    /// A node that does not lead has been asked to change who votes, and passes that on.
+    /// A membership change that a follower forwards to its leader.
     Reconfigure { change: Change },
 }
 
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A node has heard no leader for an election timeout; a candidate has not won.
+    /// The election timeout of a follower or candidate.
     Election,
-    /// A leader: time for the next round of messages.
+    /// A leader's next heartbeat round.
     Heartbeat,
-    /// A leader: time to count whom it has heard from.
+    /// A leader's next CheckQuorum.
     Quorum,
-    /// A node that cannot replay its log: time to report it again.
+    /// Resends the report of a node that cannot replay its log.
     Report,
-    /// A node, when elections are measured: it is about to fail.
+    /// Triggers the leader's failure in the election workload.
     Fail,
-    /// A client: no answer yet.
+    /// A client's request timeout.
     Retry,
-    /// A client: no answer after so many tries that a run need not wait for one.
+    /// A client's request timeout after many retries. Unlike `Retry`, it does not keep a run going.
     Persist,
-    /// The operators: the event stream has not said that it knows what they want.
+    /// Resends the operators' unacknowledged `Subscribe` or `Unsubscribe`.
     Subscribe,
-    /// The event stream: a subscriber has not taken everything.
+    /// Resends events that a subscriber has not acknowledged.
     Redeliver,
 }
 
-/// What a person asks for.
+/// A command from the user or the story's script.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// Of a sensor or the operators: ask the machine for this.
+    /// Makes a sensor or the operators send a request.
     Ask(Ask),
-    /// Of the operators: subscribe to the event stream.
+    /// Subscribes the operators to the event stream.
     Subscribe,
-    /// Of the operators: take that back.
+    /// Cancels the operators' subscription.
     Unsubscribe,
-    /// Of a node: the disk with its log breaks. It is noticed at the next start.
+    /// Damages a node's log disk. The node notices at its next start.
     Damage,
-    /// Of a node that cannot replay its log: take part again, on a new disk.
+    /// Gives a node that cannot replay its log a new disk, so that it rejoins.
     Repair,
-    /// Of a node: change who votes.
+    /// Asks a node for a membership change.
     Reconfigure(Change),
 }
 
-/// Why somebody no longer leads, or no longer wants to.
+/// The reason why a leader or candidate steps down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Why {
-    /// It heard of a higher term.
+    /// It saw a higher term.
     HigherTerm,
-    /// There is a leader in its term.
+    /// It heard from this leader of its own term.
     Leader(NodeId),
-    /// A majority has refused it.
+    /// It received too many rejections to win.
     Outvoted,
-    /// A leader has not heard from a majority.
+    /// The leader has not heard from a majority (CheckQuorum).
     NoQuorum,
-    /// A leader does not vote any longer, and the entry that says so is committed.
+    /// The entry that removes the leader is committed.
     Removed,
 }
 
-/// What becomes of a change of who votes.
+/// The outcome or current status of a requested membership change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Course {
-    /// It is passed on to this node, which leads.
+    /// Forwarded to this leader.
     PassedOn(NodeId),
-    /// It is dropped, because without replication there is nothing to vote on.
+    /// Dropped, because there are no voters without replication.
     NoVotes,
-    /// It is dropped, because the node knows of no leader.
+    /// Dropped, because the node knows of no leader.
     NoLeader,
-    /// It is dropped, because it is so already, or will be.
+    /// Dropped, because the same change is already in effect or queued.
     NotNeeded,
-    /// It is dropped, because no voter would be left.
+    /// Dropped, because no voter would remain.
     LastVoter,
-    /// The node that is to be added copies the log first.
+    /// Waiting for the new node to catch up.
     CopiesFirst,
-    /// It waits until an entry of the leader's term is committed.
+    /// Waiting for an entry of the leader's term to be committed.
     AfterOwnCommit,
-    /// It waits until the last change is committed.
+    /// Waiting for the previous change to be committed.
     AfterLastChange,
-    /// It is dropped, because the node that is to be added does not copy the log.
+    /// Dropped, because the new node is not catching up.
     NoProgress,
-    /// It was still queued when the leader stepped down, and must be requested again.
+    /// Still queued when the leader stepped down. It must be requested again.
     Dropped,
 }
 
-/// Where a request was answered from.
+/// The origin of a reply.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Source {
-    /// It was applied just now.
+    /// The request was just applied.
     Applied,
-    /// It had been applied before; the session table has the answer.
+    /// The request was a duplicate, and the reply came from the session table.
     Session,
 }
 
-/// An announcement.
+/// An announcement: a fact that a node reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A node has heard nothing from a leader and stands for election, or asks whether it could.
+    /// A node starts an election or a PreVote round.
     Stands { term: u32, round: Round },
-    /// A node votes; the vote is on its disk.
+    /// A node grants its vote, which is now durable.
     Votes { term: u32, candidate: NodeId },
-    /// A node would vote for this one.
+    /// A node grants a PreVote.
     WouldVote { term: u32, candidate: NodeId },
     /// A node refuses its vote.
     Refuses { term: u32, candidate: NodeId, why: Refusal },
-    /// A node leads.
+    /// A node becomes leader.
     Leads { term: u32 },
-    /// A node follows this leader from now on.
+    /// A node starts following this leader.
     Follows { term: u32, leader: NodeId },
-    /// A leader or candidate of this term is that no longer.
+    /// A leader or candidate of this term steps down.
     StepsDown { term: u32, why: Why },
-    /// Nobody won the election of this term in time.
+    /// A candidate timed out without winning this term.
     SplitVote { term: u32 },
-    /// Entries after `prev` are in a node's log, and were not before.
+    /// A node appended these entries after `prev`.
     Logged { prev: Position, entries: Vec<Entry> },
-    /// These entries, from this index on, were cut off.
+    /// A node truncated its log, removing these entries from index `from` on.
     Cut { from: u32, entries: Vec<Entry> },
-    /// Term, vote and log up to here have been written to a node's disk, which may be damaged.
+    /// A node wrote its term, its vote and its log up to `last` to its disk, which may be damaged.
     Saved { term: u32, last: Position, health: Health },
-    /// A follower's log does not fit.
+    /// A follower's log failed the AppendEntries consistency check.
     Mismatch { at: Position, hint: Position },
-    /// The entries up to this index are committed, as a node of this term now knows; of those that
-    /// are new, the ones that it has.
+    /// A node in `term` advanced its commitIndex to `index`. `entries` holds the newly committed
+    /// entries that are in its log.
     Committed { index: u32, term: u32, entries: Vec<Entry> },
     /// A node has applied a request.
     Applied { index: u32, request: Request, turn: Turn },
-    /// The machine, as a node has it, does something else.
+    /// The status of a node's state machine changed.
     Machine { index: u32, status: Status },
-    /// A node keeps its state and drops the entries that are in it.
+    /// A node takes a snapshot and compacts its log.
     Snapshot { last: Position },
-    /// A node has taken its state from a leader's snapshot.
+    /// A node installed a leader's snapshot.
     Installed { last: Position },
-    /// A node is back after a crash; so many entries of its log are to be replayed.
+    /// A node restarts after a crash, with `entries` log entries to replay.
     Back { term: u32, entries: u32 },
-    /// A node's log is damaged or lost: it waits for a person.
+    /// A node's log is damaged or lost, so the node waits for manual repair.
     Unreadable { lost: Position },
-    /// The disk with a node's log is damaged.
+    /// A node's log disk is damaged.
     Damaged,
-    /// A node takes part again; until its log is back at this place it gives no vote by it.
+    /// A repaired node rejoins. Until its log reaches `lost`, it compares candidates against that
+    /// position instead of its own log.
     Repaired { lost: Position },
-    /// A repaired node has all it had lost.
+    /// A repaired node has recovered everything that it lost.
     Restored { last: Position },
-    /// A client asks.
+    /// A client sends a new request.
     Asked { op: OpId, ask: Ask },
-    /// A client asks again.
+    /// A client retries a request.
     AsksAgain { op: OpId, node: NodeId },
-    /// A client was sent on.
+    /// A client was redirected.
     Redirected { op: OpId, leader: Option<NodeId> },
-    /// A leader takes up a request.
+    /// A leader appends a request to its log.
     TakesUp { request: Request, index: u32 },
-    /// A leader was asked for something that is done, or on its way.
+    /// A leader received a request that is already in its log.
     Duplicate { request: Request },
-    /// A leader answers a request.
+    /// A leader replies to a request.
     Replies { request: Request, source: Source },
-    /// A leader takes up a read: it has to hear from a majority first.
+    /// A leader starts a ReadIndex read, which a majority must confirm.
     Reads { client: NodeId, index: u32 },
-    /// A leader answers a read.
+    /// A leader replies to a read.
     ReadReplies { client: NodeId, index: u32 },
-    /// A leader answers a read without asking anybody: its lease lasts so much longer.
+    /// A leader serves a read from its lease, which has `left` remaining.
     ReadsAlone { op: OpId, index: u32, left: Span },
-    /// A client has its answer.
+    /// A client receives its reply.
     Answered { op: OpId, ask: Ask, view: View },
-    /// A client hears from another node something else than what it was told first.
+    /// A client receives a reply from another node that contradicts the first reply.
     Contradicted { op: OpId, first: View, view: View },
-    /// The event stream has something new.
+    /// The event stream stores a new event.
     Published { number: u32, item: Item },
-    /// The event stream has somebody subscribed, from this number on.
+    /// The event stream registers a subscriber, starting at event `next`.
     Subscribed { who: NodeId, next: u32 },
-    /// Somebody is no longer subscribed.
+    /// The event stream removes a subscriber.
     Unsubscribed { who: NodeId },
-    /// A subscriber has taken something.
+    /// A subscriber consumed an event.
     Took { number: u32, item: Item },
     /// A node is about to fail.
     Fails,
-    /// What becomes of a change that a node was asked for.
+    /// The status of a requested membership change.
     Reconfigures { change: Change, course: Course },
-    /// A node counts the votes of these nodes from now on.
+    /// A node switches to this configuration.
     Counts { voters: Voters },
 }
 
 impl Note {
-    /// Its name in exports and tests.
+    /// Returns the stable name used in exports and tests.
     pub(super) fn fact(&self) -> &'static str {
         match self {
             Note::Stands { round: Round::Pre, .. } => "asks-first",

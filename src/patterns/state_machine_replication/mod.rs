@@ -1,27 +1,30 @@
-//! State machine replication by Raft, on a machine in a factory that every node shuts down or none.
+//! State machine replication with Raft. The replicas control a factory machine, which either all of
+//! them shut down or none does.
 //!
 //! ```text
-//! sensor ──alert──▶ leader A   log 1 2 3 4 │    append, force ──▶ B C D E
+//! sensor ──alert──▶ leader A   log 1 2 3 4 │    append, fsync ──▶ B C D E
 //!                              committed ──┘    a majority has it on disk
 //! every node applies 1 2 3 4 in this order ──▶ the same state: shut down
 //! ```
 //!
-//! A deterministic machine, started in the same state and given the same requests in the same
-//! order, comes to the same state everywhere (Schneider 1990). The order is that of a log on which
-//! the nodes agree by Raft (Ongaro and Ousterhout 2014; Ongaro's thesis 2014): a leader is elected
-//! for a term and appends what it is asked for, and an entry of its term that a majority has on
-//! disk is committed, with all before it. What is built here: elections with PreVote and
-//! CheckQuorum, an empty first entry of each leader, back-off by terms, snapshots with the session
-//! table, reads by read-index or by lease, durable term, vote and log before every answer, and
-//! changes of who votes, one node at a time.
+//! A deterministic state machine that starts in the same state and applies the same requests in the
+//! same order reaches the same state on every node (Schneider 1990). The nodes agree on that order,
+//! a log, by using Raft (Ongaro and Ousterhout 2014; Ongaro's thesis 2014). A leader is elected for
+//! a term and appends client requests. Once an entry of its term is on a majority of disks, that
+//! entry and all earlier ones are committed.
 //!
-//! What nodes decide is in [`rules`], as functions of terms and indexes; what chance and time do to
-//! elections is in [`measures`], as formulas; a node by itself is in [`protocol`].
+//! The engine implements elections with PreVote and CheckQuorum, a no-op entry at the start of each
+//! term, log backtracking by term, snapshots that include the session table, ReadIndex and lease
+//! reads, persistence of term, vote and log before every response, and single-server membership
+//! changes.
 //!
-//! Left out: joint consensus, which changes several voters by one entry, transfer of leadership,
-//! several requests of a client at once, a bound on the transitions that a state keeps for the
-//! event stream. A queued membership change is dropped, with a notice, when its leader steps down
-//! or crashes. A snapshot is one message. The disks of event stream, database and operators take no
+//! [`rules`] has Raft's decisions as pure functions of terms and indexes. [`measures`] has formulas
+//! for how randomness and timing affect elections. [`protocol`] shows how to drive a single node.
+//!
+//! Not implemented: joint consensus (changing several voters in one entry), leadership transfer,
+//! concurrent requests from one client, and a bound on the transitions kept for the event stream. A
+//! queued membership change is dropped, with a notice, when its leader steps down or crashes. A
+//! snapshot is sent as one message. Disk writes of the event stream, database and operators take no
 //! time.
 
 pub mod algorithm;
@@ -87,50 +90,51 @@ use voters::Change;
 settings! {
     /// The pattern with its settings.
     pub struct Raft with SETTINGS {
-        /// Nodes with a copy of the log.
+        /// Number of servers, each with a copy of the log.
         nodes: u16, range(|_| (1, 9)), default(|_| Value::Number(5));
-        /// Sensors.
+        /// Number of sensors.
         sensors: u16, range(|_| (1, 6)), default(|_| Value::Number(2));
-        /// Whether the nodes agree.
+        /// Whether the nodes use Raft or act independently.
         replication: Replication;
-        /// The shortest election timeout.
+        /// The minimum election timeout.
         election: Span, when(replicated), range(|_| (50_000, LONGEST)),
             default(|_| Value::Span(Span::ms(150)));
-        /// The longest.
+        /// The maximum election timeout.
         election_most: Span, when(replicated), range(from_election), default(twice_election);
-        /// How often a leader is heard.
+        /// The heartbeat interval.
         heartbeat: Span, when(replicated), range(up_to_election), default(third_of_election);
-        /// How long a forced write takes; `None` when everything is durable at once.
+        /// The duration of an fsync, or `None` if writes are durable immediately.
         force: Option<Span>, range(|_| (0, 1_000_000)), default(|_| Value::Span(Span::ms(5)));
-        /// How long a client waits for an answer.
+        /// A client's request timeout.
         retry: Span, when(replicated), group(Group::More), range(|_| (10_000, 10_000_000)),
             default(|values| Value::Span(values.span("election_most")));
-        /// The most entries in a message.
+        /// Maximum number of entries in one AppendEntries message.
         batch: u32, when(replicated), group(Group::More), range(|_| (1, 100)),
             default(|_| Value::Number(20));
-        /// Whether a node asks first whether it could win.
+        /// Whether a node runs a PreVote round before an election.
         prevote: Switch, when(replicated);
-        /// Whether a leader steps down when it does not hear a majority.
+        /// Whether a leader steps down when it does not hear from a majority (CheckQuorum).
         check_quorum: Switch, when(replicated);
-        /// Nodes that do not vote at first.
+        /// Number of nodes that start as non-voters.
         standby: u16, when(replicated), range(all_but_one),
             default(|_| Value::Number(0));
-        /// What happens by itself.
+        /// The activity that runs without user input.
         workload: Workload, offering(only_leaders_fail), group(Group::More);
-        /// How a leader makes sure that a read is not stale.
+        /// The method by which a leader avoids stale reads.
         reads: ReadsBy, when(replicated), group(Group::More);
     }
     and {
-        /// By how many percent one clock may be slower than another while leases are safe.
+        /// The clock drift that leases tolerate: the percentage by which one clock may be slower
+        /// than another.
         drift: u32 = drift(), |it: &Values| it.count("drift");
-        /// A snapshot is taken every so many applied entries.
+        /// Number of applied entries between snapshots.
         snapshot: Option<u32> = every(),
             |it: &Values| it.number_or_off("snapshot").map(|every| every as u32);
-        /// How delays are spread.
+        /// The distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(8))), |it: &Values| it.span("delay");
-        /// A rule left out on purpose, by the words of the first version.
+        /// A deliberately disabled rule, under its name from the first release.
         mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.
@@ -141,7 +145,7 @@ settings! {
 /// The longest election timeout that can be set, in microseconds.
 const LONGEST: i64 = 2_000_000;
 
-/// Whether there is a log to agree on.
+/// Whether the nodes replicate a log.
 fn replicated(values: &Values) -> bool {
     values.choice::<Replication>("replication") == Replication::Raft
 }
@@ -162,17 +166,17 @@ fn third_of_election(values: &Values) -> Value {
     Value::Span(Span((values.span("election").0 * 33 / 100).max(1)).min(Span::ms(50)))
 }
 
-/// Whether leaders have leases.
+/// Whether reads use leases.
 fn leased(values: &Values) -> bool {
     replicated(values) && values.choice::<ReadsBy>("reads") == ReadsBy::Lease
 }
 
-/// At least one node votes.
+/// Returns the range of `standby`, which leaves at least one voter.
 fn all_but_one(values: &Values) -> (i64, i64) {
     (0, i64::from(values.count("nodes")) - 1)
 }
 
-/// Only where somebody leads can a leader fail.
+/// Offers the election workload only with replication, because it needs a leader to fail.
 fn only_leaders_fail(values: &Values, word: &str) -> bool {
     word != Workload::Election.word() || replicated(values)
 }
@@ -209,7 +213,7 @@ choice! {
 }
 
 choice! {
-    /// What happens by itself.
+    /// The activity that runs without user input.
     pub enum Workload with WORKLOAD {
         Story = "story";
         Election = "election";
@@ -219,7 +223,7 @@ choice! {
 }
 
 choice! {
-    /// How a leader makes sure that no other one has taken over when it answers a read.
+    /// The method by which a leader confirms that it still leads before it serves a read.
     pub enum ReadsBy with READS {
         Index = "index";
         Lease = "lease";
@@ -227,7 +231,7 @@ choice! {
 }
 
 choice! {
-    /// A rule left out on purpose; every rule of the algorithm can be, by `off`.
+    /// A deliberately disabled rule. The `off` setting can disable any rule, including these.
     pub enum Mistake with MISTAKE {
         None = "none";
         ForgetVote = "forget-vote";
@@ -242,7 +246,7 @@ choice! {
 }
 
 impl Mistake {
-    /// Whether every later leader has what is committed, as the rules that are kept make sure.
+    /// Whether the remaining rules still ensure that every later leader has all committed entries.
     #[deprecated(note = "rules can be switched off in other ways, too")]
     pub fn keeps_what_is_committed(self) -> bool {
         use Mistake::{EarlyAnswer, ForgetVote, NoCheck, OldTerms, Truncate};
@@ -252,12 +256,12 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// Every claim and every broken rule as a link, in the order of the claims.
+/// The experiments for every claim and every broken rule, in the order of the claims.
 ///
-/// With constant delays of 8 ms and forced writes of 5 ms the default seed elects Node C at 248 ms,
-/// and from 256 ms on everybody knows it; what a sensor sends is committed 21 ms after it reached
-/// the leader. Where it matters who stands when, all timeouts are 200 ms and clocks are set: one
-/// that runs at 200 % makes them 100.
+/// With constant delays of 8 ms and fsyncs of 5 ms, the default seed elects Node C at 248 ms, and
+/// all nodes know that by 256 ms. A sensor's request is committed 21 ms after it reaches the
+/// leader. When the order of candidates matters, all timeouts are 200 ms and clock rates set the
+/// order: a clock at 200% times out after 100 ms.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -500,7 +504,7 @@ impl Lesson for Raft {
         checks::CHECKS
     }
 
-    /// Without replication there is nothing to vote on, so no node stands by, and none has a lease.
+    /// Without replication there are no voters, so standby nodes and leases are disabled.
     fn new(values: &Values) -> Raft {
         let raft = Raft::set(values);
         match replicated(values) {
@@ -525,7 +529,7 @@ impl Lesson for Raft {
         self.longest_wait()
     }
 
-    /// Nodes talk to everybody but the database, and the event stream to everybody but sensors.
+    /// Servers are linked to all but the database, and the event stream to all but the sensors.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let stream = self.stream();
@@ -535,9 +539,9 @@ impl Lesson for Raft {
         }
     }
 
-    /// Leases are counted by the nodes that vote.
+    /// Servers measure leases on their own clocks.
     fn keeps_time(&self, node: NodeId) -> bool {
-        self.leases() && node.0 < self.nodes
+        self.uses_leases() && node.0 < self.nodes
     }
 
     fn algorithm(&self) -> Algorithm {
@@ -585,7 +589,8 @@ impl Lesson for Raft {
             spec("damage", text::DAMAGE, "node", &[]),
             spec("repair", text::REPAIR, "node", &[]),
         ];
-        // The first commands of a node are buttons beside it: who has a spare wants to add it.
+        // A node's first commands appear as buttons beside it, so `add` moves up when there is a
+        // standby node.
         let at = all.len() - if self.standby > 0 { 2 } else { 0 };
         all.insert(at, spec("add", text::ADD, "node", NEW));
         all.push(spec("remove", text::REMOVE, "node", OLD));
@@ -593,7 +598,7 @@ impl Lesson for Raft {
     }
 
     fn usual_node(&self, verb: &str) -> Option<NodeId> {
-        self.servers().find(|id| verb == "add" && !self.founders().has(*id))
+        self.servers().find(|id| verb == "add" && !self.initial_voters().has(*id))
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
@@ -648,9 +653,9 @@ impl Lesson for Raft {
         }
     }
 
-    /// A header of 20 bytes (from, to, kind, term), 4 for an index, a term or a number, 16 for an
-    /// entry, 20 for what can be seen of the machine, 24 for a session, 5 for a transition, 2 for
-    /// who votes.
+    /// Returns the message size: 20 bytes of header (from, to, kind, term), 4 per index, term or
+    /// number, 16 per entry, 20 for the machine's view, 24 per session, 5 per transition, and 2 for
+    /// a configuration.
     fn bytes(message: &Message) -> u64 {
         20 + match message {
             Message::Vote { .. } => 8,
@@ -690,7 +695,7 @@ impl Lesson for Raft {
         corrections::is_corrected(moment)
     }
 
-    /// A request begins when its client sends it and is done when that has the answer.
+    /// A request begins when its client sends it, and completes when the client receives the reply.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {
             Note::Asked { op, .. } => Some(Milestone::Begins(*op)),
@@ -736,28 +741,28 @@ impl Lesson for Raft {
     }
 }
 
-/// What is in `message` now.
+/// Re-exports of items that moved to `message`.
 #[deprecated(note = "now in `message`")]
 pub mod note {
     pub use super::message::{Note, Source, Why};
 }
 
-/// What is in `state_machine_replication` itself now.
+/// Re-exports of items that moved to `state_machine_replication`.
 #[deprecated(note = "now in `state_machine_replication` itself")]
 pub mod params {
     pub use super::{Mistake, Replication, Workload};
 }
 
-/// What a [`Lesson`] says itself now.
+/// The experiments, which [`Lesson`] now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;
 
-    /// All of them.
+    /// All experiments.
     pub const ALL: &[Preset] = super::PRESETS;
 }
 
-/// The modules of the first version, under their old names.
+/// Re-exports of `guarantees` under its name from the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {
     pub use super::guarantees::{
@@ -766,13 +771,13 @@ pub mod properties {
     };
 }
 
-/// What is in `measures` now.
+/// Re-exports of items that moved to `measures`.
 #[deprecated(note = "now in `measures`")]
 pub mod theory {
     pub use super::measures::{at_least, commit_ms, quorum_round_trip, split_vote};
 }
 
-/// How nodes are called.
+/// Display names of nodes.
 #[deprecated(note = "ask the cast of the protocol")]
 pub mod words {
     pub use super::text::{letter, node};

@@ -1,17 +1,16 @@
-//! Figures 7 and 8 of the Raft paper as links, and their panels as parts of the story; and what
-//! goes wrong in chapter 4 of Ongaro's thesis, where the voters change. All of it is reached by
-//! crashes, cuts, clocks and requests, and nothing is typed into a node.
+//! Links that reproduce Figures 7 and 8 of the Raft paper, story parts for their panels, and the
+//! membership change failures from chapter 4 of Ongaro's thesis. Every state is reached through
+//! crashes, link cuts, clock changes and requests. None is injected into a node.
 //!
-//! Who shall stand next has a fast clock. A new leader's first entry says nothing; it is the first
-//! entry of its term in the figures. Entries that shall stay on few nodes are kept from the others
-//! by a cut made after the votes have been asked for, and requests that nobody answers are
-//! forgotten when their sensor crashes.
+//! The node that should campaign next gets a fast clock. A new leader's no-op is the first entry of
+//! its term in the figures. To keep an entry on only a few nodes, the leader's links are cut after
+//! it has requested votes. Unanswered requests are discarded by crashing their sensor.
 //!
-//! A panel looks at the logs on disks, so it is told in every run that comes to those of the
-//! figure, whatever brought it there, and in no other. Servers S1 to S5 of Figure 8 are Nodes A to
-//! E; the logs (a) to (f) of Figure 7 are those of Nodes A to F, and G is its leader.
+//! A panel matches on the logs on disk, so it is narrated in exactly those runs that reach the
+//! figure's logs, by whatever path. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs (a) to (f)
+//! of Figure 7 belong to Nodes A to F, and Node G is the leader.
 
-use super::algorithm::names_left_out;
+use super::algorithm::disabled_rule_names;
 use super::log::{Entry, Position};
 use super::message::{Message, Note};
 use super::rules::{Refusal, majority};
@@ -24,8 +23,8 @@ use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::sim::NodeId;
 
-/// Figure 7: seven nodes, of which A to F are the figure's (a) to (f), and G is its leader, which
-/// comes to lead term 8 at 2.73 s. Afterwards every log becomes G's.
+/// Figure 7, with seven nodes: A to F are the figure's (a) to (f), and G becomes leader of term 8
+/// at 2.73 s. All logs then converge on G's.
 pub const FIGURE_7: &str = concat!(
     "workload=idle&nodes=7&sensors=6&latency=constant&delay=10ms&force=off&snapshot=off&",
     "prevote=off&check_quorum=off&election=2s&election_most=2s&heartbeat=200ms&retry=10s&",
@@ -56,9 +55,10 @@ pub const FIGURE_7: &str = concat!(
     "2745ms.clock.G.0,100%",
 );
 
-/// Figure 8, (a) to (d): A to E are its S1 to S5. A leads term 2 and reaches B only; E leads term 3
-/// and reaches nobody; A leads term 4, and its entry of term 2 comes to C and D. Then A crashes, E
-/// leads term 5, and that entry is replaced although a majority had it. It was never committed.
+/// Figure 8 (a) to (d), with A to E as S1 to S5. A leads term 2 and reaches only B. E leads term 3
+/// and reaches no other node. A leads term 4 and replicates its term 2 entry to C and D. Then A
+/// crashes, and E leads term 5 and overwrites that entry, although a majority had it. The entry was
+/// never committed.
 pub const FIGURE_8_D: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~0.clock.D.0,20%~",
@@ -67,7 +67,7 @@ pub const FIGURE_8_D: &str = concat!(
     "891ms.cut.A-B~944ms.cut.A-C,D~950ms.crash.A~950ms.heal~962ms.restart.E",
 );
 
-/// The same with the mistake of which the figure warns: A counts the copies of its entry of term 2.
+/// Figure 8 with the mistake that it warns about: A commits its term 2 entry by counting replicas.
 pub const FIGURE_8_MISTAKE: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&mistake=old-terms&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~",
@@ -76,8 +76,8 @@ pub const FIGURE_8_MISTAKE: &str = concat!(
     "891ms.cut.A-B~944ms.cut.A-C,D~950ms.crash.A~950ms.heal~962ms.restart.E",
 );
 
-/// Figure 8, (e): before it crashes A has an entry of term 4 on a majority, which commits the one
-/// of term 2 with it. E cannot win any more; then all clocks are right again.
+/// Figure 8 (e): before it crashes, A replicates a term 4 entry to a majority, which also commits
+/// the term 2 entry. E can no longer win. The clocks then return to their normal rate.
 pub const FIGURE_8_E: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~0.clock.D.0,20%~",
@@ -87,8 +87,9 @@ pub const FIGURE_8_E: &str = concat!(
     "1290ms.clock.B.0,100%~1290ms.clock.C.0,100%~1290ms.clock.D.0,100%~1290ms.clock.E.0,100%",
 );
 
-/// Figure 4.3 of the thesis: S1 to S5 are A to E. C leads A and B, is cut off from them, and adds D
-/// and E. Of the old set A and B are a majority, and of the new one C, D and E.
+/// Figure 4.3 of the thesis, with A to E as S1 to S5. C leads A and B, is partitioned from them,
+/// and adds D and E. A and B are a majority of the old configuration, and C, D and E of the new
+/// one.
 macro_rules! figure_4_3 {
     ($off:literal) => {
         concat!(
@@ -100,12 +101,12 @@ macro_rules! figure_4_3 {
     };
 }
 
-/// The figure with every rule on: E has to wait, and C commits nothing.
+/// Figure 4.3 with every rule on: adding E has to wait, and C commits nothing.
 pub const FIGURE_4_3: &str = figure_4_3!("");
-/// The figure as it is: both are added at once.
+/// Figure 4.3 as printed: both nodes are added at once.
 pub const FIGURE_4_3_MISTAKE: &str = figure_4_3!("&off=one-change");
 
-/// The shortest run in which a node votes before it has copied anything.
+/// The shortest run in which a node becomes a voter before it has received any entry.
 pub(super) const ADDED_AT_ONCE: &str = concat!(
     "sensors=1&workload=idle&prevote=off&check_quorum=off&nodes=2&standby=1&force=off&",
     "off=copy-first&do=0.hold.A-B.1~299.334ms.add.A.B&skip=all",
@@ -121,7 +122,7 @@ pub(super) const REMOVED_STANDS: &str = concat!(
     "476.536ms.clock.B.0,100%&skip=all",
 );
 
-/// The shortest run in which two changes at once lose an entry.
+/// The shortest run in which two concurrent membership changes lose an entry.
 pub const TWO_REMOVED: &str = concat!(
     "sensors=1&workload=idle&prevote=off&check_quorum=off&nodes=3&force=off&off=one-change&do=",
     "0.hold.A-C.1~0.hold.A-C.2~0.hold.A-C.3~0.hold.B-A.3~0.hold.B-A.4~0.hold.B-C.2~",
@@ -132,7 +133,7 @@ pub const TWO_REMOVED: &str = concat!(
     "541.233ms.clock.C.0,100%&skip=all",
 );
 
-/// The shortest run in which two leaders change the same set, each in its own way.
+/// The shortest run in which two leaders make different changes to the same configuration.
 macro_rules! two_changes {
     ($off:literal) => {
         concat!(
@@ -153,12 +154,13 @@ macro_rules! two_changes {
     };
 }
 
-/// That run with every rule on: the second leader has to commit an entry first, and cannot.
+/// Two leaders' changes with every rule on: the second leader must commit an entry first, and
+/// cannot.
 pub const TWO_CHANGES: &str = two_changes!("");
-/// That run as it was found.
+/// Two leaders' changes without the rule to commit an entry first, as the checker found them.
 pub const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
 
-/// D is added with an empty log when a voter is down, so that nothing is committed without it.
+/// D is added with an empty log while a voter is down, so nothing can be committed without D.
 pub const EMPTY_LOG: &str = "nodes=4&standby=1&sensors=1&workload=steady&snapshot=off&batch=1&\
                              latency=constant&off=copy-first&do=1.5s.crash.B~1.55s.add.C.D";
 
@@ -180,12 +182,12 @@ const LOGS: [(NodeId, &[u32]); 6] = [
     (F, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
 ];
 
-/// The panels that a run under these settings may come to.
+/// Returns the panels that a run with these settings can reach.
 pub(super) fn panels(raft: &Raft) -> Vec<Beat<Raft>> {
-    // What they say of votes and logs is so as long as all other rules are on.
-    let is_kept = names_left_out(raft).all(|line| line == "own-term");
+    // The panels' statements about votes and logs hold only if no rule but `own-term` is off.
+    let panels_hold = disabled_rule_names(raft).all(|line| line == "own-term");
     match (raft.workload, raft.nodes) {
-        (Workload::Idle, 5) if is_kept => vec![
+        (Workload::Idle, 5) if panels_hold => vec![
             part("figure-8-a", |now| figure_8_a(now).then(|| text::FIGURE_8_A.to_string())),
             part("figure-8-b", |now| figure_8_b(now).then(|| text::FIGURE_8_B.to_string())),
             part("figure-8-c", figure_8_c),
@@ -193,20 +195,20 @@ pub(super) fn panels(raft: &Raft) -> Vec<Beat<Raft>> {
             part("figure-8-e", figure_8_e),
             part("figure-8-e-vote", figure_8_e_vote),
         ],
-        (Workload::Idle, 7) if is_kept => vec![
-            part("term-2", |now| leaves(now, F, 2)),
-            part("term-3", |now| leaves(now, F, 3)),
-            part("term-4", |now| leaves(now, E, 4)),
-            part("term-5", |now| leaves(now, G, 5)),
-            part("term-6", |now| leaves(now, C, 6)),
-            part("term-7", |now| leaves(now, D, 7)),
+        (Workload::Idle, 7) if panels_hold => vec![
+            part("term-2", |now| left_behind(now, F, 2)),
+            part("term-3", |now| left_behind(now, F, 3)),
+            part("term-4", |now| left_behind(now, E, 4)),
+            part("term-5", |now| left_behind(now, G, 5)),
+            part("term-6", |now| left_behind(now, C, 6)),
+            part("term-7", |now| left_behind(now, D, 7)),
             part("figure-7", |now| figure_7(now).then(|| text::FIGURE_7.to_string())),
-            part("figure-7-a", |now| mended(now, 0)),
-            part("figure-7-b", |now| mended(now, 1)),
-            part("figure-7-c", |now| mended(now, 2)),
-            part("figure-7-d", |now| mended(now, 3)),
-            part("figure-7-e", |now| mended(now, 4)),
-            part("figure-7-f", |now| mended(now, 5)),
+            part("figure-7-a", |now| repaired(now, 0)),
+            part("figure-7-b", |now| repaired(now, 1)),
+            part("figure-7-c", |now| repaired(now, 2)),
+            part("figure-7-d", |now| repaired(now, 3)),
+            part("figure-7-e", |now| repaired(now, 4)),
+            part("figure-7-f", |now| repaired(now, 5)),
             part("figure-7-all", |now| all_equal(now).then(|| text::FIGURE_7_ALL.to_string())),
         ],
         _ => Vec::new(),
@@ -217,8 +219,8 @@ fn server<'n>(now: &Now<'n>, id: NodeId) -> Option<&'n Server> {
     now.world.node(id).server()
 }
 
-/// Whether the logs on the disks of all these have entries of these terms, and no others.
-fn all_read(now: &Now<'_>, ids: &[NodeId], terms: &[u32]) -> bool {
+/// Whether the log on disk of each node in `ids` consists of exactly these terms.
+fn disks_have_terms(now: &Now<'_>, ids: &[NodeId], terms: &[u32]) -> bool {
     let same = |id: &NodeId| {
         let log = server(now, *id).map(|it| &it.disk.log).filter(|log| log.base().index == 0);
         log.is_some_and(|log| log.entries().iter().map(|it| &it.term).eq(terms))
@@ -226,21 +228,22 @@ fn all_read(now: &Now<'_>, ids: &[NodeId], terms: &[u32]) -> bool {
     ids.iter().all(same)
 }
 
-/// On so many disks is an entry of `term` at `index`.
+/// Returns the number of disks with an entry of `term` at `index`.
 fn copies(now: &Now<'_>, index: u32, term: u32) -> usize {
     let has =
         |id: &NodeId| server(now, *id).is_some_and(|it| it.disk.log.term(index) == Some(term));
     now.protocol.servers().filter(has).count()
 }
 
-/// How many disks have it, when something has just been written and they are a majority.
-fn comes_to_majority(now: &Now<'_>, index: u32, term: u32) -> Option<usize> {
+/// Returns the number of disks with the entry, if this step completed a write and they are a
+/// majority.
+fn reaches_majority(now: &Now<'_>, index: u32, term: u32) -> Option<usize> {
     now.notes().find(|(_, note)| matches!(note, Note::Saved { .. }))?;
     let have = copies(now, index, term);
     (have >= majority(usize::from(now.protocol.nodes))).then_some(have)
 }
 
-/// Whether `who` was the last to be elected, for `term`.
+/// Whether `who` is the most recently elected leader, and was elected for `term`.
 fn led_last(now: &Now<'_>, who: NodeId, term: u32) -> bool {
     now.world.history().leaders.last_key_value() == Some((&term, &who))
 }
@@ -250,40 +253,40 @@ fn led_last(now: &Now<'_>, who: NodeId, term: u32) -> bool {
 fn figure_8_a(now: &Now<'_>) -> bool {
     crashed(now) == Some(A)
         && led_last(now, A, 2)
-        && all_read(now, &[A, B], &[1, 2])
-        && all_read(now, &[C, D, E], &[1])
+        && disks_have_terms(now, &[A, B], &[1, 2])
+        && disks_have_terms(now, &[C, D, E], &[1])
 }
 
 fn figure_8_b(now: &Now<'_>) -> bool {
     crashed(now) == Some(E)
         && led_last(now, E, 3)
-        && all_read(now, &[A, B], &[1, 2])
-        && all_read(now, &[C, D], &[1])
-        && all_read(now, &[E], &[1, 3])
+        && disks_have_terms(now, &[A, B], &[1, 2])
+        && disks_have_terms(now, &[C, D], &[1])
+        && disks_have_terms(now, &[E], &[1, 3])
 }
 
 fn figure_8_c(now: &Now<'_>) -> Option<String> {
-    let have = comes_to_majority(now, 2, 2).filter(|_| led_last(now, A, 4))?;
-    let here = all_read(now, &[A], &[1, 2, 4]) && all_read(now, &[E], &[1, 3]);
+    let have = reaches_majority(now, 2, 2).filter(|_| led_last(now, A, 4))?;
+    let here = disks_have_terms(now, &[A], &[1, 2, 4]) && disks_have_terms(now, &[E], &[1, 3]);
     here.then(|| text::figure_8_c(have))
 }
 
 fn figure_8_d(now: &Now<'_>) -> Option<String> {
-    let have = comes_to_majority(now, 2, 3).filter(|_| led_last(now, E, 5))?;
+    let have = reaches_majority(now, 2, 3).filter(|_| led_last(now, E, 5))?;
     let committed = now.world.history().committed().get(1).map(|entry| entry.term);
     Some(text::figure_8_d(have, committed == Some(2)))
 }
 
 fn figure_8_e(now: &Now<'_>) -> Option<String> {
-    let have = comes_to_majority(now, 3, 4).filter(|_| led_last(now, A, 4))?;
-    all_read(now, &[E], &[1, 3]).then(|| text::figure_8_e(have))
+    let have = reaches_majority(now, 3, 4).filter(|_| led_last(now, A, 4))?;
+    disks_have_terms(now, &[E], &[1, 3]).then(|| text::figure_8_e(have))
 }
 
 fn figure_8_e_vote(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Refuses { term, candidate: E, why: Refusal::LogBehind } => {
             let is_later = server(now, who)?.log.term(3) == Some(4);
-            (is_later && all_read(now, &[E], &[1, 3])).then(|| text::figure_8_f(who, *term))
+            (is_later && disks_have_terms(now, &[E], &[1, 3])).then(|| text::figure_8_f(who, *term))
         }
         _ => None,
     })
@@ -291,8 +294,8 @@ fn figure_8_e_vote(now: &Now<'_>) -> Option<String> {
 
 // Figure 7.
 
-/// What a leader leaves behind that crashes in its term.
-fn leaves(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
+/// Describes the entries that `who` leaves behind when it crashes as leader of `term`.
+fn left_behind(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
     if crashed(now) != Some(who) || !led_last(now, who, term) {
         return None;
     }
@@ -306,11 +309,11 @@ fn leaves(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
 
 fn figure_7(now: &Now<'_>) -> bool {
     let leads = |(who, note): (NodeId, &Note)| (who, note) == (G, &Note::Leads { term: 8 });
-    now.notes().any(leads) && LOGS.iter().all(|(id, terms)| all_read(now, &[*id], terms))
+    now.notes().any(leads) && LOGS.iter().all(|(id, terms)| disks_have_terms(now, &[*id], terms))
 }
 
-/// How a log of the figure becomes that of Node G, in this step.
-fn mended(now: &Now<'_>, at: usize) -> Option<String> {
+/// Describes how this step makes `LOGS[at]` match the log of Node G.
+fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     let (id, terms) = LOGS[at];
     let log = &server(now, id)?.log;
     if !led_last(now, G, 8) || log.term(11) != Some(8) {
@@ -339,5 +342,5 @@ fn mended(now: &Now<'_>, at: usize) -> Option<String> {
 
 fn all_equal(now: &Now<'_>) -> bool {
     let end = Position::new(8, 11);
-    comes_to_majority(now, end.index, end.term) == Some(7) && led_last(now, G, 8)
+    reaches_majority(now, end.index, end.term) == Some(7) && led_last(now, G, 8)
 }

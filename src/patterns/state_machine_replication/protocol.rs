@@ -1,7 +1,7 @@
-//! Nodes that agree by Raft, sensors and operators that ask, an event stream and who takes from it:
-//! who is on stage, and who handles what.
+//! The `Protocol` implementation: defines the cast (servers, sensors, operators, event stream and
+//! database) and dispatches each input to its handler.
 //!
-//! A node needs no cluster around it: it takes one thing at a time and says what it wants done.
+//! A node can be driven without a cluster: it takes one input at a time and returns its effects.
 //!
 //! ```
 //! use patternscope::lesson::{Lesson, Link};
@@ -22,7 +22,7 @@
 //! (server.disk.term, server.disk.log) = (2, Log::of_terms(&[1, 2]));
 //! let mut node = raft.boot(a, Some(&Node::Server(Box::new(server))));
 //!
-//! // Node B leads term 3 and sends what comes after an entry 2 of term 1, which A does not have.
+//! // Node B leads term 3 and assumes an entry of term 1 at index 2, which A does not have.
 //! let mut random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
 //! let mut io = Context::new(a, LocalTime(0), &mut random);
 //! let prev = Position::new(1, 2);
@@ -90,11 +90,11 @@ impl Protocol for Raft {
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
-            Node::Server(server) => self.server(server, input, io),
-            Node::Sensor(client) => self.client(client, input, io),
-            Node::Stream(stream) => self.stream_step(stream, input, io),
-            Node::Database(subscriber) => self.subscriber(subscriber, input, io),
-            Node::Desk(desk) => self.desk(desk, input, io),
+            Node::Server(server) => self.step_server(server, input, io),
+            Node::Sensor(client) => self.step_client(client, input, io),
+            Node::Stream(stream) => self.step_stream(stream, input, io),
+            Node::Database(subscriber) => self.step_subscriber(subscriber, input, io),
+            Node::Desk(desk) => self.step_operators(desk, input, io),
         }
     }
 
@@ -103,7 +103,7 @@ impl Protocol for Raft {
     }
 
     fn announces(history: &mut History) {
-        history.announces();
+        history.begin_step();
     }
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
@@ -111,7 +111,7 @@ impl Protocol for Raft {
     }
 
     fn befalls(history: &mut History, now: Time, fault: &Fault) {
-        history.befalls(now, fault);
+        history.record_fault(now, fault);
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -126,8 +126,8 @@ impl Protocol for Raft {
         self.wait_to_end(world)
     }
 
-    /// Nodes, event stream and subscribers talk for ever, and so do clients that get no answer for
-    /// long.
+    /// Traffic among servers, the event stream and subscribers never stops, so it runs in the
+    /// background. So do the retries of a client that has waited a long time.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
@@ -141,52 +141,52 @@ impl Protocol for Raft {
 
 impl Raft {
     /// Whether this line of the algorithm is on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
-    /// Whether the rules are on by which every later leader has what is committed.
-    pub(super) fn keeps_what_is_committed(&self) -> bool {
+    /// Whether all rules that Leader Completeness depends on are on.
+    pub(super) fn preserves_committed_entries(&self) -> bool {
         use Line::{CommitFirst, CompareLogs, CutOnConflict, DiskFirst, EntryBefore};
         use Line::{OneChange, OwnTerm, VoteOnDisk};
         [VoteOnDisk, OwnTerm, CompareLogs, DiskFirst, CutOnConflict, EntryBefore]
             .into_iter()
             .chain([CommitFirst, OneChange])
-            .all(|line| self.keeps(line))
+            .all(|line| self.is_enabled(line))
     }
 
-    /// The nodes with a copy of the log.
+    /// Returns the ids of the servers (the nodes with a copy of the log).
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes).map(NodeId)
     }
 
-    /// All of them but this one.
+    /// Returns the ids of all servers except `me`.
     pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers().filter(move |id| *id != me)
     }
 
-    /// A sensor, from 1.
+    /// Returns the id of a sensor. Sensors are numbered from 1.
     pub fn sensor(&self, number: u16) -> NodeId {
         NodeId(self.nodes + number - 1)
     }
 
-    /// The event stream.
+    /// Returns the id of the event stream.
     pub fn stream(&self) -> NodeId {
         NodeId(self.nodes + self.sensors)
     }
 
-    /// The database.
+    /// Returns the id of the database.
     pub fn database(&self) -> NodeId {
         NodeId(self.stream().0 + 1)
     }
 
-    /// The operators.
+    /// Returns the id of the operators.
     pub fn operators(&self) -> NodeId {
         NodeId(self.stream().0 + 2)
     }
 
-    /// Whom `client` asks without replication: a sensor the nodes that listen to it, the operators
-    /// everybody.
+    /// Returns the servers that `client` sends to without replication: a sensor's assigned
+    /// listeners, or all servers for the operators.
     pub fn listeners(&self, client: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         let (nodes, sensors) = (self.nodes, self.sensors);
         let listens = move |id: &NodeId| match client.0.checked_sub(nodes) {
@@ -215,7 +215,7 @@ impl Raft {
 }
 
 impl Server {
-    /// A node with an empty log.
+    /// Creates a server with an empty log.
     pub fn new() -> Server {
         Server {
             term: 0,

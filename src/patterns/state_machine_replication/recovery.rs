@@ -1,14 +1,14 @@
-//! Starting, and starting again: replaying a log, and what if there is none.
+//! Startup and crash recovery, including recovery from a lost log.
 //!
 //! ```text
 //! small disk   term 3, vote B, log ends at (3, 7)        survives
 //! big disk     snapshot, log                             lost: its end is not (3, 7)
-//!              ──▶ report to the operators, wait ──▶ repaired: follow, vote by (3, 7),
-//!                                                    do not stand before the log is there again
+//!              ──▶ report to the operators, halt ──▶ repaired: follow, compare candidates with
+//!                                                    (3, 7), do not campaign until caught up
 //! ```
 //!
-//! A node that has lost its log must not act as if it had none: with its vote, a candidate that
-//! lacks committed entries could win.
+//! A node that has lost its log must not act as if the log were empty, or its vote could elect a
+//! candidate that lacks committed entries.
 
 use super::machine::Machine;
 use super::message::{Message, Note, Snapshot, Timer};
@@ -18,7 +18,7 @@ use crate::sim::Context;
 use std::rc::Rc;
 
 impl Raft {
-    /// What a crash leaves of a node: its disk. A log that cannot be read is lost for good.
+    /// Rebuilds a server from its disk after a crash. An unreadable log is lost permanently.
     pub(super) fn reboot(&self, before: &Server) -> Server {
         let mut disk = before.disk.clone();
         let mut role = Role::Follower(None);
@@ -48,38 +48,43 @@ impl Raft {
         }
     }
 
-    /// The first step after a start.
-    pub(super) fn begin(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Handles the first step after a start or restart.
+    pub(super) fn handle_boot(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         if s.role == Role::Halted {
             io.note(Note::Unreadable { lost: s.disk.lost.unwrap_or_default() });
-            return self.report(s, io);
+            return self.report_lost_log(s, io);
         }
         if s.disk != Disk::default() {
             let entries = s.log.entries().len() as u32;
             io.note(Note::Back { term: s.term, entries });
-            self.forgets(s, io);
+            self.record_restart(s, io);
         }
         if self.replication == Replication::Raft {
-            self.wait(s, io);
+            self.reset_election_timer(s, io);
         }
     }
 
-    /// Tells the operators, by way of the event stream, that somebody has to come.
-    pub(super) fn report(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Reports a lost log to the operators through the event stream, until acknowledged.
+    pub(super) fn report_lost_log(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         if s.role == Role::Halted {
             io.send(self.stream(), Message::Report { number: s.disk.reports });
             io.arm(Timer::Report, self.retry);
         }
     }
 
-    /// A node that waits for a person hears nothing but that its report has arrived.
-    pub(super) fn halted(&self, s: &Server, message: &Message, io: &mut Context<'_, Self>) {
+    /// A halted node ignores every message except the acknowledgment of its report.
+    pub(super) fn receive_while_halted(
+        &self,
+        s: &Server,
+        message: &Message,
+        io: &mut Context<'_, Self>,
+    ) {
         if *message == (Message::Reported { number: s.disk.reports }) {
             io.disarm(Timer::Report);
         }
     }
 
-    /// A person has put in a new disk, which is empty.
+    /// Rejoins the cluster after an operator has installed a new, empty disk.
     pub(super) fn repair(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         if s.role != Role::Halted {
             return;
@@ -88,19 +93,19 @@ impl Raft {
         s.role = Role::Follower(None);
         s.machine = Machine::default();
         s.snapshot = Rc::new(Snapshot::default());
-        s.changed(None);
+        s.mark_dirty(None);
         io.disarm(Timer::Report);
-        self.forgets(s, io);
+        self.record_restart(s, io);
         match self.replication {
-            Replication::Raft => self.wait(s, io),
+            Replication::Raft => self.reset_election_timer(s, io),
             Replication::None => s.disk.lost = None,
         }
         io.note(Note::Repaired { lost: s.disk.lost.unwrap_or_default() });
     }
 
-    /// A repaired node has all it had lost once its log is as up-to-date as the lost one: whoever
-    /// led since has sent it everything that was committed.
-    pub(super) fn restored(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Ends recovery once the new log is at least as up-to-date as the lost one. By then a later
+    /// leader has sent this node every committed entry that it lost.
+    pub(super) fn maybe_finish_recovery(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let last = s.disk.log.last();
         if s.role != Role::Halted && s.disk.lost.is_some_and(|lost| last >= lost) {
             s.disk.lost = None;

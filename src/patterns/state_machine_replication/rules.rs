@@ -1,13 +1,14 @@
-//! The decisions of Raft, without a node around them. Tables test them; nodes do nothing else.
+//! Raft's decisions as pure functions. Table-driven tests cover them, and the nodes decide by
+//! calling them.
 //!
 //! ```text
-//! may I lead?       vote, answers              ──▶ tally
-//! what is agreed?   acknowledged, commit_index
-//! do our logs fit?  append_entries             ──▶ where they part: conflict_hint, next_index
-//! am I cut off?     keeps_quorum
+//! elections     vote, tally
+//! commitment    acknowledged, commit_index
+//! log matching  append_entries, and after a mismatch conflict_hint, next_index
+//! CheckQuorum   keeps_quorum
 //! ```
 //!
-//! They take plain terms and indexes, both from 1, and look at nothing else:
+//! They depend only on terms and indexes, both of which start at 1:
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::log::{Log, Position};
@@ -16,7 +17,7 @@
 //!
 //! let log = Log::of_terms(&[1, 1, 2]);
 //!
-//! // Grant a vote? The voter has this log, is in term 2 and has voted for nobody.
+//! // Grant a vote? The voter has this log, is in term 2 and has not voted.
 //! let voter = Voter { term: 2, vote: None, last: log.last(), hears: Hears::Nobody };
 //! let asks = |term, index| Candidacy {
 //!     from: NodeId(1),
@@ -27,7 +28,7 @@
 //! assert_eq!(vote(&voter, &asks(2, 3)), Ok(()));
 //! assert_eq!(vote(&voter, &asks(1, 9)), Err(Refusal::LogBehind));
 //!
-//! // Who has won? Two of three have said yes, and one nothing yet.
+//! // Is the election won? Two of three have granted their vote, and one has not responded.
 //! assert_eq!(tally(&[Some(Answer::Yes), Some(Answer::Yes), None]), Tally::Won);
 //!
 //! // Append an entry of term 3 after entry 2, of term 1, when the leader has committed 5 entries?
@@ -38,44 +39,44 @@
 //! let fit = append_entries(&log, 0, Position::new(4, 7), &[], 5);
 //! assert_eq!(fit, Fit::Mismatch(Position::new(2, 3)));
 //!
-//! // What may a leader of term 2 commit when the three nodes have 3, 3 and nothing?
+//! // A leader of term 2 commits entry 3 when the matchIndex values are 3, 3 and none.
 //! let index = acknowledged(&[Some(3), Some(3), None]).unwrap_or(0);
 //! assert_eq!(commit_index(0, index, log.term(index), 2), 3);
 //! ```
 //!
-//! Sources: Ongaro and Ousterhout 2014 (figure 2); Ongaro's thesis 2014 (3, 4.2.3, 6.2, 6.4, 9.6);
-//! the back-off by terms is that of etcd's raft.
+//! Sources: Ongaro and Ousterhout 2014 (Figure 2); Ongaro's thesis 2014 (3, 4.2.3, 6.2, 6.4, 9.6).
+//! Backtracking by term follows etcd's raft.
 
 use super::log::{Entry, Log, Position};
 use crate::sim::NodeId;
 
-/// So many of `voters` are a majority.
+/// Returns the size of a majority of `voters`.
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// An answer to a request for a vote.
+/// A response to a vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
     /// The vote is granted.
     Yes,
-    /// It is not.
+    /// The vote is denied.
     No,
 }
 
-/// Where an election stands.
+/// The state of an election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tally {
-    /// A majority has said yes.
+    /// A majority has granted its vote.
     Won,
-    /// So many have said no that a majority cannot say yes.
+    /// Too many voters have refused for a majority to be possible.
     Lost,
-    /// It depends on who has not answered.
+    /// The outcome depends on voters that have not responded.
     Pending,
 }
 
-/// Counts votes: an entry for every voter, `None` while it has not answered. Without voters an
-/// election is won, as in etcd: there is nobody to ask.
+/// Counts votes, given one element per voter (`None` until it responds). As in etcd, an election
+/// without voters is won.
 pub fn tally(votes: &[Option<Answer>]) -> Tally {
     let count = |answer| votes.iter().filter(|vote| **vote == Some(answer)).count();
     let needed = majority(votes.len());
@@ -87,79 +88,80 @@ pub fn tally(votes: &[Option<Answer>]) -> Tally {
     }
 }
 
-/// Whether a log that ends at `candidate` is at least as up-to-date as one that ends at `voter`:
-/// the later last term wins, and of equal terms the longer log.
+/// Whether a log that ends at `candidate` is at least as up-to-date as one that ends at `voter`.
+/// The later last term wins. With equal terms, the longer log wins.
 pub fn up_to_date(candidate: Position, voter: Position) -> bool {
     candidate >= voter
 }
 
-/// Which question is asked in an election.
+/// The phase of an election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Round {
-    /// Would you vote for me? Nobody's term changes (PreVote).
+    /// PreVote, a trial round that changes no node's term.
     Pre,
-    /// Vote for me.
+    /// RequestVote, the real election.
     Real,
 }
 
-/// Whether a voter has heard from a leader within the shortest election timeout.
+/// Whether a voter has heard from a leader within the minimum election timeout.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Hears {
-    /// It has: there is no need for another leader.
+    /// The voter has heard from a leader, so no new leader is needed.
     Leader,
-    /// It has not.
+    /// The voter has not heard from a leader.
     Nobody,
-    /// It was restarted since, and has forgotten whom it heard.
+    /// The voter restarted within that time, so it cannot know.
     Forgotten,
 }
 
-/// What a voter knows when it is asked.
+/// The state of a voter that receives a vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Voter {
-    /// Its term.
+    /// Its currentTerm.
     pub term: u32,
-    /// For whom it voted in that term.
+    /// Its votedFor in that term.
     pub vote: Option<NodeId>,
-    /// The end of its log.
+    /// The position of its last log entry.
     pub last: Position,
-    /// Whether it hears a leader, as far as that counts.
+    /// Whether it has heard from a leader recently, if that applies to this request.
     pub hears: Hears,
 }
 
-/// A request for a vote.
+/// A vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Candidacy {
-    /// Who asks.
+    /// The candidate.
     pub from: NodeId,
-    /// The term in which it wants to lead. Before an election, the one after its own.
+    /// The term that the candidate wants to lead. In PreVote, its currentTerm + 1.
     pub term: u32,
-    /// The end of its log.
+    /// The position of the candidate's last log entry.
     pub last: Position,
-    /// Which question it asks.
+    /// Whether this is a PreVote or a real vote.
     pub round: Round,
 }
 
-/// Why a vote is refused.
+/// The reason for refusing a vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Refusal {
     /// The voter is in a later term.
     OldTerm,
-    /// The voter hears a leader.
+    /// The voter has heard from a leader recently.
     HearsLeader,
-    /// The voter has just restarted, and may have heard a leader before.
+    /// The voter has just restarted, and may have heard from a leader before the crash.
     Restarted,
-    /// The voter has voted for this node in this term.
+    /// The voter has already voted for this other node in the term.
     Voted(NodeId),
     /// The candidate's log is not as up-to-date as the voter's.
     LogBehind,
 }
 
-/// Whether `voter` grants a vote, and if not why: the first reason in the order of [`Refusal`].
+/// Decides whether `voter` grants a vote. The error is the first applicable reason, in the order of
+/// [`Refusal`].
 ///
-/// Terms, votes and logs are compared as in figure 2 of the paper. A voter of an earlier term first
-/// enters the candidate's, so that its own vote no longer counts; in PreVote it only says what it
-/// would do then. Who hears a leader, or has forgotten whom it heard, refuses a later term, and in
-/// PreVote always refuses.
+/// Terms, votes and logs are compared as in Figure 2 of the paper. A voter in an earlier term first
+/// moves to the candidate's term, which clears its vote. In PreVote it only reports what it would
+/// do. A voter that has heard from a leader recently, or has just restarted, refuses any later term
+/// and every PreVote.
 pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if candidacy.term < voter.term {
         return Err(Refusal::OldTerm);
@@ -181,9 +183,9 @@ pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     }
 }
 
-/// The highest index that a majority has acknowledged: an entry for every voter, `None` for one
-/// that has acknowledged nothing yet, which is lower than everything. `None` as well when no
-/// majority has acknowledged anything. Without voters it is the highest index there is, as in etcd.
+/// Returns the highest index that a majority has acknowledged, or `None` if no majority has
+/// acknowledged anything. `indexes` has one matchIndex per voter, where `None` is lower than any
+/// index. As in etcd, the result without voters is the maximum index.
 pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
     if indexes.is_empty() {
         return Some(u32::MAX);
@@ -195,10 +197,10 @@ pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
     indexes.iter().flatten().copied().filter(|index| enough(*index)).max()
 }
 
-/// The commit index of a leader in `term` whose commit index is `commit`: it moves on to the
-/// `acknowledged` index if the entry there (of term `entry_term`) is of the leader's own term. An
-/// entry of an earlier term may be lost although a majority has it (figure 8 of the paper); it is
-/// committed by a later one.
+/// Returns the new commitIndex of a leader in `term` whose commitIndex is `commit`. It advances to
+/// `acknowledged` only if the entry there, whose term is `entry_term`, is from the leader's own
+/// term. An entry from an earlier term can be lost even when a majority has it (Figure 8 of the
+/// paper), so it is committed only indirectly, by a later entry.
 pub fn commit_index(commit: u32, acknowledged: u32, entry_term: Option<u32>, term: u32) -> u32 {
     match entry_term == Some(term) {
         true => commit.max(acknowledged),
@@ -206,31 +208,31 @@ pub fn commit_index(commit: u32, acknowledged: u32, entry_term: Option<u32>, ter
     }
 }
 
-/// What comes of an attempt to append entries to a log.
+/// The result of the AppendEntries consistency check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fit {
-    /// The log does not have the place before the entries. The hint is a place at which it may
-    /// agree with the leader's.
+    /// The log does not contain the preceding entry. The value is a hint: a position at which the
+    /// log may agree with the leader's.
     Mismatch(Position),
-    /// It has.
+    /// The log contains the preceding entry.
     Matches {
-        /// The index of the first entry that is not in the log yet; everything from there on is
-        /// replaced. `None` when all of them are there: nothing changes, even if the log goes on.
+        /// Index of the first entry not yet in the log. The log is replaced from there on. `None`
+        /// if all entries are already present, in which case even a longer log is unchanged.
         replace_from: Option<u32>,
-        /// The index of the last of the entries: up to there the log is the leader's.
+        /// Index of the message's last entry. The log matches the leader's up to there.
         matched: u32,
-        /// The commit index from now on.
+        /// The new commitIndex.
         commit: u32,
     },
 }
 
-/// Whether entries that follow `prev` fit a log with this commit index, when their leader has
-/// committed up to `leader_commit`.
+/// Decides how AppendEntries changes a follower's `log` and its commitIndex `commit`. `prev` is the
+/// position before `entries`, and `leader_commit` is the leader's commitIndex.
 ///
-/// Entries that are there already are skipped, so that a short or late message never cuts off a
-/// longer match; what conflicts is cut off with all that follows it. The commit index becomes
-/// min(`leader_commit`, index of the last new entry), and never falls. That something committed is
-/// to be replaced cannot happen while every rule is kept; here it is only told by `replace_from`.
+/// Entries already present are skipped, so a short or delayed message never truncates a longer
+/// match. A conflicting entry is removed with all that follow it. commitIndex becomes
+/// min(`leader_commit`, index of the last new entry), but never decreases. A committed entry cannot
+/// conflict while every rule is on. If one does, only `replace_from` reveals it.
 pub fn append_entries(
     log: &Log,
     commit: u32,
@@ -238,7 +240,7 @@ pub fn append_entries(
     entries: &[Entry],
     leader_commit: u32,
 ) -> Fit {
-    // What is in a snapshot is committed, and agrees with every leader.
+    // Entries in a snapshot are committed, so they match every leader's log.
     let known = |place: Position| match place.index < log.first() - 1 {
         true => true,
         false => log.term(place.index) == Some(place.term),
@@ -254,13 +256,14 @@ pub fn append_entries(
     Fit::Matches { replace_from, matched, commit: commit.max(leader_commit.min(matched)) }
 }
 
-/// The last place at which `log` may agree with a log that has an entry of `at.term` at `at.index`:
-/// not beyond that index, and not of a later term. Everything between is certain to conflict.
+/// Returns the last position at which `log` may agree with a log that contains `at`: its index is
+/// at most `at.index` and its term at most `at.term`. All entries after it, up to `at.index`, are
+/// certain to conflict.
 ///
-/// A follower looks so for its hint, and a leader for where to go on from it: each message skips
-/// at least a term, not one entry. Where the log knows no term, because a snapshot stands for the
-/// entry or because there is none yet, the place itself comes back, with term 0. (In etcd's raft
-/// this is `findConflictByTerm`.)
+/// A follower calls this to compute its hint, and a leader to backtrack from that hint, so each
+/// message skips at least a term instead of one entry. If the term at an index is unknown, because
+/// the entry is compacted or absent, that index is returned with term 0. This is
+/// `findConflictByTerm` in etcd's raft.
 pub fn conflict_hint(log: &Log, at: Position) -> Position {
     let mut index = at.index;
     loop {
@@ -271,8 +274,8 @@ pub fn conflict_hint(log: &Log, at: Position) -> Position {
     }
 }
 
-/// The index of the entry that a leader with this log sends next to a follower that rejected the
-/// entries after `rejected` with this hint; always a lower one, and never below `matched` + 1.
+/// Returns the new nextIndex for a follower that rejected the entries after index `rejected` with
+/// `hint`. The result is lower than the previous nextIndex, but never below `matched` + 1.
 pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
     let agree = match hint.term {
         0 => hint.index,
@@ -281,8 +284,8 @@ pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32
     rejected.min(agree + 1).max(matched + 1)
 }
 
-/// Whether a leader keeps its place: it and those it has heard from within an election timeout are
-/// a majority of `voters` (CheckQuorum).
+/// Whether a leader may stay leader (CheckQuorum). `heard` counts the leader and the voters that it
+/// has heard from within an election timeout, and must be a majority of `voters`.
 pub fn keeps_quorum(heard: usize, voters: usize) -> bool {
     heard >= majority(voters)
 }

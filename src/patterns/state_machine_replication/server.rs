@@ -1,4 +1,4 @@
-//! A node: what reaches it, terms, and what follows from every step.
+//! A server's event loop: input dispatch, term handling, and the work that follows every step.
 
 use super::Raft;
 use super::algorithm::Line;
@@ -10,26 +10,33 @@ use super::state::{Role, Server};
 use crate::sim::{Context, Input, NodeId};
 
 impl Raft {
-    pub(super) fn server(&self, s: &mut Server, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_server(
+        &self,
+        s: &mut Server,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
-            Input::Boot => self.begin(s, io),
-            Input::Forced(_) => self.written(s, io),
+            Input::Boot => self.handle_boot(s, io),
+            Input::Forced(_) => self.finish_write(s, io),
             Input::Command(Command::Damage) => self.damage(s, io),
             Input::Command(Command::Repair) => self.repair(s, io),
-            Input::Command(Command::Reconfigure(change)) => self.asked_to_change(s, change, io),
+            Input::Command(Command::Reconfigure(change)) => {
+                self.handle_change_command(s, change, io)
+            }
             Input::Command(_) => {}
-            Input::Timer(timer) => self.timer(s, timer, io),
+            Input::Timer(timer) => self.handle_timer(s, timer, io),
             Input::Message { from, message } => self.receive(s, from, message, io),
         }
-        self.follow_up(s, io);
+        self.make_progress(s, io);
     }
 
-    fn timer(&self, s: &mut Server, timer: Timer, io: &mut Context<'_, Self>) {
+    fn handle_timer(&self, s: &mut Server, timer: Timer, io: &mut Context<'_, Self>) {
         match timer {
             Timer::Election => self.election_timeout(s, io),
-            Timer::Heartbeat => self.heartbeat(s, io),
+            Timer::Heartbeat => self.tick_heartbeat(s, io),
             Timer::Quorum => self.check_quorum(s, io),
-            Timer::Report => self.report(s, io),
+            Timer::Report => self.report_lost_log(s, io),
             Timer::Fail => io.note(Note::Fails),
             Timer::Retry | Timer::Persist | Timer::Subscribe | Timer::Redeliver => {}
         }
@@ -37,51 +44,53 @@ impl Raft {
 
     fn receive(&self, s: &mut Server, from: NodeId, message: Message, io: &mut Context<'_, Self>) {
         if let Message::Request { sequence, ask } = message {
-            return self.request(s, from, sequence, ask, io);
+            return self.handle_request(s, from, sequence, ask, io);
         }
         if let Message::Reconfigure { change } = message {
-            return self.take_change(s, change, io);
+            return self.enqueue_change(s, change, io);
         }
         if matches!(s.role, Role::Halted) {
-            return self.halted(s, &message, io);
+            return self.receive_while_halted(s, &message, io);
         }
-        if let Some(term) = self.binding_term(s, &message, io)
+        if let Some(term) = self.term_to_adopt(s, &message, io)
             && term > s.term
         {
-            self.enter(s, term, io);
+            self.become_follower(s, term, io);
         }
         match message {
             Message::Vote { term, last, round } => {
-                self.asked_for_vote(s, from, (term, last, round), io);
+                self.handle_vote_request(s, from, (term, last, round), io);
             }
             Message::Voted { term, answer, round } => {
-                self.voted(s, from, (term, answer, round), io);
+                self.handle_vote_response(s, from, (term, answer, round), io);
             }
             Message::Append { term, prev, entries, commit, round } => {
-                self.append(s, from, (term, round), (prev, &entries, commit), io);
+                self.handle_append_entries(s, from, (term, round), (prev, &entries, commit), io);
             }
             Message::Install { term, snapshot, round } => {
-                self.install(s, from, (term, round), snapshot, io);
+                self.handle_install_snapshot(s, from, (term, round), snapshot, io);
             }
             Message::Accepted { term, matched, round } if term == s.term => {
-                self.accepted(s, from, matched, round, io);
+                self.handle_append_accepted(s, from, matched, round, io);
             }
             Message::Rejected { term, at, hint, round } if term == s.term => {
-                self.rejected(s, from, (at, hint), round, io);
+                self.handle_append_rejected(s, from, (at, hint), round, io);
             }
-            Message::Published { next } => self.published(s, next, io),
+            Message::Published { next } => self.handle_published(s, next, io),
             _ => {}
         }
     }
 
-    /// The term of a message, if a lower one gives way to it. A question before an election and a
-    /// yes to it speak of a term that nobody has entered; a vote that is asked of a node that hears
-    /// a leader is not heard.
-    fn binding_term(&self, s: &Server, message: &Message, io: &Context<'_, Self>) -> Option<u32> {
+    /// Returns the message's term, if a receiver with a lower term must adopt it. A PreVote request
+    /// or grant carries a term that no node has entered yet. A vote request is ignored by a node
+    /// that has heard from a leader recently.
+    fn term_to_adopt(&self, s: &Server, message: &Message, io: &Context<'_, Self>) -> Option<u32> {
         match message {
             Message::Vote { round: Round::Pre, .. }
             | Message::Voted { round: Round::Pre, answer: Answer::Yes, .. } => None,
-            Message::Vote { .. } if self.hears(s, Round::Real, io) != Hears::Nobody => None,
+            Message::Vote { .. } if self.leader_contact(s, Round::Real, io) != Hears::Nobody => {
+                None
+            }
             Message::Vote { term, .. }
             | Message::Voted { term, .. }
             | Message::Append { term, .. }
@@ -92,29 +101,29 @@ impl Raft {
         }
     }
 
-    /// Enters a higher term, as nothing but a follower.
-    pub(super) fn enter(&self, s: &mut Server, term: u32, io: &mut Context<'_, Self>) {
+    /// Moves to a higher term as a follower with no known leader and no vote.
+    pub(super) fn become_follower(&self, s: &mut Server, term: u32, io: &mut Context<'_, Self>) {
         io.line(Line::LaterTerm);
         self.step_down(s, Why::HigherTerm, io);
         s.role = Role::Follower(None);
         s.term = term;
         s.vote = None;
-        s.changed(None);
+        s.mark_dirty(None);
     }
 
-    /// Gives up leading or wanting to lead. A candidate's election timer runs on.
+    /// Reverts a leader or candidate to follower. A candidate's election timer keeps running.
     pub(super) fn step_down(&self, s: &mut Server, why: Why, io: &mut Context<'_, Self>) {
         match &s.role {
             Role::Leader(_) => {
                 io.disarm(Timer::Heartbeat);
                 io.disarm(Timer::Quorum);
-                self.wait(s, io);
+                self.reset_election_timer(s, io);
             }
             Role::PreCandidate(_) | Role::Candidate(_) => {}
             Role::Follower(_) | Role::Halted => return,
         }
-        // Who only asks whether it could win has nothing to step down from: if it stood or led in
-        // this term before, that is over.
+        // A pre-candidate has nothing to step down from: any earlier candidacy or leadership in
+        // this term has already ended.
         if !matches!(s.role, Role::PreCandidate(_)) {
             io.note(Note::StepsDown { term: s.term, why });
         }
@@ -125,26 +134,27 @@ impl Raft {
         s.heard = None;
     }
 
-    /// Sets the election timer. Who may not stand for election waits for nothing.
-    pub(super) fn wait(&self, s: &mut Server, io: &mut Context<'_, Self>) {
-        if !self.may_stand(s, io.me()) {
+    /// Resets the election timer, or stops it if this node may not campaign.
+    pub(super) fn reset_election_timer(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+        if !self.may_campaign(s, io.me()) {
             return io.disarm(Timer::Election);
         }
         s.waits_since = io.stopwatch();
-        let most = if self.keeps(Line::RandomTimeout) { self.election_most } else { self.election };
+        let most =
+            if self.is_enabled(Line::RandomTimeout) { self.election_most } else { self.election };
         io.arm_between(Timer::Election, self.election, most);
     }
 
-    /// What every step may have made possible: a leader's commit index moves on, its lease is
-    /// renewed, entries are applied, requests answered, and what has changed is written.
-    pub(super) fn follow_up(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+    /// Does the work that any step may have enabled: advances commitIndex, renews the lease,
+    /// applies entries, answers reads, processes membership changes and persists dirty state.
+    pub(super) fn make_progress(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         loop {
-            self.advance(s, io);
+            self.maybe_commit(s, io);
             self.renew_lease(s, io);
             self.apply(s, io);
             self.answer_reads(s, io);
-            self.change_voters(s, io);
-            if !self.save(s, io) {
+            self.process_changes(s, io);
+            if !self.start_write(s, io) {
                 return;
             }
         }
@@ -152,7 +162,7 @@ impl Raft {
 
     pub(super) fn apply(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let last = s.log.last().index;
-        let until = if self.keeps(Line::CommittedOnly) { s.commit.min(last) } else { last };
+        let until = if self.is_enabled(Line::CommittedOnly) { s.commit.min(last) } else { last };
         let before = s.machine.transitions.len();
         while s.applied < until {
             s.applied += 1;

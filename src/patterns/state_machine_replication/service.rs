@@ -1,8 +1,8 @@
-//! What nodes do for clients and for the event stream: requests, reads, transitions.
+//! Serves client requests and reads, and publishes transitions to the event stream.
 //!
-//! A read is answered by a leader that has committed an entry of its own term, after a majority has
-//! answered it once more, from a state that holds everything that was committed when it was asked
-//! (Ongaro 2014, 6.4: read-index). With a lease it need not ask (`lease`).
+//! Reads use ReadIndex (Ongaro 2014, 6.4). The leader must have committed an entry of its own term.
+//! It confirms its leadership with a majority, and replies once it has applied everything that was
+//! committed when the read arrived. With a lease it skips the confirmation (see `lease`).
 
 use super::algorithm::Line;
 use super::log::{Entry, What};
@@ -13,8 +13,8 @@ use super::{Raft, Replication};
 use crate::sim::{Context, NodeId};
 
 impl Raft {
-    /// A client asks.
-    pub(super) fn request(
+    /// Handles a client request.
+    pub(super) fn handle_request(
         &self,
         s: &mut Server,
         client: NodeId,
@@ -24,7 +24,7 @@ impl Raft {
     ) {
         let request = Request { client, sequence, ask };
         if self.replication == Replication::None {
-            return self.act_alone(s, request, io);
+            return self.apply_unreplicated(s, request, io);
         }
         let Role::Leader(lead) = &s.role else {
             let leader = s.leader(io.me());
@@ -33,8 +33,10 @@ impl Raft {
         let under_way = lead.taken.get(&client).is_some_and(|last| last.sequence >= sequence);
         let is_done = s.machine.has_applied(client, sequence);
         match ask {
-            Ask::Read if self.read_alone(s, (client, sequence), io) => {}
-            Ask::Read if io.line(Line::AskBeforeRead) => self.take_read(s, client, sequence, io),
+            Ask::Read if self.try_lease_read(s, (client, sequence), io) => {}
+            Ask::Read if io.line(Line::AskBeforeRead) => {
+                self.start_read_index(s, client, sequence, io)
+            }
             Ask::Read => {
                 let view = s.machine.view;
                 io.note(Note::ReadReplies { client, index: s.applied });
@@ -49,12 +51,12 @@ impl Raft {
                     lead.taken.insert(client, request);
                 }
                 io.line(Line::OnRequest);
-                self.put(s, What::Apply(request), io);
+                self.append_entry(s, What::Apply(request), io);
             }
         }
     }
 
-    /// Tells a client what came of its last request; of an earlier one it knows already.
+    /// Replies to `request` if it is the client's latest. Earlier requests have been answered.
     pub(super) fn reply(
         &self,
         s: &Server,
@@ -71,20 +73,26 @@ impl Raft {
         }
     }
 
-    fn take_read(&self, s: &mut Server, client: NodeId, sequence: u32, io: &mut Context<'_, Self>) {
+    fn start_read_index(
+        &self,
+        s: &mut Server,
+        client: NodeId,
+        sequence: u32,
+        io: &mut Context<'_, Self>,
+    ) {
         let known = |read: &Reading| read.client == client && read.sequence == sequence;
         if s.lead().is_some_and(|lead| lead.reads.iter().any(known)) {
             return;
         }
         let index = s.read_index();
         io.note(Note::Reads { client, index: s.commit });
-        let round = self.new_round(s, io);
+        let round = self.broadcast_heartbeat(s, io);
         if let Role::Leader(lead) = &mut s.role {
             lead.reads.push(Reading { client, sequence, index, round });
         }
     }
 
-    /// Answers reads whose round a majority has answered and whose index is applied.
+    /// Replies to the reads whose round a majority has acknowledged and whose index is applied.
     pub(super) fn answer_reads(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (index, voters) = (s.read_index(), self.voters(s));
         let Server { role: Role::Leader(lead), machine, applied, .. } = s else { return };
@@ -108,12 +116,12 @@ impl Raft {
         });
     }
 
-    /// A leader tells the event stream of transitions that it does not have.
+    /// Sends the event stream the transitions that it lacks. Only a leader publishes.
     pub(super) fn publish(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let Server { role: Role::Leader(lead), machine, .. } = s else { return };
         let count = machine.transitions.len() as u32;
         let (first, transitions): (u32, &[Transition]) = match lead.published {
-            // It is asked what it has.
+            // Send an empty probe to learn the stream's position.
             None if count > 0 => (count + 1, &[]),
             Some(next) if next <= count => {
                 (next, &machine.transitions[next.saturating_sub(1) as usize..])
@@ -123,8 +131,8 @@ impl Raft {
         io.send(self.stream(), Message::Publish { first, transitions: transitions.to_vec() });
     }
 
-    /// The event stream has everything before `next`.
-    pub(super) fn published(&self, s: &mut Server, next: u32, io: &mut Context<'_, Self>) {
+    /// Handles the event stream's acknowledgment of all transitions before `next`.
+    pub(super) fn handle_published(&self, s: &mut Server, next: u32, io: &mut Context<'_, Self>) {
         let Role::Leader(lead) = &mut s.role else { return };
         let first = lead.published.is_none();
         lead.published = lead.published.max(Some(next));
@@ -133,8 +141,8 @@ impl Raft {
         }
     }
 
-    /// Without replication a node acts on what it is told, at once and by itself.
-    fn act_alone(&self, s: &mut Server, request: Request, io: &mut Context<'_, Self>) {
+    /// Applies a request immediately and locally, as a node does without replication.
+    fn apply_unreplicated(&self, s: &mut Server, request: Request, io: &mut Context<'_, Self>) {
         let Request { client, sequence, ask } = request;
         if ask == Ask::Read {
             io.line(Line::SayAlone);
@@ -142,7 +150,7 @@ impl Raft {
         }
         io.line(Line::ActAlone);
         let index = s.log.push(Entry { term: s.term, what: What::Apply(request) });
-        s.changed(Some(index));
+        s.mark_dirty(Some(index));
         s.commit = index;
         io.note(Note::TakesUp { request, index });
         self.apply(s, io);
@@ -151,8 +159,8 @@ impl Raft {
 }
 
 impl Server {
-    /// The index at which a leader may read: its commit index, once an entry of its own term is
-    /// committed. Until then it may not know what is.
+    /// Returns the read index: commitIndex, once an entry of the current term is committed. Until
+    /// then the leader may not know what is committed.
     pub(super) fn read_index(&self) -> Option<u32> {
         (self.log.term(self.commit) == Some(self.term)).then_some(self.commit)
     }

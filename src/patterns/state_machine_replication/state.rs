@@ -1,4 +1,5 @@
-//! What everybody knows: nodes with their disks and roles, clients, event stream, subscribers.
+//! The state of each kind of node: servers with their disks and roles, clients, the event stream
+//! and subscribers.
 
 use super::lease::Lease;
 use super::log::{Log, Position};
@@ -10,271 +11,275 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId};
 use std::rc::Rc;
 
-/// Whether the disk with the log can be read.
+/// Whether the log disk is readable.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Health {
-    /// It can.
+    /// The disk is intact.
     #[default]
     Sound,
-    /// Its checksums do not fit.
+    /// The disk fails its checksums.
     Damaged,
 }
 
-/// What survives a crash. Term and vote are on a small disk of their own, together with the place
-/// at which the log ends, so that a log that is lost is not taken for one that is empty.
+/// A server's persistent state. The term, the vote and the log's last position are on a separate
+/// small disk, so that a lost log is not mistaken for an empty one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The term.
+    /// The persisted currentTerm.
     pub term: u32,
-    /// For whom the node voted in it.
+    /// The persisted votedFor.
     pub vote: Option<NodeId>,
     /// The log.
     pub log: Log,
-    /// The state at the base of the log.
+    /// The snapshot at the base of the log.
     pub snapshot: Rc<Snapshot>,
-    /// Whether snapshot and log can be read.
+    /// Whether the snapshot and the log are readable.
     pub health: Health,
-    /// The end of a log that was lost, until the new one is as up-to-date.
+    /// The last position of a lost log, kept until the new log is at least as up-to-date.
     pub lost: Option<Position>,
-    /// How often the node has reported that it cannot read its log.
+    /// Number of times that the node has found its log unreadable, which numbers its reports.
     pub reports: u32,
 }
 
-/// What is being written to the disk.
+/// A disk write in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    /// The disk gets this term,
+    /// The term to persist.
     pub term: u32,
-    /// this vote,
+    /// The vote to persist.
     pub vote: Option<NodeId>,
-    /// this snapshot,
+    /// The snapshot to persist.
     pub snapshot: Rc<Snapshot>,
-    /// and the log from this index on
+    /// The first log index to overwrite.
     pub from: u32,
-    /// becomes this.
+    /// The entries that replace the log from `from` on.
     pub entries: Vec<super::log::Entry>,
 }
 
-/// The answers to a request for votes, by voter; its own among them.
+/// A candidate's responses by voter, including its own vote.
 pub type Votes = SortedMap<NodeId, Answer>;
 
-/// What a node is at the moment.
+/// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// It follows this leader, or none that it knows.
+    /// A follower, with its leader if known.
     Follower(Option<NodeId>),
-    /// It asks whether it could win the next term.
+    /// Running a PreVote round for the next term.
     PreCandidate(Votes),
-    /// It stands for election in its term.
+    /// Campaigning in its current term.
     Candidate(Votes),
-    /// It leads its term.
+    /// The leader of its current term.
     Leader(Box<Lead>),
-    /// It cannot read its log and waits for a person.
+    /// Unable to read its log, and waiting for manual repair.
     Halted,
 }
 
-/// How a leader sends entries to a follower.
+/// The flow control state for a follower (`StateType` in etcd's raft).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Pace {
-    /// One message at a time, until it is known where the logs part; whether it is on its way.
+    /// One message at a time, until the leader finds where the logs diverge. The value says whether
+    /// a probe is in flight.
     Probe(Sent),
-    /// As they come, without waiting for answers.
+    /// Entries are pipelined without waiting for responses (`StateReplicate` in etcd's raft).
     Stream,
-    /// A snapshot to this index is on its way.
+    /// A snapshot up to this index is in flight.
     Snapshot(u32),
 }
 
-/// Whether a message is on its way.
+/// Whether a probe is in flight.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sent {
-    /// It is.
+    /// A probe is in flight.
     Yes,
-    /// It is not.
+    /// No probe is in flight.
     No,
 }
 
-/// What a leader knows of another node.
+/// A leader's view of one follower (`Progress` in etcd's raft).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Peer {
-    /// The index of the next entry for it.
+    /// nextIndex: the index of the next entry to send.
     pub next: u32,
-    /// Up to here it has the leader's log on its disk; `None` before it has said so.
+    /// matchIndex: the highest index known to be on the follower's disk, or `None` before its first
+    /// acknowledgment.
     pub matched: Option<u32>,
-    /// How entries are sent to it.
+    /// The flow control state.
     pub pace: Pace,
-    /// The last round of messages that it has answered.
+    /// The last heartbeat round that the follower has responded to.
     pub round: u32,
-    /// Whether it was heard since the leader last counted.
+    /// Whether the follower has responded since the last CheckQuorum.
     pub heard: Answer,
 }
 
 impl Peer {
-    /// Nothing is known of its log; the entry at `next` is tried first.
+    /// Creates the state for a follower whose log is unknown. Probing starts at index `next`.
     pub(super) fn new(next: u32) -> Peer {
         let pace = Pace::Probe(Sent::No);
         Peer { next, matched: None, pace, round: 0, heard: Answer::Yes }
     }
 }
 
-/// A read that a leader has taken up.
+/// A pending ReadIndex read.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Reading {
-    /// Who asks.
+    /// The client that sent the read.
     pub client: NodeId,
-    /// The client's number of it.
+    /// The client's sequence number.
     pub sequence: u32,
-    /// The commit index when it was taken up; `None` while the leader has not committed an entry
-    /// of its term.
+    /// The read index: commitIndex when the read arrived. `None` until the leader has committed an
+    /// entry of its term.
     pub index: Option<u32>,
-    /// The round of messages that a majority has to answer.
+    /// The heartbeat round that a majority must acknowledge.
     pub round: u32,
 }
 
-/// What a leader knows.
+/// A leader's volatile state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lead {
-    /// Whom it sends its log: the others that vote, and a node that copies it.
+    /// The replication targets: the other voters and any learner.
     pub peers: SortedMap<NodeId, Peer>,
-    /// The number of its last round of messages.
+    /// The number of the latest heartbeat round.
     pub round: u32,
-    /// Reads that are not answered.
+    /// Pending reads.
     pub reads: Vec<Reading>,
-    /// The last request of each client that it has put into its log or found there.
+    /// Each client's last request in the log, whether this leader appended or inherited it.
     pub taken: SortedMap<NodeId, Request>,
-    /// The next number that the event stream wants; `None` while it has not said so.
+    /// The number of the next transition that the event stream expects, or `None` until it has
+    /// responded.
     pub published: Option<u32>,
-    /// What it has been asked to change of who votes.
+    /// Pending membership changes.
     pub changes: Rare<Changes>,
-    /// Until when it may answer reads without asking; nothing of it where leaders have no leases.
+    /// The lease, which stays empty unless reads use leases.
     pub lease: Rare<Lease>,
 }
 
-/// A node with a copy of the log and the machine.
+/// A Raft server: a node with a copy of the log and the state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    /// Its term.
+    /// The paper's currentTerm.
     pub term: u32,
-    /// For whom it voted in its term.
+    /// The paper's votedFor.
     pub vote: Option<NodeId>,
-    /// Its log.
+    /// The in-memory log.
     pub log: Log,
-    /// The state at the base of its log.
+    /// The snapshot at the base of the log.
     pub snapshot: Rc<Snapshot>,
-    /// What of that survives a crash.
+    /// The state that survives a crash.
     pub disk: Disk,
-    /// What is being written.
+    /// The write in progress.
     pub writing: Option<Write>,
-    /// The lowest index from which on the log is not what was last written or is being written;
-    /// `None` when nothing has changed since, neither log nor term nor vote nor snapshot.
+    /// The first log index that has changed since the last write started. `None` if the log, term,
+    /// vote and snapshot are all unchanged.
     pub unsaved: Option<u32>,
-    /// Up to here its log is on its disk.
+    /// The last log index that is durable.
     pub saved: u32,
-    /// Messages that wait for what is being written.
+    /// Messages that wait for the write in progress.
     pub waiting: Vec<(NodeId, Message)>,
-    /// Messages that wait for the write after that.
+    /// Messages that wait for the next write.
     pub later: Vec<(NodeId, Message)>,
-    /// What it is.
+    /// The current role.
     pub role: Role,
-    /// Up to here its log is committed, as far as it knows.
+    /// The paper's commitIndex: the highest index known to be committed.
     pub commit: u32,
-    /// Up to here it is applied.
+    /// The paper's lastApplied: the highest index applied to the state machine.
     pub applied: u32,
-    /// The state.
+    /// The state machine.
     pub machine: Machine,
-    /// When its election timer was set, on its stopwatch.
+    /// Monotonic time at which the election timer was last reset.
     pub waits_since: LocalTime,
-    /// When it last heard from a leader of its term, on its stopwatch.
+    /// Monotonic time of the last message from the leader of the current term.
     pub heard: Option<LocalTime>,
-    /// When it was started again, on its stopwatch, where leaders rely on what it has forgotten.
+    /// Monotonic time of the last restart. Set only with lease reads, where leaders rely on the
+    /// contact time that a restart erases.
     pub restarted: Rare<Option<LocalTime>>,
 }
 
-/// A request that a client waits for.
+/// A client's pending request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Open {
-    /// Its number.
+    /// The sequence number.
     pub sequence: u32,
-    /// What it asks.
+    /// The operation.
     pub ask: Ask,
-    /// How often it was sent again.
+    /// Number of retries so far.
     pub tries: u8,
 }
 
-/// Somebody who asks: a sensor or the operators.
+/// A client: a sensor or the operators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// The number of its last request. It survives a crash: numbers are reserved ahead of their
-    /// use, so that the write is not counted.
+    /// The sequence number of the last request. It survives a crash. Numbers are assumed to be
+    /// reserved in advance, so the write is not counted.
     pub sequence: u32,
-    /// The request that it waits for.
+    /// The pending request.
     pub open: Option<Open>,
-    /// What it will ask next.
+    /// Operations waiting to be sent.
     pub queue: Vec<Ask>,
-    /// Whom it takes for the leader.
+    /// The node that the client believes is the leader.
     pub leader: NodeId,
-    /// The last answer.
+    /// The last reply.
     pub told: Option<View>,
 }
 
-/// Somebody who takes events. All of it is durable.
+/// A consumer of the event stream. All of its state is durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Subscriber {
-    /// Whether it wants events.
+    /// Whether it is subscribed.
     pub wants: Wants,
-    /// Everything before this number has been taken.
+    /// The number of the next event to consume.
     pub next: u32,
-    /// What it took last.
+    /// The last event consumed.
     pub last: Option<Item>,
 }
 
-/// Whether a subscriber wants events.
+/// A subscriber's desired subscription state.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wants {
-    /// It does.
+    /// Subscribed.
     Events,
-    /// It does not.
+    /// Unsubscribed.
     Nothing,
 }
 
-/// The operators: they ask, and they take events.
+/// The operators, who are both a client and a subscriber.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Desk {
-    /// As somebody who asks.
+    /// Their state as a client.
     pub client: Client,
-    /// As somebody who takes events.
+    /// Their state as a subscriber.
     pub subscriber: Subscriber,
 }
 
-/// The event stream. All of it is durable.
+/// The event stream. All of its state is durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stream {
-    /// Every event, oldest first; their numbers count from 1.
+    /// Every event, oldest first. Event numbers start at 1.
     pub items: Vec<Item>,
-    /// So many of them are transitions.
+    /// Number of events that are transitions.
     pub transitions: u32,
-    /// The last report of each node that cannot read its log.
+    /// The number of each node's last report of an unreadable log.
     pub reports: SortedMap<NodeId, u32>,
-    /// Subscribers, each with the number of the next event it wants.
+    /// The subscribers, each with the number of the next event that it needs.
     pub subscribers: SortedMap<NodeId, u32>,
 }
 
-/// Somebody on stage.
+/// Any participant in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// A node with a copy of the log.
+    /// A Raft server.
     Server(Box<Server>),
     /// A sensor.
     Sensor(Client),
     /// The event stream.
     Stream(Stream),
-    /// The database: it keeps the machine's last state.
+    /// The database, which stores the machine's latest status.
     Database(Subscriber),
     /// The operators.
     Desk(Desk),
 }
 
 impl Node {
-    /// The node with a copy of the log, if it is one.
+    /// Returns the server state, if this node is a server.
     pub fn server(&self) -> Option<&Server> {
         match self {
             Node::Server(server) => Some(server),
@@ -282,7 +287,7 @@ impl Node {
         }
     }
 
-    /// Who asks, if it does.
+    /// Returns the client state, if this node sends requests.
     pub fn client(&self) -> Option<&Client> {
         match self {
             Node::Sensor(client) => Some(client),
@@ -291,7 +296,7 @@ impl Node {
         }
     }
 
-    /// Who takes events, if it does.
+    /// Returns the subscriber state, if this node consumes events.
     pub fn subscriber(&self) -> Option<&Subscriber> {
         match self {
             Node::Database(subscriber) => Some(subscriber),
@@ -302,7 +307,7 @@ impl Node {
 }
 
 impl Server {
-    /// Whether it leads, and what it knows as a leader.
+    /// Returns the leader state, if this server is a leader.
     pub fn lead(&self) -> Option<&Lead> {
         match &self.role {
             Role::Leader(lead) => Some(lead),
@@ -310,7 +315,7 @@ impl Server {
         }
     }
 
-    /// Whom it takes for the leader of its term.
+    /// Returns the leader of the current term, if this server knows it.
     pub fn leader(&self, me: NodeId) -> Option<NodeId> {
         match &self.role {
             Role::Follower(leader) => *leader,
@@ -319,8 +324,8 @@ impl Server {
         }
     }
 
-    /// The place by which it judges whether a candidate is up-to-date: the end of its log, or of
-    /// the one that it has lost.
+    /// Returns the position that a candidate's log is compared against: the end of this server's
+    /// log, or of a log that it lost if that is later.
     pub fn vouches(&self) -> Position {
         self.log.last().max(self.disk.lost.unwrap_or_default())
     }

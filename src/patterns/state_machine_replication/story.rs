@@ -1,7 +1,7 @@
-//! The factory's story: what happens by itself, when each part is told, and its questions.
+//! The factory story: its scripted interventions, the conditions for its parts, and its questions.
 //!
-//! A part looks only at what happens, so it tells whatever run it is given, and it says of a rule
-//! that it was kept only where it was. Its words are in `text`.
+//! A part depends only on what happens, so it can narrate any run, and it credits a rule only if
+//! that rule was on. The wording is in `text`.
 
 mod captions;
 mod crashes;
@@ -9,7 +9,7 @@ mod elections;
 mod logs;
 mod membership;
 
-use super::cards::shown;
+use super::cards::wall_time;
 use super::machine::{Ask, Sensed, Status};
 use super::message::{Command, Item, Note};
 use super::paper;
@@ -27,31 +27,32 @@ pub(super) use captions::caption;
 
 pub(super) type Now<'m> = Moment<'m, Raft>;
 
-/// What happens by default: a sensor reports, a node fails, the sensor sends the alert while
-/// another reports, the machine shuts down, the node is back and catches up, the operators ask for
-/// the machine's state. Then the leader fails, and the sensor reports to whoever leads next.
+/// Returns the default script. A sensor reports and a node fails. The sensor sends the alert while
+/// a second sensor reports, and the machine shuts down. The node restarts and catches up, and the
+/// operators read the machine's state. Then the leader fails, and the sensor reports to the next
+/// leader.
 pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
-    let founders = raft.founders().count() as u16;
-    let last = NodeId(founders - 1);
+    let initial_voters = raft.initial_voters().count() as u16;
+    let last = NodeId(initial_voters - 1);
     match raft.workload {
-        // Only where somebody leads can a leader fail.
+        // Without replication there is no leader to fail.
         Workload::Election if raft.replication == Replication::Raft => {
             raft.servers().map(failing).collect()
         }
         Workload::Story | Workload::Election => {
-            let mut cues = shift(raft, last);
+            let mut cues = main_cues(raft, last);
             if raft.sensors > 1 {
-                let crashed = move |now: &Now<'_>| befalls(now, &Fault::Crash(last));
+                let crashed = move |now: &Now<'_>| is_fault(now, &Fault::Crash(last));
                 let report = ask(raft, 2, Ask::Reading(Sensed::Vibration, 5));
-                // It asks the wrong node first, so it begins a little before the alert.
+                // This sensor tries the wrong node first, so it starts shortly before the alert.
                 cues.push(Cue::once(crashed, Span::ms(45), report));
             }
-            // With fewer nodes nobody could take over.
-            if raft.replication == Replication::Raft && founders > 2 {
-                cues.extend(succession(raft));
+            // With fewer than three voters, no node could take over.
+            if raft.replication == Replication::Raft && initial_voters > 2 {
+                cues.extend(failover_cues(raft));
             }
             if raft.standby > 0 {
-                cues.extend(replacement(raft, NodeId(founders)));
+                cues.extend(replacement_cues(raft, NodeId(initial_voters)));
             }
             cues
         }
@@ -59,13 +60,13 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
     }
 }
 
-/// The sensor of this number measures something.
+/// Returns an intervention that makes a sensor send `ask`.
 fn ask(raft: &Raft, sensor: u16, ask: Ask) -> Intervention<Raft> {
     Intervention::Command(raft.sensor(sensor), Command::Ask(ask))
 }
 
-/// What one sensor, the last node and the operators do.
-fn shift(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
+/// Returns the cues for the first sensor, the last node and the operators.
+fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     vec![
         Cue::once(ready, Span::ms(100), ask(raft, 1, Ask::Reading(Sensed::Temperature, 71))),
         Cue::once(
@@ -74,7 +75,7 @@ fn shift(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
             Intervention::Fault(Fault::Crash(last)),
         ),
         Cue::once(
-            move |now| befalls(now, &Fault::Crash(last)),
+            move |now| is_fault(now, &Fault::Crash(last)),
             Span::ms(60),
             ask(raft, 1, Ask::Alert),
         ),
@@ -84,15 +85,15 @@ fn shift(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
             Intervention::Fault(Fault::Restart(last)),
         ),
         Cue::once(
-            move |now| befalls(now, &Fault::Restart(last)),
+            move |now| is_fault(now, &Fault::Restart(last)),
             Span::ms(150),
             Intervention::Command(raft.operators(), Command::Ask(Ask::Read)),
         ),
     ]
 }
 
-/// When everything is at rest the leader crashes, and the sensor sends another reading.
-fn succession(raft: &Raft) -> Vec<Cue<Raft>> {
+/// Returns the cues that crash the leader once the cluster is idle, and then send another reading.
+fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     let crash = |id: NodeId| {
         let is_it = move |now: &Now<'_>| has_answered_operators(now) == Some(id);
         Cue::once(is_it, raft.election_most, Intervention::Fault(Fault::Crash(id)))
@@ -103,9 +104,9 @@ fn succession(raft: &Raft) -> Vec<Cue<Raft>> {
     cues
 }
 
-/// A node that stands by takes the place of the leader that has crashed: it is added, and when that
-/// is committed the other one is removed. With two voters none has crashed by then.
-fn replacement(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
+/// Returns the cues that replace the crashed leader with a standby node: add the new node, then
+/// remove the old one once that is committed. With two voters no leader crashes, so they only add.
+fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
     let change = |at, change| Intervention::Command(at, Command::Reconfigure(change));
     let add = |at| change(at, Change::Add(new));
     if new.0 < 3 {
@@ -130,31 +131,32 @@ fn replacement(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
             ),
         ]
     };
-    raft.founders().iter().flat_map(both).collect()
+    raft.initial_voters().iter().flat_map(both).collect()
 }
 
-/// So many requests for this have been answered.
-fn answers(now: &Now<'_>, ask: Ask) -> usize {
+/// Returns the number of answered requests for `ask`.
+fn answered_count(now: &Now<'_>, ask: Ask) -> usize {
     let calls = now.world.history().calls.iter();
     calls.filter(|call| call.ask == ask && call.ended.is_some()).count()
 }
 
-/// Who has just answered the first read of the run, if that comes after an alert and finds all
-/// nodes up, as in the story.
+/// Returns the node that has just answered the run's first read, provided that an alert was
+/// answered before and all nodes are up, as in the default story.
 fn has_answered_operators(now: &Now<'_>) -> Option<NodeId> {
     let (from, ..) = now.arrived().filter(|_| answered(now, |ask| *ask == Ask::Read))?;
-    let is_story = answers(now, Ask::Read) == 1 && answers(now, Ask::Alert) > 0;
+    let is_story = answered_count(now, Ask::Read) == 1 && answered_count(now, Ask::Alert) > 0;
     let all_up = now.protocol.servers().all(|id| now.world.is_up(id));
     (is_story && all_up).then_some(from)
 }
 
-/// A leader has crashed after the operators had their answer.
+/// Whether a leader has just crashed, after the operators' read was answered.
 fn leader_is_gone(now: &Now<'_>) -> bool {
     let server = crashed(now).and_then(|id| now.world.node(id).server());
-    server.is_some_and(|server| server.lead().is_some()) && answers(now, Ask::Read) > 0
+    server.is_some_and(|server| server.lead().is_some()) && answered_count(now, Ask::Read) > 0
 }
 
-/// Somebody leads; without replication nobody has to.
+/// Whether the script can start: a leader was just elected or, without replication, the run has
+/// just begun.
 fn ready(now: &Now<'_>) -> bool {
     match now.protocol.replication {
         Replication::Raft => now.notes().any(|(_, note)| matches!(note, Note::Leads { .. })),
@@ -166,69 +168,69 @@ fn answered(now: &Now<'_>, which: fn(&Ask) -> bool) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Answered { ask, .. } if which(ask)))
 }
 
-fn befalls(now: &Now<'_>, fault: &Fault) -> bool {
+fn is_fault(now: &Now<'_>, fault: &Fault) -> bool {
     matches!(&now.step.event, Some(Event::Fault(is)) if is == fault)
 }
 
-/// A leader fails for good when it says that something in it breaks.
+/// Returns a cue that permanently crashes node `id` when it announces its failure.
 fn failing(id: NodeId) -> Cue<Raft> {
     let fails =
         move |now: &Now<'_>| now.notes().any(|(who, note)| who == id && *note == Note::Fails);
     Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(id)))
 }
 
-/// The parts that may come under these settings.
+/// Returns the story parts that can occur under these settings.
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
-    let agree = raft.replication == Replication::Raft;
+    let is_replicated = raft.replication == Replication::Raft;
     let several = raft.nodes > 1;
     let mut all = vec![part("factory", factory)];
-    if agree {
+    if is_replicated {
         all.extend(elections::parts());
     }
     all.push(part("reading", reading));
-    if agree {
+    if is_replicated {
         all.extend(logs::parts(raft));
     }
-    if raft.leases() && several && raft.keeps(Line::QuorumCheck) {
+    if raft.uses_leases() && several && raft.is_enabled(Line::QuorumCheck) {
         all.push(part("lease", lease));
     }
-    if raft.leases() && several {
+    if raft.uses_leases() && several {
         all.push(part("late-lease", late_lease));
     }
     let asks = part("alert", alert);
     all.push(asks.asking(text::HOW_MANY_WILL_APPLY, |now| now.protocol.nodes > 1, have_applied));
-    if agree && raft.sensors > 1 && raft.keeps(Line::CommittedOnly) {
+    if is_replicated && raft.sensors > 1 && raft.is_enabled(Line::CommittedOnly) {
         all.push(part("order", logs::order));
     }
     all.extend([part("stops", stops), part("all-stopped", all_stopped)]);
-    if !agree {
+    if !is_replicated {
         all.push(part("apart", apart));
     }
-    if agree && several {
-        all.extend(elections::trouble(raft));
+    if is_replicated && several {
+        all.extend(elections::failure_parts(raft));
     }
-    if agree {
-        all.extend(logs::trouble(raft));
+    if is_replicated {
+        all.extend(logs::failure_parts(raft));
     }
     all.extend(crashes::parts(raft));
-    if agree && several {
+    if is_replicated && several {
         all.extend(membership::parts());
     }
-    if agree {
+    if is_replicated {
         all.push(part("published", published));
     }
     all.extend([part("taken", taken), part("read", read)]);
-    if !agree && several {
+    if !is_replicated && several {
         all.push(part("two-answers", two_answers));
     }
-    if agree && raft.nodes > 2 {
-        all.extend(crashes::succession());
+    if is_replicated && raft.nodes > 2 {
+        all.extend(crashes::failover_parts());
     }
     all.extend(paper::panels(raft));
     all
 }
 
-/// Runs in which the questions have other answers than in the story, at the moment that asks.
+/// Runs in which the story's questions have different answers, each positioned at the question.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("stands", 1, "do=225ms.crash.C&at=1"),
     when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
@@ -253,7 +255,7 @@ fn cluster(now: &Now<'_>, voters: Voters) -> Cluster {
     Cluster::new(voters, now.protocol.nodes)
 }
 
-/// The nodes that are up, and how many of them have shut the machine down.
+/// Returns the number of running nodes, and how many of them have shut the machine down.
 fn stopped(now: &Now<'_>) -> (usize, usize) {
     let up = now.protocol.servers().filter(|id| now.world.is_up(*id));
     let servers = up.filter_map(|id| now.world.node(id).server());
@@ -262,14 +264,14 @@ fn stopped(now: &Now<'_>) -> (usize, usize) {
     (statuses.len(), down)
 }
 
-// What is asked of the machine, and what it does.
+// Parts about requests and the machine's state.
 
 fn factory(now: &Now<'_>) -> Option<String> {
     (now.step.index == 0).then(|| text::factory(now.protocol))
 }
 
 fn reading(now: &Now<'_>) -> Option<String> {
-    let repeats = match (now.protocol.replication, now.protocol.keeps(Line::ApplyOnce)) {
+    let repeats = match (now.protocol.replication, now.protocol.is_enabled(Line::ApplyOnce)) {
         (Replication::None, _) => Repeats::Never,
         (Replication::Raft, true) => Repeats::Recognised,
         (Replication::Raft, false) => Repeats::NotRecognised,
@@ -282,8 +284,8 @@ fn reading(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Whom the alert of this sensor goes to.
-fn hears(now: &Now<'_>, sensor: NodeId) -> Option<Hears> {
+/// Returns the recipients of this sensor's alert.
+fn recipients(now: &Now<'_>, sensor: NodeId) -> Option<Hears> {
     if now.protocol.replication == Replication::None {
         return Some(Hears::Listeners(now.protocol.listeners(sensor).collect()));
     }
@@ -300,16 +302,16 @@ fn hears(now: &Now<'_>, sensor: NodeId) -> Option<Hears> {
 fn alert(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Asked { ask: Ask::Alert, .. } => {
-            let voters = now.protocol.electorate(now.world);
+            let voters = now.protocol.latest_voters(now.world);
             let up = voters.iter().filter(|id| now.world.is_up(*id)).count();
-            Some(text::alert(&name(now, who), &hears(now, who)?, up, cluster(now, voters)))
+            Some(text::alert(&name(now, who), &recipients(now, who)?, up, cluster(now, voters)))
         }
         _ => None,
     })
 }
 
-/// When an alert has just been answered: the running nodes that have applied it, and how many nodes
-/// run.
+/// If an alert has just been answered, returns the running nodes that have applied it and the total
+/// number of running nodes.
 fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
     let (sensor, number) = now.notes().find_map(|(who, note)| match note {
         Note::Answered { op, ask: Ask::Alert, .. } => Some((who, op.number)),
@@ -351,7 +353,7 @@ fn stops(now: &Now<'_>) -> Option<String> {
 }
 
 fn all_stopped(now: &Now<'_>) -> Option<String> {
-    let voters = now.protocol.electorate(now.world);
+    let voters = now.protocol.latest_voters(now.world);
     let has_stopped = |id: NodeId| {
         let server = now.world.node(id).server().filter(|_| now.world.is_up(id));
         server.is_some_and(|server| server.machine.view.status == Status::ShutDown)
@@ -385,7 +387,7 @@ fn published(now: &Now<'_>) -> Option<String> {
         Note::Published { number, item: Item::Transition(transition) } => {
             let committed = now.world.history().committed().len();
             let is_committed = committed >= transition.index as usize;
-            let how = match (is_committed, now.protocol.keeps(Line::CommittedOnly)) {
+            let how = match (is_committed, now.protocol.is_enabled(Line::CommittedOnly)) {
                 (true, true) => Publishes::AfterCommit,
                 (true, false) => Publishes::Regardless,
                 (false, _) => Publishes::Uncommitted,
@@ -405,10 +407,10 @@ fn taken(now: &Now<'_>) -> Option<String> {
 
 fn read(now: &Now<'_>) -> Option<String> {
     let raft = now.protocol;
-    let how = |op, by| match (raft.replication, raft.nodes, raft.keeps(Line::AskBeforeRead)) {
+    let how = |op, by| match (raft.replication, raft.nodes, raft.is_enabled(Line::AskBeforeRead)) {
         (_, 1, _) => Reads::Alone,
         (Replication::None, ..) => Reads::ForItself,
-        _ if now.world.history().answered_alone(op, by) => Reads::Leased,
+        _ if now.world.history().was_lease_read(op, by) => Reads::Leased,
         (.., true) => Reads::Confirmed,
         (.., false) => Reads::Unconfirmed,
     };
@@ -421,8 +423,8 @@ fn read(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// A majority has just answered a leader, in time for a lease under which it may read. With slow
-/// messages every lease has expired by the time the answers arrive.
+/// Matches when a majority has just acknowledged a leader in time for a usable lease. With slow
+/// messages, every lease has expired by the time the responses arrive.
 fn lease(now: &Now<'_>) -> Option<String> {
     let (from, who, _) = now.arrived()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;
@@ -430,11 +432,11 @@ fn lease(now: &Now<'_>) -> Option<String> {
     lease.left(clock.stopwatch(now.step.time))?;
     server.read_index()?;
     let is_new = now.step.applied.lines.meets(Line::HoldLease.into());
-    let until = shown(clock, lease.until?);
+    let until = wall_time(clock, lease.until?);
     (is_new && now.protocol.voters(server).has(from)).then(|| text::lease(who, until))
 }
 
-/// A leader answers a read by its lease, although another one leads a later term.
+/// Matches when a leader serves a read from its lease although another node leads a later term.
 fn late_lease(now: &Now<'_>) -> Option<String> {
     let (who, _) = now.notes().find(|(_, note)| matches!(note, Note::ReadsAlone { .. }))?;
     let term = now.world.node(who).server()?.term;
@@ -450,8 +452,8 @@ fn late_lease(now: &Now<'_>) -> Option<String> {
 fn two_answers(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Contradicted { first, view, .. } => {
-            let (said, then) = (first.unlike(view), view.unlike(first));
-            Some(text::two_answers(&name(now, who), &said, now.arrived()?.0, &then))
+            let (earlier, later) = (first.unlike(view), view.unlike(first));
+            Some(text::two_answers(&name(now, who), &earlier, now.arrived()?.0, &later))
         }
         _ => None,
     })

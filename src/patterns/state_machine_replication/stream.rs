@@ -1,9 +1,9 @@
-//! The event stream, and who takes from it: database and operators.
+//! The event stream and its subscribers, the database and the operators.
 //!
-//! Leaders tell the stream of transitions by their numbers, so that it takes each once and in
-//! order, whoever leads. The stream sends a subscriber one event at a time and the next when that
-//! is taken; a subscriber takes the next number only. So each takes every event exactly once, also
-//! across crashes, losses and duplicates.
+//! Leaders publish transitions with sequence numbers, so the stream stores each once and in order,
+//! even across leader changes. The stream sends a subscriber one event at a time and waits for its
+//! acknowledgment, and a subscriber accepts only the next number. Each subscriber therefore
+//! consumes every event exactly once, despite crashes, losses and duplicates.
 
 use super::Raft;
 use super::machine::Transition;
@@ -12,43 +12,43 @@ use super::state::{Desk, Stream, Subscriber, Wants};
 use crate::sim::{Context, Input, NodeId};
 
 impl Raft {
-    pub(super) fn stream_step(
+    pub(super) fn step_stream(
         &self,
-        t: &mut Stream,
+        stream: &mut Stream,
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
         match input {
-            Input::Boot | Input::Timer(_) => self.deliver_all(t, io),
+            Input::Boot | Input::Timer(_) => self.deliver_all(stream, io),
             Input::Message { from, message } => match message {
                 Message::Publish { first, transitions } => {
-                    self.take_in(t, first, &transitions, io);
-                    io.send(from, Message::Published { next: t.transitions + 1 });
+                    self.store_transitions(stream, first, &transitions, io);
+                    io.send(from, Message::Published { next: stream.transitions + 1 });
                 }
                 Message::Report { number } => {
-                    if t.reports.get(&from).is_none_or(|last| *last < number) {
-                        t.reports.insert(from, number);
-                        self.add(t, Item::Unreadable(from), io);
+                    if stream.reports.get(&from).is_none_or(|last| *last < number) {
+                        stream.reports.insert(from, number);
+                        self.add(stream, Item::Unreadable(from), io);
                     }
                     io.send(from, Message::Reported { number });
                 }
                 Message::Subscribe { next } => {
-                    t.subscribers.insert(from, next);
+                    stream.subscribers.insert(from, next);
                     io.note(Note::Subscribed { who: from, next });
                     io.send(from, Message::Noted { wants: Wants::Events });
-                    self.deliver(t, from, io);
+                    self.deliver(stream, from, io);
                 }
                 Message::Unsubscribe => {
-                    if t.subscribers.remove(&from).is_some() {
+                    if stream.subscribers.remove(&from).is_some() {
                         io.note(Note::Unsubscribed { who: from });
                     }
                     io.send(from, Message::Noted { wants: Wants::Nothing });
                 }
                 Message::Taken { next } => {
-                    let known = t.subscribers.get_mut(&from).filter(|before| **before < next);
+                    let known = stream.subscribers.get_mut(&from).filter(|before| **before < next);
                     if let Some(before) = known {
                         *before = next;
-                        self.deliver(t, from, io);
+                        self.deliver(stream, from, io);
                     }
                 }
                 _ => {}
@@ -57,96 +57,101 @@ impl Raft {
         }
     }
 
-    /// Takes in the transitions that are new, if none is missing before them.
-    fn take_in(
+    /// Stores the transitions that are new, unless there is a gap before them.
+    fn store_transitions(
         &self,
-        t: &mut Stream,
+        stream: &mut Stream,
         first: u32,
         transitions: &[Transition],
         io: &mut Context<'_, Self>,
     ) {
         for (number, transition) in (first..).zip(transitions) {
-            if number == t.transitions + 1 {
-                t.transitions = number;
-                self.add(t, Item::Transition(*transition), io);
+            if number == stream.transitions + 1 {
+                stream.transitions = number;
+                self.add(stream, Item::Transition(*transition), io);
             }
         }
     }
 
-    fn add(&self, t: &mut Stream, item: Item, io: &mut Context<'_, Self>) {
-        t.items.push(item);
-        let number = t.items.len() as u32;
+    fn add(&self, stream: &mut Stream, item: Item, io: &mut Context<'_, Self>) {
+        stream.items.push(item);
+        let number = stream.items.len() as u32;
         io.note(Note::Published { number, item });
-        // Who has not taken the one before gets this one after it.
-        let ready: Vec<NodeId> = t
+        // A subscriber that is behind gets this event after it acknowledges the previous one.
+        let ready: Vec<NodeId> = stream
             .subscribers
             .iter()
             .filter(|(_, next)| **next == number)
             .map(|(who, _)| *who)
             .collect();
         for who in ready {
-            self.deliver(t, who, io);
+            self.deliver(stream, who, io);
         }
     }
 
-    fn deliver(&self, t: &Stream, to: NodeId, io: &mut Context<'_, Self>) {
-        let Some(number) = t.subscribers.get(&to).copied() else { return };
-        if let Some(item) = t.items.get(number.saturating_sub(1) as usize) {
+    fn deliver(&self, stream: &Stream, to: NodeId, io: &mut Context<'_, Self>) {
+        let Some(number) = stream.subscribers.get(&to).copied() else { return };
+        if let Some(item) = stream.items.get(number.saturating_sub(1) as usize) {
             io.send(to, Message::Event { number, item: *item });
             io.arm(Timer::Redeliver, self.retry);
         }
     }
 
-    fn deliver_all(&self, t: &Stream, io: &mut Context<'_, Self>) {
-        for who in t.subscribers.keys() {
-            self.deliver(t, *who, io);
+    fn deliver_all(&self, stream: &Stream, io: &mut Context<'_, Self>) {
+        for who in stream.subscribers.keys() {
+            self.deliver(stream, *who, io);
         }
     }
 
-    pub(super) fn subscriber(
+    pub(super) fn step_subscriber(
         &self,
-        b: &mut Subscriber,
+        subscriber: &mut Subscriber,
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
         let Input::Message { message: Message::Event { number, item }, .. } = input else { return };
-        if b.wants == Wants::Nothing {
+        if subscriber.wants == Wants::Nothing {
             return io.send(self.stream(), Message::Unsubscribe);
         }
-        if number == b.next {
-            (b.next, b.last) = (number + 1, Some(item));
+        if number == subscriber.next {
+            (subscriber.next, subscriber.last) = (number + 1, Some(item));
             io.note(Note::Took { number, item });
         }
-        io.send(self.stream(), Message::Taken { next: b.next });
+        io.send(self.stream(), Message::Taken { next: subscriber.next });
     }
 
-    pub(super) fn desk(&self, d: &mut Desk, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_operators(
+        &self,
+        desk: &mut Desk,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
             Input::Command(Command::Subscribe) => {
-                d.subscriber.wants = Wants::Events;
-                self.say_wants(&d.subscriber, io);
+                desk.subscriber.wants = Wants::Events;
+                self.send_subscription(&desk.subscriber, io);
             }
             Input::Command(Command::Unsubscribe) => {
-                d.subscriber.wants = Wants::Nothing;
-                self.say_wants(&d.subscriber, io);
+                desk.subscriber.wants = Wants::Nothing;
+                self.send_subscription(&desk.subscriber, io);
             }
-            Input::Timer(Timer::Subscribe) => self.say_wants(&d.subscriber, io),
+            Input::Timer(Timer::Subscribe) => self.send_subscription(&desk.subscriber, io),
             Input::Message { message: Message::Noted { wants }, .. } => {
-                if wants == d.subscriber.wants {
+                if wants == desk.subscriber.wants {
                     io.disarm(Timer::Subscribe);
                 }
             }
             Input::Message { message: Message::Event { .. }, .. } => {
-                self.subscriber(&mut d.subscriber, input, io);
+                self.step_subscriber(&mut desk.subscriber, input, io);
             }
-            input => self.client(&mut d.client, input, io),
+            input => self.step_client(&mut desk.client, input, io),
         }
     }
 
-    /// Tells the event stream whether events are wanted, until it says that it knows.
-    fn say_wants(&self, b: &Subscriber, io: &mut Context<'_, Self>) {
-        let message = match b.wants {
-            Wants::Events => Message::Subscribe { next: b.next },
+    /// Sends `Subscribe` or `Unsubscribe` to the event stream, and retries until acknowledged.
+    fn send_subscription(&self, subscriber: &Subscriber, io: &mut Context<'_, Self>) {
+        let message = match subscriber.wants {
+            Wants::Events => Message::Subscribe { next: subscriber.next },
             Wants::Nothing => Message::Unsubscribe,
         };
         io.send(self.stream(), message);

@@ -1,59 +1,61 @@
-//! Who votes: a set of nodes, how it changes, and what a leader has still to change.
+//! Cluster configurations: the set of voters, changes to it, and a leader's pending changes.
 //!
 //! ```text
-//! log   1  2  {A B C}  4  5  {A B C D}  7       the last set in its log is the one by which a node
-//!                            └ cut off?         goes, committed or not; then the one before it is
+//! log   1  2  {A B C}  4  5  {A B C D}  7
+//!             │              └ in effect, committed or not
+//!             └ in effect again if the later entry is truncated
 //! ```
 
 use super::rules::majority;
 use crate::sim::{LocalTime, NodeId};
 use std::hash::{Hash, Hasher};
 
-/// A set of nodes that vote, of the first 16.
+/// A configuration: the set of voters, as a bit set over the first 16 node ids.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Voters(u16);
 
-/// A change of who votes, by one node.
+/// A single-server membership change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Change {
-    /// This node shall vote.
+    /// Makes this node a voter.
     Add(NodeId),
-    /// This one no longer.
+    /// Removes this node from the voters.
     Remove(NodeId),
 }
 
 impl Voters {
-    /// The first so many nodes.
+    /// Returns the set of the first `count` nodes.
     pub const fn first(count: u16) -> Voters {
         Voters(((1_u32 << count) - 1) as u16)
     }
 
-    /// Whether this node votes.
+    /// Whether `id` is a voter.
     pub fn has(self, id: NodeId) -> bool {
         self.0.checked_shr(u32::from(id.0)).is_some_and(|rest| rest & 1 == 1)
     }
 
-    /// All of them, in order of ids.
+    /// Returns the voters in id order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         (0..16).map(NodeId).filter(move |id| self.has(*id))
     }
 
-    /// So many there are.
+    /// Returns the number of voters.
     pub fn count(self) -> usize {
         self.0.count_ones() as usize
     }
 
-    /// So many of them are a majority.
+    /// Returns the size of a majority.
     pub fn majority(self) -> usize {
         majority(self.count())
     }
 
-    /// These and `others`.
+    /// Returns the union with `others`.
     pub fn with(self, others: Voters) -> Voters {
         Voters(self.0 | others.0)
     }
 
-    /// The set after `change`. The last voter stays, because without one nothing could be decided.
+    /// Returns the set after `change`. The last voter is never removed, because nothing could be
+    /// decided without one.
     pub fn after(self, change: Change) -> Voters {
         match change {
             Change::Add(id) => Voters(self.0 | 1 << id.0),
@@ -63,8 +65,8 @@ impl Voters {
     }
 }
 
-/// Something that few clusters ever have. At its default it adds nothing to a hash, so a run
-/// without it has the digest that it would have if there were no such thing.
+/// Wraps state that few runs use. Its default value adds nothing to a hash, so adding such a field
+/// leaves the digests of all other runs unchanged.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rare<T>(pub T);
 
@@ -76,43 +78,43 @@ impl<T: Default + PartialEq + Hash> Hash for Rare<T> {
     }
 }
 
-/// What a leader has been asked to change and has not put into its log yet.
+/// Membership changes that a leader has accepted but not yet appended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Changes {
-    /// The changes, in the order in which they were asked for.
+    /// The changes, in request order.
     pub queue: Vec<Change>,
-    /// How far the node has come that the first of them adds.
+    /// The catch-up progress of the node that the first change adds.
     pub learner: Option<Learner>,
 }
 
-/// A node that copies the log before it votes. It does so in rounds: each brings what was in the
-/// leader's log when the round began (Ongaro 2014, 4.2.1).
+/// A node that catches up before it becomes a voter. It does so in rounds, each of which replicates
+/// the entries that the leader had when the round began (Ongaro 2014, 4.2.1).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Learner {
-    /// Which node it is.
+    /// The learner's id.
     pub node: NodeId,
-    /// The number of the round.
+    /// The number of the current round.
     pub round: u8,
-    /// The last entry of this round.
+    /// The last log index of the current round.
     pub until: u32,
-    /// When the round began, on the leader's stopwatch.
+    /// Start of the round, on the leader's monotonic clock.
     pub began: LocalTime,
-    /// What the leader knew it to have when it last looked,
+    /// The learner's matchIndex at the last progress check.
     pub matched: Option<u32>,
-    /// and since when that is so.
+    /// The time at which `matched` last advanced.
     pub since: LocalTime,
 }
 
-/// What a node is to its cluster, as the audience sees it.
+/// A node's membership status, as an observer sees it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Seat {
-    /// It votes.
+    /// A voter.
     Votes,
-    /// It copies the log, and will vote.
+    /// A learner that is catching up in order to become a voter.
     Copies,
-    /// It has never voted.
+    /// A standby node that has never been a voter.
     StandsBy,
-    /// It has voted, and does no longer.
+    /// A former voter.
     Removed,
 }
 
@@ -137,8 +139,8 @@ mod tests {
         assert!(!three.has(NodeId(200)), "the event stream, say");
     }
 
-    /// Adjacent sets, one node apart, have no majorities that are disjoint (figure 4.3 of the
-    /// thesis); sets that are two nodes apart have.
+    /// Majorities of configurations that differ by one node always overlap. Those of configurations
+    /// that differ by two nodes may be disjoint (Figure 4.3 of the thesis).
     #[test]
     fn majorities_of_sets_one_node_apart_always_meet() {
         for count in 1..9 {
@@ -150,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_rare_leaves_no_trace_while_it_is_not_there() {
+    fn a_default_rare_value_does_not_affect_the_hash() {
         assert_eq!(hash(&(7, Rare(None::<u8>), 8)), hash(&(7, 8)));
         assert_ne!(hash(&(7, Rare(Some(0_u8)), 8)), hash(&(7, 8)));
     }

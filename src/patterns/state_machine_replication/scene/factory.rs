@@ -89,7 +89,7 @@ pub(super) fn sign(condition: Condition, at: Point, scale: f64) -> [Shape; 2] {
     }
 }
 
-/// Returns a state of the machine in words, with its sign if there is room.
+/// Returns a label for a state of the machine, with its icon if there is room.
 pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
     let (color, has_sign) = (condition.color(), frame.width > 110.0);
     let center = frame.center().offset(if has_sign { 11.0 } else { 0.0 }, 0.0);
@@ -100,7 +100,7 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
         .shapes(icon.into_iter().filter(|_| has_sign))
 }
 
-/// Returns a sensor with its last request, its tries, and an hourglass until it is answered.
+/// Returns a sensor with its last request, its number of tries, and an hourglass while it waits.
 fn sensor(set: &Set<'_>, number: u16, frame: Rect) -> Item {
     let id = set.raft.sensor(number);
     let (asked, outage) = (set.plant.asked[id.index()], things::outage(set.shot.status(id)));

@@ -1,4 +1,4 @@
-//! Positions in each room, and the tracks between them.
+//! Positions of the scene's elements for each stage size, and the tracks between them.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};
@@ -9,14 +9,14 @@ pub(super) const SMALL: f64 = 15.0;
 /// Offsets of the control point that are tried for a track, in order of preference.
 const BENDS: [f64; 9] = [0.0, 50.0, -50.0, 100.0, -100.0, 160.0, -160.0, 230.0, -230.0];
 
-/// The measures of the log table.
+/// The dimensions of the log table.
 pub(super) struct Grid {
     pub frame: Rect,
     /// The area of the tiles.
     pub cells: Rect,
     /// The height of a row.
     pub pitch: f64,
-    /// The number of entries that a row shows in words.
+    /// The number of entries that fit in a row with their labels.
     pub columns: u32,
 }
 
@@ -89,7 +89,7 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    /// Returns the least length of a track on which a message can be followed.
+    /// Returns the minimum track length on which the eye can follow a message.
     pub fn shortest(&self) -> f64 {
         if self.is_narrow() { 66.0 } else { 96.0 }
     }
@@ -102,7 +102,7 @@ impl Layout {
         let (start, end) = (self.port(from), self.port(to));
         let stream = self.nodes.len() + self.sensors.len();
         if from.index() < self.nodes.len() && to.index() == stream && !self.is_narrow() {
-            // The way to the event stream leads between the table and the operator.
+            // The track to the event stream passes between the table and the operator.
             let gate = Point::new(self.grid.frame.x - 12.0, self.listeners[2].y - 43.0);
             let bend = Point::new(end.0.x, gate.y);
             return self.route(start, (gate, 0.0)).curve_to(bend, bend, end.0);
@@ -203,7 +203,7 @@ fn sensor(at: u16, count: u16, room: Room) -> Rect {
 }
 
 fn grid(raft: &Raft, room: Room) -> Grid {
-    // The frame, and the tiles at their greatest height.
+    // The frame, and the tile area at its maximum height.
     let (frame, cells, columns) = match room {
         Room::Wide => {
             (Rect::new(658.0, 8.0, 376.0, 330.0), Rect::new(704.0, 62.0, 280.0, 212.0), 5)

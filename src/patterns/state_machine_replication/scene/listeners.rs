@@ -1,4 +1,4 @@
-//! The operator, the event stream and the database.
+//! The listeners: the operator, the event stream and the database.
 
 use super::plant::{Condition, News};
 use super::{GUIDED, Set, factory};
@@ -13,8 +13,8 @@ use crate::sim::NodeId;
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
 
-/// Returns whether a listener is drawn. Only the chapter without replication shows one, from its
-/// first request on.
+/// Returns whether a listener is drawn. Among the chapters, only the one without replication shows
+/// a listener, from its first request on.
 pub(super) fn is_shown(set: &Set<'_>, id: NodeId) -> bool {
     !set.shot.has_cue(GUIDED) || (!set.is_replicated() && set.plant.asked[id.index()].is_some())
 }
@@ -97,7 +97,7 @@ fn database(set: &Set<'_>) -> Item {
         .children(sign)
 }
 
-/// Returns what the operator knows: a heading, the news, and its color.
+/// Returns the operator's card: a heading, the latest update, and its color.
 fn knowledge(set: &Set<'_>) -> Option<(&'static str, String, Color)> {
     let (id, node) = (set.raft.operators(), set.shot.world.node(set.raft.operators()));
     if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
@@ -108,8 +108,8 @@ fn knowledge(set: &Set<'_>) -> Option<(&'static str, String, Color)> {
     }
     let is_subscribed = node.subscriber()?.wants == Wants::Events;
     Some(match set.plant.news? {
-        News::Told(_) if !is_subscribed => ("gets", "no events".to_string(), Color::Soft),
-        News::Told(event) => ("was told", names::event(event), event_color(event)),
+        News::Event(_) if !is_subscribed => ("gets", "no events".to_string(), Color::Soft),
+        News::Event(event) => ("was told", names::event(event), event_color(event)),
         News::Reply(status) => ("was told", status.to_string(), Condition::from(status).color()),
         News::Stale(status) => ("stale read", status.to_string(), Color::Bad),
         News::Contradiction(..) => ("was given", "2 answers".to_string(), Color::Bad),

@@ -1,4 +1,4 @@
-//! The messages: capsules for those that carry news, and dots for routine traffic.
+//! Draws messages: labeled capsules for important ones, and dots for routine traffic.
 
 use super::network::Crack;
 use super::tally::{self, Count};
@@ -25,7 +25,7 @@ pub(super) fn add_messages(
     let flights = set.shot.flights().into_iter().rev();
     let flights = flights.filter(|(flight, sent)| is_relevant(set, *flight, sent)).take(DRAWN_MAX);
     let mut all: Vec<_> = flights.map(|it| (cargo(set, counts, &it.1), it.0, it.1)).collect();
-    // A chapter has one focus, so routine traffic gives way to a message that carries news.
+    // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
     let is_news = |cargo: &Cargo, flight: &Flight| {
         !cargo.label.is_empty() && flight.progress != Progress::Arrived
     };
@@ -79,7 +79,7 @@ fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
     }
 }
 
-/// Returns the start of a track, up to `share` but no shorter than any track.
+/// Returns the first `share` of a track, but no less than the minimum track length.
 fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
     let share = share.max(set.layout.shortest() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
@@ -168,8 +168,8 @@ fn is_newer(set: &Set<'_>, term: u32, than: NodeId) -> bool {
     set.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
-/// AppendEntries carries the tile of its entry. Only the longest track of a broadcast names it,
-/// and none in a chapter, where the copies of a message look alike.
+/// Returns the capsule for AppendEntries, with a tile for its entry. Only the longest track of a
+/// broadcast shows the message's name. In a chapter none does, so that all copies look alike.
 fn append(
     set: &Set<'_>,
     counts: &[Count],
@@ -206,7 +206,8 @@ fn append(
     Cargo { cells, ..Cargo::new(names::kind(sent.message), tile).colored(color) }
 }
 
-/// Only a reply that adds to the leader's current count has a label.
+/// Returns the capsule for a successful response, labeled only if it adds to the leader's current
+/// count.
 fn stored(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
     let record = set.shot.trace.record(sent.sent_by);
     let has_written =

@@ -40,7 +40,7 @@ fn term_color(term: u32) -> Color {
     term.checked_sub(1).map_or(Color::Ink, |term| Color::Id((term % 5) as u16))
 }
 
-/// A moment of the pattern, with its layout and the state of the physical machine.
+/// The inputs for drawing one moment: the run's state, the layout and the physical machine.
 struct Set<'s> {
     raft: &'s Raft,
     shot: &'s Shot<'s, Raft>,
@@ -50,10 +50,10 @@ struct Set<'s> {
     voters: Voters,
 }
 
-/// Draws a moment, or returns `None` if the room is too small for this many nodes or sensors.
+/// Draws a moment, or returns `None` if the stage is too small for this many nodes or sensors.
 pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Scene> {
     let layout = Layout::new(raft, room)?;
-    let (plant, voters) = (Plant::of(raft, shot), raft.electorate(shot.world));
+    let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
     let set = Set { raft, shot, layout, plant, voters };
     let counts = tally::counts(&set);
     let mut scene = Scene::new(room);

@@ -1,4 +1,4 @@
-//! The connections: tracks that are in use, cuts, and the crack of a partition.
+//! Draws the connections: tracks in use, cut links, and the crack that marks a partition.
 
 use super::tally::Count;
 use super::{GROUND, Set, cue, listeners};
@@ -11,16 +11,16 @@ use crate::sim::NodeId;
 /// A line across the ring that separates the two sides of a partition.
 pub(super) struct Crack {
     ends: [Point; 2],
-    /// Whether the partition has healed, and is drawn only to sum up a chapter.
+    /// Whether the partition has healed, and is drawn only for a chapter's recap.
     is_past: bool,
 }
 
 impl Crack {
-    /// Returns the crack, if the cuts between the nodes are exactly those that one line makes.
+    /// Returns the crack, if a single line separates exactly the nodes whose links are cut.
     pub fn of(set: &Set<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
         let is_past = set.shot.has_cue(cue::RECAP);
-        // After healing, the minority is known by the entries that it had to remove.
+        // After healing, identify the minority by the entries that it had to remove.
         let was_overwritten = |id: NodeId| {
             set.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
         };
@@ -43,7 +43,7 @@ impl Crack {
         (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
     }
 
-    /// Returns the share of a track's length at which it meets the crack.
+    /// Returns the fraction of a track's length at which it meets the crack.
     pub fn crossing(&self, track: &Track) -> Option<f64> {
         let side = self.is_left(track.at(0.0));
         let mut shares = (1..=48).map(|step| f64::from(step) / 48.0);
@@ -164,7 +164,7 @@ pub(super) fn add_tracks(
         }
     }
     if let Some(crack) = crack {
-        // The crosses on the tracks lie on top of it.
+        // Insert the crack first, so that the crosses on the tracks are drawn over it.
         scene.items.insert(0, crack.item(set));
         if !set.layout.is_narrow() {
             crack.add_labels(set, scene);
@@ -180,7 +180,7 @@ fn pairs(set: &Set<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
             _ if set.is_down(id) => {}
             Role::Leader(lead) => pairs.extend(lead.peers.keys().map(|peer| (id, *peer))),
             Role::Candidate(_) | Role::PreCandidate(_) => {
-                pairs.extend(raft.electors(server, id).map(|voter| (id, voter)));
+                pairs.extend(raft.other_voters(server, id).map(|voter| (id, voter)));
             }
             Role::Follower(_) | Role::Halted => {}
         }

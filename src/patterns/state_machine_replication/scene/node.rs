@@ -27,12 +27,14 @@ pub(super) fn role(set: &Set<'_>, id: NodeId, server: &Server) -> (&'static str,
         Role::Leader(_) => ("leader", Color::Ink),
         Role::Candidate(_) => ("candidate", Color::Ink),
         Role::PreCandidate(_) if set.voters.has(id) => ("timed out", Color::Warn),
-        Role::PreCandidate(_) | Role::Follower(_) => match set.raft.seat(set.shot.world, id) {
-            Seat::Votes => (FOLLOWER, Color::Soft),
-            Seat::Copies => ("joining", Color::Request),
-            Seat::StandsBy => ("standby", Color::Soft),
-            Seat::Removed => ("removed", Color::Warn),
-        },
+        Role::PreCandidate(_) | Role::Follower(_) => {
+            match set.raft.membership_status(set.shot.world, id) {
+                Seat::Votes => (FOLLOWER, Color::Soft),
+                Seat::Copies => ("joining", Color::Request),
+                Seat::StandsBy => ("standby", Color::Soft),
+                Seat::Removed => ("removed", Color::Warn),
+            }
+        }
     }
 }
 

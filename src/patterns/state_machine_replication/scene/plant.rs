@@ -1,7 +1,7 @@
-//! The physical machine, which the engine does not model, and what its clients have experienced.
+//! The physical machine, which the engine does not model, and what its clients have observed.
 //!
-//! A request takes effect on the machine when the first node applies it. The machine overheats
-//! from the moment a sensor sends an alert until then.
+//! A request takes effect on the machine when the first node applies it. The machine overheats from
+//! when a sensor sends an alert until that alert takes effect.
 
 use crate::draw::Color;
 use crate::lesson::Shot;
@@ -49,12 +49,12 @@ impl Condition {
     }
 }
 
-/// The operator's latest news.
+/// The latest update that the operator received.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum News {
-    /// An event of the stream.
-    Told(Item),
-    /// A reply to a read, with a state that the machine did not have while the read was open.
+    /// An event from the stream.
+    Event(Item),
+    /// A reply to a read, with a state that the machine did not have while the read was pending.
     Stale(Status),
     /// Two replies to one request that name different states.
     Contradiction(Status, Status),
@@ -66,13 +66,13 @@ pub(super) struct Plant {
     view: View,
     /// The time of the first alert that has not been applied.
     hot_since: Option<Time>,
-    /// The duration of the last overheating that has ended.
+    /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
     /// The angle of the large gear, in degrees.
     pub angle: f64,
     /// The last request of each node, by its id.
     pub asked: Vec<Option<Ask>>,
-    /// How often each node has tried that request. A redirect continues a try.
+    /// Number of times that each node has tried that request. A redirect does not count as a try.
     pub tries: Vec<u32>,
     pub news: Option<News>,
 }
@@ -121,7 +121,9 @@ impl Plant {
                 {
                     plant.news = Some(News::Contradiction(first.status, view.status));
                 }
-                Note::Took { item, .. } if *who == operator => plant.news = Some(News::Told(*item)),
+                Note::Took { item, .. } if *who == operator => {
+                    plant.news = Some(News::Event(*item))
+                }
                 _ => {}
             }
         }

@@ -6,7 +6,7 @@ use crate::draw::{Color, Item, Rect, Shape};
 use crate::patterns::state_machine_replication::text::letter;
 use crate::sim::NodeId;
 
-/// The cues that ask for a remark. Some also change the rest of the scene.
+/// The cues that select a remark. Some also change the rest of the scene.
 pub(in crate::patterns::state_machine_replication) mod cue {
     /// Equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
@@ -34,7 +34,7 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const RECAP: &str = "recap";
 }
 
-/// The lines of a remark, of which the first is the main one, and its wording on a phone.
+/// Builds a remark from its lines, the main one first, and a short form for phones.
 fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }

@@ -14,7 +14,7 @@ use crate::patterns::state_machine_replication::text::{letter, letters, names};
 use crate::sim::NodeId;
 use std::ops::Range;
 
-/// The least width of a column that shows only a term.
+/// The minimum width of a column that shows only a term.
 const DENSE: f64 = 22.0;
 
 /// The indexes that the table shows: the last ones of the longest log.
@@ -56,15 +56,15 @@ impl Window {
     }
 }
 
-/// How far an entry has come.
+/// The state of an entry, which determines how its tile is drawn.
 #[derive(Copy, Clone, PartialEq, Eq)]
-enum Standing {
-    Open,
+enum EntryState {
+    Uncommitted,
     Committed,
     Removed,
 }
 
-/// Returns the row of a node. `removed` has the entries that it has just removed, from an index on.
+/// Returns a node's row. `removed` holds the first index and the entries that it just truncated.
 pub(super) fn row(
     set: &Set<'_>,
     window: &Window,
@@ -133,16 +133,16 @@ fn tiles(
         tiles.push(snapshot(span(window.first, base), base));
     }
     for index in window.indexes() {
-        let (entry, standing) = match struck.filter(|(from, _)| index >= *from) {
-            Some((from, entries)) => (entries.get((index - from) as usize), Standing::Removed),
+        let (entry, entry_state) = match struck.filter(|(from, _)| index >= *from) {
+            Some((from, entries)) => (entries.get((index - from) as usize), EntryState::Removed),
             None if !set.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
-                (log.get(index), Standing::Committed)
+                (log.get(index), EntryState::Committed)
             }
-            None => (log.get(index), Standing::Open),
+            None => (log.get(index), EntryState::Uncommitted),
         };
         let Some(entry) = entry else { continue };
         let key = format!("entry-{index}-{}", entry.term);
-        tiles.push(tile(key, span(index, index), entry, standing));
+        tiles.push(tile(key, span(index, index), entry, entry_state));
     }
     if let Some((from, entries)) = struck {
         let (next, end) = (from + entries.len() as u32, window.indexes().end - 1);
@@ -177,18 +177,19 @@ fn snapshot(frame: Rect, last: u32) -> Item {
 }
 
 /// Returns an entry in the color of its term. It is dashed until it is committed.
-fn tile(key: String, cell: Rect, entry: &Entry, standing: Standing) -> Item {
-    let color = if standing == Standing::Removed { Color::Bad } else { term_color(entry.term) };
+fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item {
+    let color =
+        if entry_state == EntryState::Removed { Color::Bad } else { term_color(entry.term) };
     let outline = Shape::rect(inner(cell), 5.0).stroke(color, 1.3);
-    let outline = match standing {
-        Standing::Open => outline.dash(Dash::Dashed),
-        Standing::Committed if entry.term == 0 => outline.fill(Color::WALL),
-        Standing::Committed => outline.fill(color.tint()),
-        Standing::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
+    let outline = match entry_state {
+        EntryState::Uncommitted => outline.dash(Dash::Dashed),
+        EntryState::Committed if entry.term == 0 => outline.fill(Color::WALL),
+        EntryState::Committed => outline.fill(color.tint()),
+        EntryState::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
     };
     let is_dense = cell.width < 2.0 * DENSE;
     let name = if is_dense { entry.term.to_string() } else { names::entry(entry) };
-    // A reading that is too long loses its space, and then its unit.
+    // A reading that is too long drops its space, and then its unit.
     let tight = name.replace(' ', "");
     let wordings = [name.as_str(), &tight, name.split(' ').next().unwrap_or_default(), ""];
     let room = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
@@ -209,7 +210,9 @@ fn tile(key: String, cell: Rect, entry: &Entry, standing: Standing) -> Item {
     Item::new(key, cell)
         .shapes([outline, if is_alert { first.bold() } else { first }])
         .shapes(has_second.then(|| line(&second, 6.6)))
-        .shapes((standing == Standing::Removed).then(|| Shape::line(&stroke).stroke(color, 1.6)))
+        .shapes(
+            (entry_state == EntryState::Removed).then(|| Shape::line(&stroke).stroke(color, 1.6)),
+        )
 }
 
 /// Returns the state of the node's own copy of the machine.

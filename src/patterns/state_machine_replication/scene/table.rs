@@ -47,7 +47,7 @@ fn column(set: &Set<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
     Some(Item { opacity: 0.12, ..tint.backdrop() })
 }
 
-/// Returns the empty places of all logs as one shape.
+/// Returns the empty slots of all logs as one shape.
 fn slots(set: &Set<'_>, window: &Window) -> Item {
     let grid = &set.layout.grid;
     let (width, height) = (window.cell as i32 - 10, grid.pitch as i32 - 10);
@@ -77,7 +77,7 @@ fn headings(set: &Set<'_>, window: &Window) -> Vec<Item> {
     if !(window.is_dense && set.layout.is_narrow()) {
         headings.push(heading("Index".to_string(), (frame.x + cells.x) / 2.0 + 4.0));
     }
-    // Narrow columns have room for three digits only if most of them go without.
+    // Three-digit indexes fit above narrow columns only if most columns are unlabeled.
     let is_crowded = window.is_dense && window.indexes().end > 100;
     let labeled = window.indexes().filter(|index| !is_crowded || (index - window.first) % 3 == 1);
     let middle = |index: u32| window.edge(index) - window.cell / 2.0;

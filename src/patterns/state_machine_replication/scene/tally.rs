@@ -19,7 +19,7 @@ pub(super) struct Count {
     /// The voters that the leader knows to have the entry on disk.
     pub stored: Vec<NodeId>,
     pub is_committed: bool,
-    /// Whether the entry is still open, or was committed by the current event.
+    /// Whether the entry is still uncommitted, or was committed by the current event.
     pub is_current: bool,
 }
 
@@ -50,8 +50,8 @@ fn share(count: usize, voters: Voters) -> String {
     format!("{count} of {}", voters.count())
 }
 
-/// Returns each leader's count of the entry that it has just committed, or else of the next one to
-/// commit, or else of its last.
+/// Returns each leader's replica count for the entry that it has just committed, or else for the
+/// next entry to commit, or else for its last entry.
 pub(super) fn counts(set: &Set<'_>) -> Vec<Count> {
     let count = |(leader, server): (NodeId, &Server)| {
         let before = set.shot.before.node(leader).server()?.commit;
@@ -70,8 +70,8 @@ pub(super) fn counts(set: &Set<'_>) -> Vec<Count> {
     set.leaders().filter_map(count).collect()
 }
 
-/// Returns the votes that a candidate has counted. A leader keeps its majority until it appends
-/// anything after its no-op or commits an entry of its term.
+/// Returns the votes that a candidate has counted. For a new leader, returns a majority until it
+/// appends anything after its no-op or commits an entry of its term.
 pub(super) fn votes(set: &Set<'_>, server: &Server) -> Option<usize> {
     let voters = set.raft.voters(server);
     match &server.role {
@@ -110,7 +110,7 @@ pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
     if counts.len() < 2 {
         lines.extend(elections(set));
     }
-    // While one leader counts, a rival's count stands next to it.
+    // While one leader is counting, show a rival leader's count next to it.
     let is_current = counts.iter().any(|count| count.is_current);
     if is_current { &mut lines } else { &mut settled }.extend(copies);
     for (id, server) in set.leaders() {
@@ -159,7 +159,7 @@ fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
     let server = set.shot.world.node(count.leader).server()?;
     let (voters, entry) = (set.raft.voters(server), server.log.get(count.index));
     if count.stored.is_empty() && leaders == 1 && votes(set, server).is_some() {
-        // The votes are the news until the new leader has its no-op on disk.
+        // Show the votes instead until the new leader has its no-op on disk.
         return None;
     }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);
@@ -170,12 +170,12 @@ fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
         _ => ("waiting", OPEN),
     };
     let named = entry.filter(|entry| !matches!(entry.what, What::Voters(_)));
-    // Beside a removed entry of the same name, only the index tells them apart.
+    // Use the index, because a removed entry beside this one has the same name.
     let named = named.filter(|_| !set.shot.has_cue(OVERWRITTEN));
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
     if leaders > 1 {
-        // A phone has no room for a longer term.
+        // A phone has no room for a two-digit term.
         figure = match server.term {
             term @ ..10 => format!("term {term}: {figure}"),
             _ => format!("{}: {figure}", letter(count.leader)),

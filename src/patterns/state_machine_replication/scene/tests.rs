@@ -34,7 +34,7 @@ fn words(item: &Item) -> String {
     item.texts().iter().map(|text| text.content.as_str()).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the words of a top-level item, or of a row of the table.
+/// Returns the text of a top-level item, or of a row of the table.
 fn shown(scene: &Scene, key: &str) -> String {
     let mut rows = scene.item("logs").expect("the table").children.iter();
     words(scene.item(key).or_else(|| rows.find(|row| row.key == key)).expect(key))

@@ -36,7 +36,8 @@ fn command(now: &Now<'_>) -> Option<String> {
     Some(text::asked(&name(now, who), command))
 }
 
-/// Names the nodes that have applied an alert when it is answered, because the story asks for them.
+/// Names the nodes that have applied an alert when it is answered, because a story question asks
+/// for them.
 fn alert_answered(now: &Now<'_>) -> Option<String> {
     let (from, to, message) = now.arrived().filter(|_| now.protocol.nodes > 1)?;
     let (have, running) = applied_by(now)?;

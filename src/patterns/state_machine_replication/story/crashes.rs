@@ -1,11 +1,11 @@
-//! Nodes that crash and restart, logs that are lost, requests that come twice, rules that are off.
+//! Story parts about crashes, restarts, lost logs, duplicate requests and disabled rules.
 
 use super::{Now, cluster, name};
 use crate::lesson::Beat;
 use crate::lesson::phrase::said_of;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
-use crate::patterns::state_machine_replication::algorithm::names_left_out;
+use crate::patterns::state_machine_replication::algorithm::disabled_rule_names;
 use crate::patterns::state_machine_replication::ending::{reaches_majority, working};
 use crate::patterns::state_machine_replication::guarantees;
 use crate::patterns::state_machine_replication::history::Wrong;
@@ -20,22 +20,22 @@ use crate::patterns::state_machine_replication::text::{PHRASES, without};
 use crate::patterns::state_machine_replication::{Line, Mistake, Raft, Replication};
 use crate::sim::{Envelope, Journey, Loss, NodeId, Scope, Status, When};
 
-/// So many of the last messages are looked at.
-const LATELY: usize = 5_000;
+/// Number of recent messages to search.
+const RECENT_MESSAGES: usize = 5_000;
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
-    let agree = raft.replication == Replication::Raft && raft.nodes > 1;
+    let is_replicated = raft.replication == Replication::Raft && raft.nodes > 1;
     let mut all = vec![part("crash", crash)];
-    if agree {
+    if is_replicated {
         all.push(part("too-few", too_few));
     }
     let restarts = part("restart", restart);
-    all.push(restarts.asking(text::HOW_WILL_IT_CATCH_UP, somebody_leads, how_it_catches_up));
-    if agree {
+    all.push(restarts.asking(text::HOW_WILL_IT_CATCH_UP, has_one_leader, catch_up_method));
+    if is_replicated {
         all.push(part("caught-up", caught_up));
     }
     all.push(part("unreadable", unreadable));
-    if agree {
+    if is_replicated {
         all.push(part("complete", complete));
     }
     all.push(part("repeated", repeated));
@@ -45,28 +45,32 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     all
 }
 
-/// What follows when the leader crashes and a majority is left.
-pub(super) fn succession() -> [Beat<Raft>; 3] {
+/// Returns the parts that follow a leader crash which leaves a majority running.
+pub(super) fn failover_parts() -> [Beat<Raft>; 3] {
     [
-        part("leader-crash", leader_crash).asking(text::WHAT_WILL_SURVIVE, |_| true, what_survives),
+        part("leader-crash", leader_crash).asking(
+            text::WHAT_WILL_SURVIVE,
+            |_| true,
+            surviving_entries,
+        ),
         part("takes-over", takes_over),
         part("goes-on", goes_on),
     ]
 }
 
-/// The node with a log that has just crashed.
+/// Returns the server that has just crashed.
 fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
     crashed(now).filter(|id| id.0 < now.protocol.nodes)
 }
 
-/// The voters that are up and take part.
-fn at_work(now: &Now<'_>) -> usize {
-    let voters = now.protocol.electorate(now.world);
+/// Returns the number of voters that are running and not halted.
+fn working_voters(now: &Now<'_>) -> usize {
+    let voters = now.protocol.latest_voters(now.world);
     voters.iter().filter(|id| working(now.world, *id).is_some()).count()
 }
 
-/// What of a node is on its disk when it crashes.
-fn left(server: &Server) -> Left {
+/// Returns how much of a server's state is on its disk when it crashes.
+fn on_disk(server: &Server) -> Left {
     let disk = &server.disk;
     // The disk may still hold entries that the node has replaced in memory.
     let (log, last) = (&server.log, server.log.last().index);
@@ -84,9 +88,10 @@ fn left(server: &Server) -> Left {
     }
 }
 
-/// Classifies the nodes that are left after a crash, by who works and who can reach whom.
+/// Classifies the nodes that survive a crash, by how many are working and whether they are
+/// connected.
 fn others(now: &Now<'_>) -> Others {
-    let (up, voters) = (at_work(now), now.protocol.electorate(now.world));
+    let (up, voters) = (working_voters(now), now.protocol.latest_voters(now.world));
     let could_lead =
         |id: NodeId| working(now.world, id).is_some() && reaches_majority(now.world, id, voters);
     match now.protocol.replication {
@@ -98,15 +103,17 @@ fn others(now: &Now<'_>) -> Others {
     }
 }
 
-/// A crash, of the leader or of others, which is told apart.
+/// Narrates a crash. `leader` selects between a leader crash that leaves a majority running and any
+/// other crash, which are separate parts.
 fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
     let who = node_crashed(now)?;
     let server = now.world.node(who).server()?;
     let (others, led) = (others(now), server.lead().map(|_| server.term));
-    let agree = now.protocol.replication == Replication::Raft;
-    let cluster = cluster(now, now.protocol.electorate(now.world));
+    let is_replicated = now.protocol.replication == Replication::Raft;
+    let cluster = cluster(now, now.protocol.latest_voters(now.world));
     let is_vacancy = led.is_some() && matches!(others, Others::Majority(_) | Others::Separated(_));
-    (is_vacancy == leader).then(|| text::crash((who, led), left(server), agree, (others, cluster)))
+    (is_vacancy == leader)
+        .then(|| text::crash((who, led), on_disk(server), is_replicated, (others, cluster)))
 }
 
 fn crash(now: &Now<'_>) -> Option<String> {
@@ -117,7 +124,7 @@ fn leader_crash(now: &Now<'_>) -> Option<String> {
     crash_of(now, true)
 }
 
-/// Who has just been elected, and for which term.
+/// Returns the node that has just been elected, and its term.
 fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => Some((who, *term)),
@@ -125,7 +132,7 @@ fn elected(now: &Now<'_>) -> Option<(NodeId, u32)> {
     })
 }
 
-/// Whether the log of this node has everything that has been committed.
+/// Whether this node's log contains every committed entry.
 fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     let Some(log) = now.world.node(who).server().map(|server| &server.log) else { return false };
     let has =
@@ -133,7 +140,7 @@ fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     (1..).zip(now.world.history().committed()).all(has)
 }
 
-fn what_survives(now: &Now<'_>) -> Option<usize> {
+fn surviving_entries(now: &Now<'_>) -> Option<usize> {
     const ALL: usize = 0;
     const SOME: usize = 1;
     const NONE: usize = 2;
@@ -148,14 +155,14 @@ fn what_survives(now: &Now<'_>) -> Option<usize> {
     })
 }
 
-/// Another node leads than before.
+/// Matches when a node other than the previous leader is elected.
 fn takes_over(now: &Now<'_>) -> Option<String> {
     let (who, term) = elected(now)?;
     let history = now.world.history();
     let (_, before) = history.leaders.iter().rev().find(|(earlier, _)| **earlier < term)?;
     let committed = history.committed().len();
-    let answered_only_those =
-        now.protocol.keeps(Line::CommittedOnly) && !history.wrong.contains_key(&Wrong::Applied);
+    let answered_only_those = now.protocol.is_enabled(Line::CommittedOnly)
+        && !history.wrong.contains_key(&Wrong::Applied);
     let inherits = match (has_all_committed(now, who), answered_only_those) {
         (true, true) => Inherits::Everything,
         (true, false) => Inherits::Committed,
@@ -164,7 +171,7 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     (*before != who).then(|| text::takes_over(who, term, committed, inherits))
 }
 
-/// A leader that is not the first commits a request of its own term.
+/// Matches when a leader other than the first commits a request of its own term.
 fn goes_on(now: &Now<'_>) -> Option<String> {
     let (who, term, last, entries) = now.notes().find_map(|(who, note)| match note {
         Note::Committed { index, term, entries } => Some((who, *term, *index, entries)),
@@ -178,12 +185,12 @@ fn goes_on(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let client = name(now, request.client);
-    let silent = silent(now, &request).filter(|silent| *silent != who);
-    Some(text::goes_on(who, term, index, (request.ask, &client), silent))
+    let unresponsive = unresponsive_node(now, &request).filter(|id| *id != who);
+    Some(text::goes_on(who, term, index, (request.ask, &client), unresponsive))
 }
 
-/// Whom the client asked first, if it got no answer from there.
-fn silent(now: &Now<'_>, request: &Request) -> Option<NodeId> {
+/// Returns the node that the client tried first, if that node never replied.
+fn unresponsive_node(now: &Now<'_>, request: &Request) -> Option<NodeId> {
     let is_request = |message: &Message| match message {
         Message::Request { sequence, .. } => *sequence == request.sequence,
         _ => false,
@@ -202,10 +209,11 @@ fn silent(now: &Now<'_>, request: &Request) -> Option<NodeId> {
     (!is_answered).then_some(first)
 }
 
-/// A later crash, which leaves too few. Where the first one does, `crash` says so.
+/// Matches a second or later crash that leaves no majority. If the first crash does, `crash`
+/// narrates it.
 fn too_few(now: &Now<'_>) -> Option<String> {
     let who = node_crashed(now)?;
-    let (voters, up) = (now.protocol.electorate(now.world), at_work(now));
+    let (voters, up) = (now.protocol.latest_voters(now.world), working_voters(now));
     let is_down = |id: &NodeId| now.world.slot(*id).status == Status::Down;
     let down = now.protocol.servers().filter(is_down).count();
     (up < voters.majority() && down > 1).then(|| text::too_few(who, up, cluster(now, voters)))
@@ -231,46 +239,51 @@ fn restart(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn somebody_leads(now: &Now<'_>) -> bool {
+fn has_one_leader(now: &Now<'_>) -> bool {
     now.world.history().leading.len() == 1
 }
 
-fn how_it_catches_up(now: &Now<'_>) -> Option<usize> {
+fn catch_up_method(now: &Now<'_>) -> Option<usize> {
     const FROM_ITS_LOG: usize = 0;
     const FROM_A_SNAPSHOT: usize = 1;
     const NOT_AT_ALL: usize = 2;
     now.notes().find_map(|(who, note)| match note {
         Note::Installed { .. } => Some(FROM_A_SNAPSHOT),
         Note::Unreadable { .. } => Some(NOT_AT_ALL),
-        Note::Applied { .. } | Note::Committed { .. } => is_level(now, who).map(|_| FROM_ITS_LOG),
+        Note::Applied { .. } | Note::Committed { .. } => {
+            caught_up_index(now, who).map(|_| FROM_ITS_LOG)
+        }
         _ => None,
     })
 }
 
-/// How far this node, which is not the leader, has applied the log, when that is as far as the
-/// leader has, and messages to it were lost while it was down.
-fn is_level(now: &Now<'_>, who: NodeId) -> Option<u32> {
+/// Returns a follower's lastApplied if it equals the leader's and the follower missed messages
+/// while it was down.
+fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);
     let index = applied(who).filter(|index| Some(*index) == applied(*leader))?;
     let is_missed =
         |flight: &Envelope<Raft>| matches!(flight.journey, Journey::Lost(_, Loss::Down));
-    lately_to(now, who).any(is_missed).then_some(index)
+    recent_messages_to(now, who).any(is_missed).then_some(index)
 }
 
-/// The last messages to this node.
-fn lately_to<'n>(now: &Now<'n>, who: NodeId) -> impl Iterator<Item = &'n Envelope<Raft>> + use<'n> {
-    now.flights.iter().rev().take(LATELY).filter(move |flight| flight.name.to == who)
+/// Returns the recent messages to this node, newest first.
+fn recent_messages_to<'n>(
+    now: &Now<'n>,
+    who: NodeId,
+) -> impl Iterator<Item = &'n Envelope<Raft>> + use<'n> {
+    now.flights.iter().rev().take(RECENT_MESSAGES).filter(move |flight| flight.name.to == who)
 }
 
 fn caught_up(now: &Now<'_>) -> Option<String> {
-    // Whoever has come further in this step, by what it learnt from a leader.
+    // The node that made progress in this step, based on a leader's message.
     let who = now.notes().find_map(|(who, note)| match note {
         Note::Applied { .. } | Note::Committed { .. } | Note::Installed { .. } => Some(who),
         _ => None,
     })?;
-    let index = is_level(now, who)?;
+    let index = caught_up_index(now, who)?;
     let how = match now.world.history().has_installed(who) {
         true => CaughtUp::BySnapshot,
         false => CaughtUp::ByLog,
@@ -312,9 +325,9 @@ fn repeated(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// What goes wrong for want of a rule that is off.
+/// Matches when a guarantee is violated because a rule is off.
 fn broken_rule(now: &Now<'_>) -> Option<String> {
-    // What looks at the history alone is looked at when that grew, as everywhere.
+    // As elsewhere, guarantees that depend only on the history are checked only when it grew.
     let grew = now.notes().next().is_some();
     let broken = guarantees::of(now.protocol).into_iter().find_map(|guarantee| {
         let is_due = grew || guarantee.scope == Scope::World;
@@ -328,6 +341,6 @@ fn broken_rule(now: &Now<'_>) -> Option<String> {
     });
     let (name, why) = broken?;
     let title = said_of(name, PHRASES.guarantees).title;
-    let off: Vec<&str> = names_left_out(now.protocol).map(without).collect();
+    let off: Vec<&str> = disabled_rule_names(now.protocol).map(without).collect();
     Some(text::broken_rule(title, &why, &off))
 }

@@ -1,4 +1,4 @@
-//! Elections: who wants to lead, who does, who is rejected, who no longer leads.
+//! Story parts about elections: candidates, winners, refused votes and leaders that step down.
 
 use super::{Now, cluster};
 use crate::lesson::Beat;
@@ -15,23 +15,26 @@ use crate::sim::{Effect, NodeId, Status};
 
 pub(super) fn parts() -> [Beat<Raft>; 2] {
     let several = |now: &Now<'_>| now.protocol.nodes > 1;
-    [part("stands", stands).asking(text::WHO_WILL_LEAD, several, who_leads), part("leads", leads)]
+    [
+        part("stands", stands).asking(text::WHO_WILL_LEAD, several, election_outcome),
+        part("leads", leads),
+    ]
 }
 
-/// Elections that go wrong, for which it takes two.
-pub(super) fn trouble(raft: &Raft) -> Vec<Beat<Raft>> {
+/// Returns the parts about failed elections, which need at least two nodes.
+pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = vec![
         part("no-winner", no_winner),
         part("rejected", rejected),
         part("steps-down", steps_down),
     ];
-    if !raft.keeps(Line::AskFirst) {
+    if !raft.is_enabled(Line::AskFirst) {
         all.push(part("deposed", deposed));
     }
     all
 }
 
-/// The nodes whose votes this one counts.
+/// Returns the voters in this node's configuration.
 pub(super) fn voters_of(now: &Now<'_>, who: NodeId) -> Option<Voters> {
     now.world.node(who).server().map(|server| now.protocol.voters(server))
 }
@@ -51,34 +54,36 @@ fn stands(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Who asked for votes first in this run: the sender of the first question that was sent.
-fn first_stood(now: &Now<'_>) -> Option<NodeId> {
+/// Returns the sender of the run's first vote request.
+fn first_candidate(now: &Now<'_>) -> Option<NodeId> {
     let asks = |message: &Message| matches!(message, Message::Vote { .. });
     now.flights.iter().find(|flight| asks(&flight.message)).map(|flight| flight.name.from)
 }
 
-fn who_leads(now: &Now<'_>) -> Option<usize> {
+fn election_outcome(now: &Now<'_>) -> Option<usize> {
     const THIS_NODE: usize = 0;
     const ANOTHER_NODE: usize = 1;
-    const NOBODY: usize = 2;
+    const NO_WINNER: usize = 2;
     let first_leader = || now.world.history().leaders.first_key_value().map(|(_, who)| *who);
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { .. } => {
-            let is_it = first_leader() == Some(who) && first_stood(now) == Some(who);
+            let is_it = first_leader() == Some(who) && first_candidate(now) == Some(who);
             Some(if is_it { THIS_NODE } else { ANOTHER_NODE })
         }
-        Note::SplitVote { .. } => Some(NOBODY),
+        Note::SplitVote { .. } => Some(NO_WINNER),
         _ => None,
     })
 }
 
 fn leads(now: &Now<'_>) -> Option<String> {
-    let empty_entry = now.protocol.keeps(Line::EmptyEntry);
-    let on_disk = now.protocol.keeps(Line::VoteOnDisk) && now.protocol.keeps(Line::DiskFirst);
+    let empty_entry = now.protocol.is_enabled(Line::EmptyEntry);
+    let on_disk =
+        now.protocol.is_enabled(Line::VoteOnDisk) && now.protocol.is_enabled(Line::DiskFirst);
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => {
             let voters = voters_of(now, who)?;
-            // It leads as soon as it has counted a majority, however many have voted for it.
+            // A candidate wins as soon as it has counted a majority, even if more nodes voted for
+            // it.
             let votes = (voters.majority(), cluster(now, voters));
             Some(text::leads(who, *term, votes, on_disk, empty_entry))
         }
@@ -121,7 +126,9 @@ fn rejected(now: &Now<'_>) -> Option<String> {
                 Refusal::Restarted => Rejects::Restarted,
                 Refusal::Voted(other) => Rejects::Voted(*other),
                 Refusal::LogBehind if voter.vouches() > voter.log.last() => Rejects::LostLogAhead,
-                Refusal::LogBehind if now.protocol.keeps_what_is_committed() => Rejects::LogBehind,
+                Refusal::LogBehind if now.protocol.preserves_committed_entries() => {
+                    Rejects::LogBehind
+                }
                 Refusal::LogBehind => Rejects::LogBehindOnly,
             };
             Some(text::rejected(who, *candidate, (*term, round), why))
@@ -130,9 +137,9 @@ fn rejected(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Who no longer leads, the term that it led, and why. Candidates give up, too, and that is told
-/// elsewhere: only a leader has heartbeats to end.
-fn no_longer_leads(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
+/// Returns the leader that has just stepped down, its term and the reason. Candidates also step
+/// down, but another part covers them. Only a leader stops a heartbeat timer.
+fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
     let ends = Effect::Disarm(Timer::Heartbeat);
     let effects = &now.step.applied.effects;
     now.notes().find_map(|(who, note)| match note {
@@ -145,7 +152,7 @@ fn no_longer_leads(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
 }
 
 fn steps_down(now: &Now<'_>) -> Option<String> {
-    let (who, term, why) = no_longer_leads(now)?;
+    let (who, term, why) = former_leader(now)?;
     let why = match why {
         Why::NoQuorum => Gone::NoQuorum,
         Why::Leader(_) => Gone::SameTerm,
@@ -155,9 +162,9 @@ fn steps_down(now: &Now<'_>) -> Option<String> {
     Some(text::steps_down(who, term, why))
 }
 
-/// A leader that a majority still follows gives way to a later term.
+/// Matches when a higher term deposes a leader that a majority still follows.
 fn deposed(now: &Now<'_>) -> Option<String> {
-    let (who, term, _) = no_longer_leads(now).filter(|(.., why)| *why == Why::HigherTerm)?;
+    let (who, term, _) = former_leader(now).filter(|(.., why)| *why == Why::HigherTerm)?;
     let follows = |id: &NodeId| {
         let server = now.world.node(*id).server();
         let server = server.filter(|_| now.world.slot(*id).status != Status::Down);

@@ -1,4 +1,4 @@
-//! Logs: what is appended, committed, applied, repaired, and kept in a snapshot.
+//! Story parts about logs: appending, committing, applying, repair and snapshots.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};
@@ -16,7 +16,7 @@ use crate::sim::{Event, Journey, NodeId};
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = vec![
-        part("appends", appends).asking(text::WHEN_WILL_IT_ACT, waits_for_others, when_it_acts),
+        part("appends", appends).asking(text::WHEN_WILL_IT_ACT, waits_for_others, apply_timing),
         part("commits", commits),
     ];
     if raft.nodes > 1 {
@@ -25,27 +25,27 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     all
 }
 
-/// Logs that part, and what is no longer in a log.
-pub(super) fn trouble(raft: &Raft) -> Vec<Beat<Raft>> {
+/// Returns the parts about diverging logs and about entries that are truncated or compacted.
+pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = Vec::new();
     if raft.nodes > 1 {
         all.extend([part("lacks", lacks), part("cut", cut)]);
     }
-    if raft.nodes > 1 && raft.keeps(Line::OwnTerm) {
+    if raft.nodes > 1 && raft.is_enabled(Line::OwnTerm) {
         all.push(part("old-term", old_term));
     }
     if raft.snapshot.is_some() {
         all.push(part("snapshot", snapshot));
     }
-    // A node that has lost its log is sent what the leader has, and that may be a snapshot.
+    // A node that has lost its log receives whatever the leader has, which may be a snapshot.
     if raft.snapshot.is_some() && raft.nodes > 1 {
         all.push(part("installed", installed));
     }
     all
 }
 
-/// On so many disks of these voters is the entry of `term` at `index`, or a snapshot that stands
-/// for it.
+/// Returns the number of `voters` whose disk has the entry of `term` at `index`, or a snapshot that
+/// covers it.
 fn copies(now: &Now<'_>, voters: Voters, index: u32, term: u32) -> usize {
     let has = |server: &Server| {
         let log = &server.disk.log;
@@ -78,14 +78,16 @@ fn appends(now: &Now<'_>) -> Option<String> {
     Some(text::appends(who, (ask, index), (&receivers, others), fresh))
 }
 
-/// Whether the entry waits for a majority that is not all: with two nodes it would be.
+/// Whether the entry waits for a majority that is smaller than the whole cluster, which takes at
+/// least three voters.
 fn waits_for_others(now: &Now<'_>) -> bool {
     let is_applied = now.notes().any(|(_, note)| matches!(note, Note::Applied { .. }));
-    now.protocol.electorate(now.world).count() > 2 && !is_applied
+    now.protocol.latest_voters(now.world).count() > 2 && !is_applied
 }
 
-/// How many disks of voters hold entry `index` as far as this leader knows, its own among them.
-fn known(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
+/// Returns the number of voters that the leader knows to have entry `index` on disk, including
+/// itself.
+fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     let server = now.world.node(leader).server()?;
     let peers = &server.lead()?.peers;
     let has = |id: &NodeId| match *id == leader {
@@ -95,20 +97,21 @@ fn known(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     Some(now.protocol.voters(server).iter().filter(has).count())
 }
 
-fn when_it_acts(now: &Now<'_>) -> Option<usize> {
+fn apply_timing(now: &Now<'_>) -> Option<usize> {
     const AT_ONCE: usize = 0;
     const WITH_A_MAJORITY: usize = 1;
     let (who, index) = now.notes().find_map(|(who, note)| match note {
         Note::Applied { index, .. } => Some((who, *index)),
         _ => None,
     })?;
-    // What the leader knows when it applies it.
-    let known = known(now, who, index)?;
-    let is_majority = known >= voters_of(now, who)?.majority();
+    // The leader's replica count when it applies the entry.
+    let replicas = known_replicas(now, who, index)?;
+    let is_majority = replicas >= voters_of(now, who)?.majority();
     Some(if is_majority { WITH_A_MAJORITY } else { AT_ONCE })
 }
 
-/// Why there is a leader at all: somebody has to say what comes first.
+/// Matches two concurrent requests, which show why a leader is needed: one node must choose the
+/// order.
 pub(super) fn order(now: &Now<'_>) -> Option<String> {
     let (who, request, index) = now.notes().find_map(|(who, note)| match note {
         Note::TakesUp { request, index } => Some((who, request, *index)),
@@ -117,7 +120,7 @@ pub(super) fn order(now: &Now<'_>) -> Option<String> {
     let server = now.world.node(who).server()?;
     let entry = server.log.get(index - 1)?;
     let What::Apply(before) = entry.what else { return None };
-    // A new leader may not know yet that an earlier one has committed it.
+    // A new leader may not know yet that an earlier leader committed the entry.
     let is_committed = server.commit >= index - 1
         || now.world.history().committed().get(index as usize - 2) == Some(entry);
     let together = !is_committed && before.client != request.client;
@@ -144,23 +147,23 @@ fn commits(now: &Now<'_>) -> Option<String> {
     if server.lead().is_none() && !has_left {
         return None;
     }
-    let (voters, known) = match server.log.voters().filter(|_| has_changed) {
+    let (voters, replicas) = match server.log.voters().filter(|_| has_changed) {
         Some((change, _)) => (voters_before(now.protocol, server, change), None),
-        None => (now.protocol.voters(server), known(now, who, index)),
+        None => (now.protocol.voters(server), known_replicas(now, who, index)),
     };
     let have = copies(now, voters, index, server.log.term(index)?);
-    let known = known.unwrap_or(voters.majority()).min(have);
+    let replicas = replicas.unwrap_or(voters.majority()).min(have);
     let commits = match now.protocol.nodes {
         1 => Commits::Alone,
         _ if voters.iter().eq([who]) => Commits::OnlyVoter,
         _ if have < voters.majority() => Commits::TooEarly(have),
-        _ if now.protocol.keeps_what_is_committed() => Commits::ForGood(known),
-        _ => Commits::Perhaps(known),
+        _ if now.protocol.preserves_committed_entries() => Commits::ForGood(replicas),
+        _ => Commits::Perhaps(replicas),
     };
     Some(text::commits(who, index, cluster(now, voters), commits))
 }
 
-/// Two or more nodes are up, and all of them have applied the same request.
+/// Matches when at least two nodes are running and all of them have applied the same request.
 fn applied(now: &Now<'_>) -> Option<String> {
     let up = now.protocol.servers().filter(|id| now.world.is_up(*id));
     let servers: Vec<&Server> = up.filter_map(|id| now.world.node(id).server()).collect();
@@ -168,30 +171,29 @@ fn applied(now: &Now<'_>) -> Option<String> {
     if servers.len() < 2 {
         return None;
     }
-    // The last request of a client that this node has applied is the first to look at: the others
-    // have applied it, or an earlier one, or none.
+    // For each client, take the latest request that every running node has applied, if any.
     let all = |client: &NodeId| {
         let last = |it: &&Server| it.machine.sessions.get(client).map(|it| it.sequence);
         servers.iter().map(last).min().flatten()
     };
     let sessions = &servers.first()?.machine.sessions;
     let (client, number) = sessions.keys().find_map(|client| Some((client, all(client)?)))?;
-    let told = servers.iter().all(|server| server.commit >= least);
+    let knows_commit = servers.iter().all(|server| server.commit >= least);
     let same = servers.iter().all(|server| server.machine == servers[0].machine);
-    Some(text::applied(servers.len(), &name(now, *client), number, told, same))
+    Some(text::applied(servers.len(), &name(now, *client), number, knows_commit, same))
 }
 
 fn lacks(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Mismatch { at, hint } => {
-            Some(text::lacks(who, *at, hint.index, is_on_its_way(now, who, *at)))
+            Some(text::lacks(who, *at, hint.index, is_in_flight(now, who, *at)))
         }
         _ => None,
     })
 }
 
-/// Whether a message that has not arrived yet brings this entry.
-fn is_on_its_way(now: &Now<'_>, to: NodeId, at: Position) -> bool {
+/// Whether a message in flight to `to` carries the entry at `at`.
+fn is_in_flight(now: &Now<'_>, to: NodeId, at: Position) -> bool {
     let brings = |message: &Message| match message {
         Message::Append { prev, entries, .. } => {
             let place = at.index.checked_sub(prev.index + 1);
@@ -206,14 +208,14 @@ fn is_on_its_way(now: &Now<'_>, to: NodeId, at: Position) -> bool {
     })
 }
 
-/// What losing these entries means, which were at `from`.
+/// Classifies the consequences of truncating `entries`, which started at index `from`.
 fn lost(now: &Now<'_>, from: u32, entries: &[Entry]) -> Lost {
     let committed = now.world.history().committed();
     let mut both = entries.iter().zip(committed.get(from as usize - 1..).unwrap_or_default());
-    match (both.any(|(cut, kept)| cut == kept), now.protocol.keeps(Line::CommittedOnly)) {
+    match (both.any(|(cut, kept)| cut == kept), now.protocol.is_enabled(Line::CommittedOnly)) {
         (true, _) => Lost::Committed,
         (false, true) if now.world.history().wrong.contains_key(&Wrong::Applied) => Lost::Disputed,
-        // Who waits for the commit index has applied none of them.
+        // A node that waits for commitIndex has applied none of them.
         (false, true) => Lost::Uncommitted,
         (false, false) => Lost::Applied,
     }
@@ -229,9 +231,9 @@ fn cut(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// An entry of an earlier term that a majority has, and that is not committed by that (Figure 8).
+/// Matches when a majority has an entry of an earlier term, which does not commit it (Figure 8).
 fn old_term(now: &Now<'_>) -> Option<String> {
-    // A leader counts when a follower answers and when its own disk has written.
+    // A leader recounts replicas when a follower responds and when its own write completes.
     let leader = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
         Some(Event::Forced { node, .. }) => *node,
@@ -240,7 +242,7 @@ fn old_term(now: &Now<'_>) -> Option<String> {
     let server = now.world.node(leader).server()?;
     server.lead()?;
     let voters = now.protocol.voters(server);
-    let have = |index: &u32| known(now, leader, *index).unwrap_or(0);
+    let have = |index: &u32| known_replicas(now, leader, *index).unwrap_or(0);
     let mut open = (server.commit + 1..=server.log.last().index).rev();
     let index = open.find(|index| have(index) >= voters.majority())?;
     let term = server.log.term(index).filter(|term| *term < server.term)?;
@@ -251,7 +253,7 @@ fn old_term(now: &Now<'_>) -> Option<String> {
 fn snapshot(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Snapshot { last } => {
-            Some(text::snapshot(who, last.index, now.protocol.keeps(Line::ApplyOnce)))
+            Some(text::snapshot(who, last.index, now.protocol.is_enabled(Line::ApplyOnce)))
         }
         _ => None,
     })

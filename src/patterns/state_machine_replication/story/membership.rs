@@ -1,4 +1,5 @@
-//! Who votes: a node that copies the log first, and a set that counts as soon as it is in a log.
+//! Story parts about membership changes: a learner catches up, and a configuration takes effect as
+//! soon as it is appended.
 
 use super::Now;
 use crate::lesson::Beat;
@@ -24,8 +25,8 @@ fn copies(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// A leader that has just appended another set of voters: the set, its entry, and who is not in it
-/// any longer.
+/// If a leader has just appended a configuration, returns the leader, the configuration, its index
+/// and the removed node, if any.
 fn changed(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Counts { voters } => {
@@ -38,7 +39,7 @@ fn changed(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
                 _ => None,
             });
             let before = before.or(server.snapshot.machine.voters.0);
-            let before = before.unwrap_or_else(|| now.protocol.founders());
+            let before = before.unwrap_or_else(|| now.protocol.initial_voters());
             Some((who, *voters, index, before.iter().find(|id| !voters.has(*id))))
         }
         _ => None,

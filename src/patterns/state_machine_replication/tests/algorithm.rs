@@ -1,4 +1,4 @@
-//! The listing and the engine say the same.
+//! Checks that the pseudocode and the engine agree.
 
 use super::run;
 use crate::lesson::Lesson;
@@ -13,7 +13,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
 }
 
 #[test]
-fn without_a_rule_its_guarantee_breaks_and_with_it_it_holds() {
+fn disabling_a_rule_breaks_its_guarantee() {
     assert!(RULES.len() >= 13);
     rules::every_rule_is_needed::<Raft>(&RULES);
 }
@@ -23,9 +23,9 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Raft>(&RULES);
 }
 
-/// Links that name a mistake, PreVote or CheckQuorum mean what they meant: a line that is off.
+/// Links that use `mistake`, `prevote` or `check_quorum` keep their meaning: one line is off.
 #[test]
-fn a_mistake_is_a_line_that_is_off() {
+fn a_mistake_is_equivalent_to_disabling_its_line() {
     rules::old_words_mean_the_same::<Raft>(
         &RULES,
         &[
@@ -36,11 +36,11 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 #[test]
-fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
+fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let first = |fact: &str| {
         let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-        (0..=trace.last()).find(is_it).unwrap_or_else(|| panic!("nobody announces {fact}"))
+        (0..=trace.last()).find(is_it).unwrap_or_else(|| panic!("no node announces {fact}"))
     };
     let at = |fact: &str| rules::lit(&trace, first(fact));
     assert_eq!(at("asks-first").1, "ask-first");
@@ -51,7 +51,7 @@ fn one_event_runs_several_lines_and_one_is_to_be_looked_at() {
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
-/// Without replication nobody asks for a rule, whatever a link switches off.
+/// Without replication no rule applies, whatever a link switches off.
 #[test]
 fn without_replication_no_rule_is_off() {
     let [plain, off] =
@@ -80,10 +80,10 @@ fn the_listing_follows_the_settings() {
     assert_eq!(names, rules, "in the order of the listing");
 }
 
-/// A leader that is alone for an election timeout steps down, and lights the line that says so. A
-/// check that finds a majority lights nothing.
+/// A leader that is isolated for an election timeout steps down and highlights that line. A quorum
+/// check that passes highlights nothing.
 #[test]
-fn the_quorum_check_is_lit_only_when_it_ends_a_term() {
+fn check_quorum_is_highlighted_only_when_the_leader_steps_down() {
     let trace = run("skip=all&do=350ms.split.C.A,B,D,E");
     let steps_down = |at: &u32| {
         let mut notes = trace.record(*at).notes.iter();

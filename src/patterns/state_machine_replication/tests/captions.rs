@@ -1,11 +1,11 @@
-//! Captions state facts: examples that were false, and every part's text at every step of runs with
-//! partitions, pauses, membership changes and several rules off.
+//! Checks that captions are true: regression cases, and every part's text at every step of runs
+//! with partitions, pauses, membership changes and several rules off.
 
-use super::nemesis::Storm;
+use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
+use super::nemesis::NemesisRun;
 use super::run;
-use super::told::{PREMISES, Premise, UGLY, few};
 use crate::lesson::Lesson;
-use crate::patterns::state_machine_replication::algorithm::{ALL_RULES, Line, names_left_out};
+use crate::patterns::state_machine_replication::algorithm::{ALL_RULES, Line, disabled_rule_names};
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::story::{self, Now};
@@ -15,27 +15,27 @@ use crate::sim::random::{Random, Tag, below};
 use std::collections::BTreeSet;
 
 const CALM: &str = "latency=constant&skip=all";
-/// Number of steps of a storm whose captions are checked.
+/// Number of steps of a nemesis run whose captions are checked.
 const STEPS: u32 = 1_500;
 
-/// Returns the text of part `id`, if the run came to it.
+/// Returns the text of part `id`, if the run reached it.
 fn part(more: &str, id: &str) -> Option<String> {
     let mut parts = run(&format!("{CALM}&{more}")).beats.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
 #[track_caller]
-fn says(more: &str, id: &str, words: &str) {
-    let text = part(more, id).unwrap_or_else(|| panic!("{id} is not told: {more}"));
+fn assert_part_contains(more: &str, id: &str, words: &str) {
+    let text = part(more, id).unwrap_or_else(|| panic!("{id} does not occur: {more}"));
     assert!(text.contains(words), "{more}: {text}");
 }
 
 #[test]
 fn a_crash_is_described_by_who_works_and_who_is_connected() {
-    says("nodes=3&do=400ms.split.A.B,C~500ms.crash.B", "crash", text::SEPARATED);
-    says("nodes=3&do=400ms.cut.A-B~500ms.crash.C", "leader-crash", text::SEPARATED);
-    says("nodes=3&do=400ms.pause.A~500ms.crash.B", "crash", text::TOO_FEW);
-    says("nodes=3&do=400ms.cut.A-B~500ms.crash.B", "crash", text::MAJORITY_LEFT);
+    assert_part_contains("nodes=3&do=400ms.split.A.B,C~500ms.crash.B", "crash", text::SEPARATED);
+    assert_part_contains("nodes=3&do=400ms.cut.A-B~500ms.crash.C", "leader-crash", text::SEPARATED);
+    assert_part_contains("nodes=3&do=400ms.pause.A~500ms.crash.B", "crash", text::TOO_FEW);
+    assert_part_contains("nodes=3&do=400ms.cut.A-B~500ms.crash.B", "crash", text::MAJORITY_LEFT);
 }
 
 #[test]
@@ -49,15 +49,23 @@ fn a_lost_election_names_the_reasons_that_the_voters_gave() {
     let removed = "nodes=3&prevote=off&check_quorum=off&do=400ms.remove.C.A";
     let text = part(removed, "no-winner").expect("the removed node stands");
     assert!(text.contains("log is not up to date") && !text.contains("voted for"), "{text}");
-    says("prevote=off&election_most=150ms", "no-winner", "already voted for another candidate");
+    assert_part_contains(
+        "prevote=off&election_most=150ms",
+        "no-winner",
+        "already voted for another candidate",
+    );
 }
 
 #[test]
 fn a_single_voter_is_singular() {
-    says("nodes=2&do=400ms.remove.B.B", "removed", "now Node A votes.");
-    says("nodes=2&standby=1", "factory", "1 node runs");
-    says("nodes=2&do=400ms.alert.S1~425ms.remove.B.B", "commits", "the only voter has");
-    says("nodes=2&do=400ms.remove.B.B", "old-term", "The only voter has entry 2");
+    assert_part_contains("nodes=2&do=400ms.remove.B.B", "removed", "now Node A votes.");
+    assert_part_contains("nodes=2&standby=1", "factory", "1 node runs");
+    assert_part_contains(
+        "nodes=2&do=400ms.alert.S1~425ms.remove.B.B",
+        "commits",
+        "the only voter has",
+    );
+    assert_part_contains("nodes=2&do=400ms.remove.B.B", "old-term", "The only voter has entry 2");
 }
 
 #[test]
@@ -66,9 +74,10 @@ fn a_repair_without_effect_says_so() {
     assert!(trace.records.iter().all(|record| !record.text.contains("new disk")));
 }
 
-/// Number of working voters, the most of them that one of them reaches, and the majority.
+/// Returns the number of working voters, the most that any one of them reaches, and the majority
+/// size.
 fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
-    let (world, voters) = (now.world, now.protocol.electorate(now.world));
+    let (world, voters) = (now.world, now.protocol.latest_voters(now.world));
     let works = |id: &NodeId| {
         world.is_up(*id) && world.node(*id).server().is_some_and(|it| it.role != Role::Halted)
     };
@@ -78,8 +87,8 @@ fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
     (up.len(), reach.unwrap_or(0), voters.majority())
 }
 
-/// Further clauses, each with the condition under which it is true.
-const MORE: &[(&str, Premise)] = &[
+/// Clauses in addition to `PREMISES`, each with the condition under which it is true.
+const MORE_PREMISES: &[(&str, Premise)] = &[
     (text::MAJORITY_LEFT, |now| matches!(survivors(now), (_, reach, needed) if reach >= needed)),
     (
         text::SEPARATED,
@@ -91,13 +100,13 @@ const MORE: &[(&str, Premise)] = &[
         let lead = now.world.node(who).server().and_then(|server| server.lead());
         let until = lead.and_then(|lead| lead.lease.0.until).expect("a lease");
         now.world.slot(who).clock.when(until) > now.step.time
-            && now.protocol.keeps(Line::QuorumCheck)
+            && now.protocol.is_enabled(Line::QuorumCheck)
     }),
-    (text::STAYS, |now| now.protocol.keeps_what_is_committed()),
-    (text::KEEPS_COMMITTED, |now| now.protocol.keeps_what_is_committed()),
-    (text::CHANGE_IS_COMMITTED, |now| now.protocol.keeps(Line::CommittedOnly)),
-    (text::RULE_IS_OFF, |now| names_left_out(now.protocol).count() == 1),
-    (text::RULES_ARE_OFF, |now| names_left_out(now.protocol).count() > 1),
+    (text::STAYS, |now| now.protocol.preserves_committed_entries()),
+    (text::KEEPS_COMMITTED, |now| now.protocol.preserves_committed_entries()),
+    (text::CHANGE_IS_COMMITTED, |now| now.protocol.is_enabled(Line::CommittedOnly)),
+    (text::RULE_IS_OFF, |now| disabled_rule_names(now.protocol).count() == 1),
+    (text::RULES_ARE_OFF, |now| disabled_rule_names(now.protocol).count() > 1),
     ("No other node votes, so it elects", |now| {
         let mut stand = now.notes().filter(|(_, note)| matches!(note, Note::Stands { .. }));
         stand.all(|(who, _)| {
@@ -107,11 +116,11 @@ const MORE: &[(&str, Premise)] = &[
     }),
 ];
 
-/// Words of forecasts and of counts that do not agree.
-const NEVER: &[&str] =
+/// Phrases that indicate a prediction or a number agreement error.
+const FORBIDDEN: &[&str] =
     &[" will ", "can go on", "tries again", "node have", "voter have", " 0 of ", " 0 nodes"];
 
-/// Returns the `off` parameter of storm `number`: up to four rules.
+/// Returns the `off` parameter of nemesis run `number`: up to four rules.
 fn rules_off(number: u64) -> String {
     let mut rng = Random::stream(number, Tag::Test, [12, 0, 0]);
     let rule = |_| ALL_RULES[below(&mut rng, ALL_RULES.len() as u64) as usize].line;
@@ -122,11 +131,11 @@ fn rules_off(number: u64) -> String {
 #[test]
 fn captions_are_true_under_the_nemesis_with_several_rules_off() {
     let runs = std::env::var("STORMS").map_or(100, |runs| runs.parse().expect("a number"));
-    let (mut wrong, mut said) = (Vec::new(), BTreeSet::new());
+    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
     for number in 0..runs {
-        let storm = Storm::new(number, &rules_off(number));
-        let mut parts = storm.raft.beats();
-        storm.play(|now| {
+        let nemesis = NemesisRun::new(number, &rules_off(number));
+        let mut parts = nemesis.raft.beats();
+        nemesis.play(|now| {
             if now.step.index > STEPS {
                 return;
             }
@@ -136,12 +145,12 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
                 wrong.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));
             };
             parts.retain(|part| {
-                // Its check of every guarantee is too slow for whole runs.
+                // This part checks every guarantee, which is too slow for whole runs.
                 let is_due = part.title != "broken-rule" || now.step.index < STEPS / 5;
                 let Some(text) = (part.when)(now) else { return is_due };
-                for (clause, premise) in PREMISES.iter().chain(MORE) {
+                for (clause, premise) in PREMISES.iter().chain(MORE_PREMISES) {
                     if text.contains(clause) {
-                        said.insert(*clause);
+                        seen.insert(*clause);
                         if !premise(now) {
                             fail(clause, &text);
                         }
@@ -152,12 +161,14 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
                 !["broken-rule", "applied", "all-stopped"].contains(&part.title)
             });
             for text in &texts {
-                let words = NEVER.iter().chain(UGLY).filter(|words| text.contains(**words));
+                let words =
+                    FORBIDDEN.iter().chain(GRAMMAR_ERRORS).filter(|words| text.contains(**words));
                 words.for_each(|words| fail(words, text));
             }
         });
     }
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), few(&wrong));
-    let unsaid: Vec<_> = MORE.iter().map(|it| it.0).filter(|it| !said.contains(it)).collect();
-    assert!(unsaid.is_empty(), "these runs never say {unsaid:?}");
+    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), one_of_each_kind(&wrong));
+    let unseen: Vec<_> =
+        MORE_PREMISES.iter().map(|it| it.0).filter(|it| !seen.contains(it)).collect();
+    assert!(unseen.is_empty(), "these runs never say {unseen:?}");
 }

@@ -1,6 +1,6 @@
-//! The claims, each by the experiments that show it.
+//! Checks each claim against the experiments that demonstrate it.
 
-use super::{Played, announces, link, run, told};
+use super::{Played, announces, has_part, link, run};
 use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::*;
@@ -21,7 +21,7 @@ fn experiment(id: &str) -> Played {
     Played::new(link(id))
 }
 
-/// The terms of the entries of a node's log after the last event not after `ms`.
+/// Returns the terms in a node's log as of time `ms`.
 fn log(trace: &Trace, code: &str, ms: u64) -> String {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
@@ -29,7 +29,7 @@ fn log(trace: &Trace, code: &str, ms: u64) -> String {
     terms.map(|term| term.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// The lines of all nodes at the end, from A on.
+/// Returns each server's status line at the end of the run, starting with A.
 fn machines(trace: &Trace) -> Vec<String> {
     let cards = trace.stage().cards(trace.last());
     let nodes = cards.iter().zip(&trace.cast).filter(|(_, actor)| actor.kind == "node");
@@ -44,8 +44,8 @@ fn is_shut_down(note: &Note) -> bool {
     matches!(note, Note::Machine { status: Status::ShutDown, .. })
 }
 
-/// The answer to the request of this number: the machine is shut down.
-fn told_shut_down(number: u32) -> impl Fn(&Note) -> bool {
+/// Matches a reply to request `number` that reports the machine as shut down.
+fn replies_shut_down(number: u32) -> impl Fn(&Note) -> bool {
     move |note| {
         matches!(note, Note::Answered { op, view, .. }
             if op.number == number && view.status == Status::ShutDown)
@@ -56,13 +56,13 @@ fn commits(to: u32) -> impl Fn(&Note) -> bool {
     move |note| matches!(note, Note::Committed { index, .. } if *index == to)
 }
 
-/// An alert is answered from the session table.
+/// Whether an alert is answered from the session table.
 fn alert_again(note: &Note) -> bool {
     matches!(note, Note::Replies { request, source: Source::Session } if request.ask == Ask::Alert)
 }
 
 #[test]
-fn the_default_link_tells_the_scenario() {
+fn the_default_link_plays_the_scenario() {
     let story = Played::new("");
     let trace = &story.trace;
     keeps_its_promises(trace);
@@ -88,7 +88,7 @@ fn the_default_link_tells_the_scenario() {
         matches!(note, Note::Took { number: 1, item: Item::Transition(it) }
             if it.status == Status::ShutDown)
     });
-    story.time("OP", told_shut_down(1));
+    story.time("OP", replies_shut_down(1));
     assert!(matches!(standing(trace, STOPPED), Standing::Reached(_)));
     assert_eq!(log(trace, "E", 1_100), "1 1 1 1");
     // The leader crashes, another node takes over with all entries, and a reading is committed.
@@ -98,8 +98,8 @@ fn the_default_link_tells_the_scenario() {
     let third = |note: &Note| matches!(note, Note::Answered { op, .. } if op.number == 3);
     assert!(story.time("S1", third) > leads[0]);
     assert_eq!(log(trace, "E", 10_000), "1 1 1 1 2 2");
-    assert!(["leader-crash", "takes-over", "goes-on"].iter().all(|part| told(trace, part)));
-    assert!(told(trace, "order"));
+    assert!(["leader-crash", "takes-over", "goes-on"].iter().all(|part| has_part(trace, part)));
+    assert!(has_part(trace, "order"));
     let came = trace.beats.iter().filter(|part| part.at.is_some());
     let asked: Vec<_> = came.filter_map(|part| part.predict.as_ref()).collect();
     let answers: Vec<_> = asked.iter().filter_map(|puzzle| puzzle.answer).map(|it| it.0).collect();
@@ -107,17 +107,17 @@ fn the_default_link_tells_the_scenario() {
 }
 
 #[test]
-fn claim_1_without_replication_nodes_act_apart() {
+fn claim_1_without_replication_nodes_diverge() {
     let trace = run(link("apart"));
     assert_eq!(machines(&trace), [Status::ShutDown, Status::Running].map(words::machine));
-    assert!(told(&trace, "apart"));
+    assert!(has_part(&trace, "apart"));
     let bars = trace.bars.iter().filter(|bar| bar.what.words == words::SHUT_DOWN);
     let kept: Vec<&Bar> = bars.collect();
     assert_eq!((kept.len(), kept[0].node), (1, trace.node("A").unwrap()));
     assert!(promised(&trace, STOPPED).is_err());
-    // Who asks both nodes hears of two machines, and a rule says so.
+    // A client that asks both nodes sees two different states, which violates linearizability.
     assert!(announces(&trace, "answered-otherwise"));
-    assert!(told(&trace, "two-answers"));
+    assert!(has_part(&trace, "two-answers"));
     let why = breaks(&trace, LINEARIZABLE);
     assert!(why.contains("answered: running after 0 alerts"), "{why}");
 }
@@ -147,7 +147,7 @@ fn claim_3_a_leader_crashes_and_no_alert_is_lost() {
     assert_eq!(leaders.len(), 1);
     assert!(leaders[0] > 396_000 && leaders[0] < 800_000, "{leaders:?}");
     assert!(crash.has(alert_again));
-    assert!(crash.time("S1", told_shut_down(1)) > leaders[0]);
+    assert!(crash.time("S1", replies_shut_down(1)) > leaders[0]);
     assert!(all_shut_down(&crash.trace));
 }
 
@@ -164,19 +164,19 @@ fn claim_4_a_minority_commits_nothing() {
     let (ours, theirs) = (log(trace, "C", 9_000), log(trace, "A", 9_000));
     assert_eq!(ours, theirs);
     assert!(ours.starts_with("1 1 2 2"), "{ours}");
-    assert!(split.time("S1", told_shut_down(2)) > 1_300_000);
+    assert!(split.time("S1", replies_shut_down(2)) > 1_300_000);
 }
 
 #[test]
-fn claim_5_it_replays_and_catches_up() {
+fn claim_5_a_restarted_node_replays_and_catches_up() {
     let back = experiment("catches-up");
     keeps_its_promises(&back.trace);
-    assert!(told(&back.trace, "caught-up"));
+    assert!(has_part(&back.trace, "caught-up"));
     let second = |note: &Note| matches!(note, Note::Applied { index: 2, .. });
     assert_eq!(back.times("E", second).len(), 2, "before the crash and again");
 }
 
-/// What the inspector shows of a node: names and values.
+/// Returns the names and values of a node's inspector rows.
 fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
@@ -184,7 +184,7 @@ fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
 }
 
 #[test]
-fn of_a_node_that_is_down_only_its_disk_is_shown() {
+fn a_crashed_node_shows_only_its_disk() {
     let query = "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~400ms.crash.E";
     let row = |name: &str, value: &str| (name.to_string(), value.to_string());
     let (term, vote) = (row(words::TERM, "1"), row(words::VOTE, "Node C"));
@@ -198,7 +198,7 @@ fn of_a_node_that_is_down_only_its_disk_is_shown() {
 }
 
 #[test]
-fn claim_6_too_far_behind_gets_a_snapshot() {
+fn claim_6_a_lagging_follower_gets_a_snapshot() {
     let far = experiment("snapshot");
     keeps_its_promises(&far.trace);
     let installs = |note: &Note| matches!(note, Note::Installed { .. });
@@ -208,7 +208,7 @@ fn claim_6_too_far_behind_gets_a_snapshot() {
 }
 
 #[test]
-fn claim_7_a_lost_log_waits_for_a_person() {
+fn claim_7_a_lost_log_needs_manual_repair() {
     let lost = experiment("lost-log");
     keeps_its_promises(&lost.trace);
     let back = lost.time("E", |note| matches!(note, Note::Unreadable { .. }));
@@ -227,7 +227,7 @@ fn claim_7_a_lost_log_waits_for_a_person() {
 }
 
 #[test]
-fn claim_8_twice_asked_is_once_applied() {
+fn claim_8_a_duplicate_request_is_applied_once() {
     let again = experiment("answer-lost");
     assert!(again.has(alert_again));
     let twice = experiment("alert-twice");
@@ -241,10 +241,10 @@ fn claim_8_twice_asked_is_once_applied() {
     }
 }
 
-/// Ongaro's closed form against the engine: the share of first elections that nobody wins.
+/// Compares Ongaro's closed form with the engine: the share of first elections with a split vote.
 #[test]
 fn claim_9_narrow_ranges_split_the_vote() {
-    assert!(told(&run(link("narrow")), "no-winner"));
+    assert!(has_part(&run(link("narrow")), "no-winner"));
     let query = "workload=election&prevote=off&check_quorum=off&latency=constant";
     let share = |most: u64| {
         mean::<Raft>(&format!("{query}&election_most={most}ms&nodes=5"), "split_share", 150)
@@ -254,9 +254,9 @@ fn claim_9_narrow_ranges_split_the_vote() {
 }
 
 #[test]
-fn claim_10_who_comes_back_disrupts_without_prevote() {
+fn claim_10_a_rejoining_node_disrupts_without_prevote() {
     let without = experiment("no-prevote");
-    assert!(told(&without.trace, "deposed"));
+    assert!(has_part(&without.trace, "deposed"));
     assert!(without.has(|note| *note == Note::StepsDown { term: 1, why: Why::HigherTerm }));
     let with = experiment("prevote");
     let downs = with.times("C", |note| matches!(note, Note::StepsDown { .. }));
@@ -265,9 +265,9 @@ fn claim_10_who_comes_back_disrupts_without_prevote() {
     keeps_its_promises(&with.trace);
 }
 
-/// What happens in them is asserted in `paper`; here that the story tells of it.
+/// `paper` checks the events of these runs. This test checks that the story narrates them.
 #[test]
-fn figures_7_and_8_are_told() {
+fn figures_7_and_8_are_narrated() {
     for (id, parts) in [
         ("figure-7", &["lacks", "cut"][..]),
         ("figure-8", &["old-term", "cut"]),
@@ -276,7 +276,7 @@ fn figures_7_and_8_are_told() {
         let trace = run(link(id));
         keeps_its_promises(&trace);
         for part in parts {
-            assert!(told(&trace, part), "{id}: {part}");
+            assert!(has_part(&trace, part), "{id}: {part}");
         }
     }
 }
@@ -299,12 +299,12 @@ fn claim_11_every_mistake_breaks_a_property() {
         let trace = run(link(id));
         breaks(&trace, property);
         assert!(promised(&trace, property).is_ok(), "{id}: a rule was broken, not a bound");
-        assert!(told(&trace, "broken-rule"), "{id}");
+        assert!(has_part(&trace, "broken-rule"), "{id}");
     }
 }
 
-/// One round trip to a majority and a forced write, whatever the number of nodes when delays are
-/// equal; more when they differ.
+/// A commit takes one quorum round trip and one fsync. With constant delays that is independent of
+/// the cluster size. With variable delays it grows.
 #[test]
 fn claim_12_consensus_costs_a_round_trip_and_a_write() {
     for id in ["cost", "cost-nine"] {
@@ -319,10 +319,10 @@ fn claim_12_consensus_costs_a_round_trip_and_a_write() {
 }
 
 #[test]
-fn claim_13_down_to_a_majority() {
+fn claim_13_progress_requires_a_majority() {
     let crashes = experiment("majority");
     keeps_its_promises(&crashes.trace);
-    assert!(crashes.time("S1", told_shut_down(2)) < 600_000, "three of five");
+    assert!(crashes.time("S1", replies_shut_down(2)) < 600_000, "three of five");
     assert!(crashes.has(|note| *note == Note::StepsDown { term: 1, why: Why::NoQuorum }));
     let works = |note: &Note| matches!(note, Note::Committed { .. } | Note::Leads { .. });
     let worked = crashes.all(works);

@@ -1,7 +1,8 @@
-//! What a node does with a message, in the manner of etcd's `raft_test.go` and `raft_paper_test.go`
-//! (The etcd Authors 2015): a node in some state, a message, and what it is and says afterwards.
+//! Message handler tests, modeled on etcd's `raft_test.go` and `raft_paper_test.go` (The etcd
+//! Authors 2015). Each puts a node in some state, delivers a message, and checks the new state and
+//! the responses.
 
-use super::alone::Alone;
+use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::machine::{Ask, Machine};
 use crate::patterns::state_machine_replication::message::{Message, Snapshot, Timer};
@@ -31,18 +32,18 @@ fn voted(term: u32, answer: Answer) -> Message {
     Message::Voted { term, answer, round: Round::Real }
 }
 
-/// Node A as anything, in term 2.
-fn everybody(query: &str) -> Vec<Alone> {
-    let mut candidate = Alone::new(query, 1, &[1]);
+/// Returns Node A in term 2 in each role: follower, pre-candidate, candidate and leader.
+fn in_every_role(query: &str) -> Vec<TestNode> {
+    let mut candidate = TestNode::new(query, 1, &[1]);
     candidate.step(Input::Timer(Timer::Election));
-    candidate.forced();
-    let mut asking = Alone::new(&query.replace("prevote=off", "prevote=on"), 2, &[1]);
-    asking.step(Input::Timer(Timer::Election));
-    vec![Alone::new(query, 2, &[1]), asking, candidate, Alone::leader(query, 2, &[1])]
+    candidate.finish_writes();
+    let mut pre_candidate = TestNode::new(&query.replace("prevote=off", "prevote=on"), 2, &[1]);
+    pre_candidate.step(Input::Timer(Timer::Election));
+    vec![TestNode::new(query, 2, &[1]), pre_candidate, candidate, TestNode::leader(query, 2, &[1])]
 }
 
 #[test]
-fn a_higher_term_in_any_message_ends_everything() {
+fn a_higher_term_in_any_message_makes_a_node_a_follower() {
     // `TestUpdateTermFromMessage`, `TestAllServerStepdown`.
     for (message, leader) in [
         (append(3, at(0, 0), &[], 0), Some(B)),
@@ -52,10 +53,10 @@ fn a_higher_term_in_any_message_ends_everything() {
         (Message::Rejected { term: 3, at: 1, hint: at(0, 0), round: 0 }, None),
         (Message::Install { term: 3, snapshot: Rc::default(), round: 0 }, Some(B)),
     ] {
-        for mut alone in everybody(CALM) {
-            let before = format!("{:?}", alone.server().role);
-            alone.hear(B, message.clone());
-            let server = alone.server();
+        for mut node in in_every_role(CALM) {
+            let before = format!("{:?}", node.server().role);
+            node.receive(B, message.clone());
+            let server = node.server();
             assert_eq!(server.term, 3, "{before}: {message}");
             assert_eq!(server.role, Role::Follower(leader), "{before}: {message}");
         }
@@ -63,47 +64,47 @@ fn a_higher_term_in_any_message_ends_everything() {
 }
 
 #[test]
-fn what_is_asked_before_an_election_changes_no_term() {
-    for mut alone in everybody(CALM) {
-        let role = alone.server().role.clone();
-        alone.hear(B, Message::Vote { term: 3, last: at(9, 9), round: Round::Pre });
-        assert_eq!((alone.server().term, &alone.server().role), (2, &role));
-        alone.hear(B, Message::Voted { term: 9, answer: Answer::Yes, round: Round::Pre });
-        assert_eq!((alone.server().term, &alone.server().role), (2, &role));
+fn prevote_changes_no_term() {
+    for mut node in in_every_role(CALM) {
+        let role = node.server().role.clone();
+        node.receive(B, Message::Vote { term: 3, last: at(9, 9), round: Round::Pre });
+        assert_eq!((node.server().term, &node.server().role), (2, &role));
+        node.receive(B, Message::Voted { term: 9, answer: Answer::Yes, round: Round::Pre });
+        assert_eq!((node.server().term, &node.server().role), (2, &role));
     }
 }
 
 #[test]
-fn messages_of_terms_that_are_over() {
-    // `TestRejectStaleTermMessage`: the sender learns of the term, and nothing else happens.
-    for mut alone in everybody(CALM) {
-        let before = (alone.server().role.clone(), alone.terms());
-        alone.hear(B, append(1, at(0, 0), &[1, 1], 2));
-        let said = alone.said(B);
-        assert!(matches!(said[..], [Message::Rejected { term: 2, .. }]), "{said:?}");
-        alone.hear(B, vote(1, at(9, 9)));
-        assert_eq!(alone.said(B), [voted(2, Answer::No)]);
-        alone.hear(B, Message::Accepted { term: 1, matched: 1, round: 9 });
-        alone.hear(B, Message::Rejected { term: 1, at: 1, hint: at(0, 0), round: 9 });
-        alone.hear(B, voted(1, Answer::Yes));
-        assert_eq!((alone.server().role.clone(), alone.terms()), before);
+fn messages_with_a_stale_term_have_no_effect() {
+    // `TestRejectStaleTermMessage`: the sender learns the current term, and nothing else happens.
+    for mut node in in_every_role(CALM) {
+        let before = (node.server().role.clone(), node.terms());
+        node.receive(B, append(1, at(0, 0), &[1, 1], 2));
+        let sent = node.sent_to(B);
+        assert!(matches!(sent[..], [Message::Rejected { term: 2, .. }]), "{sent:?}");
+        node.receive(B, vote(1, at(9, 9)));
+        assert_eq!(node.sent_to(B), [voted(2, Answer::No)]);
+        node.receive(B, Message::Accepted { term: 1, matched: 1, round: 9 });
+        node.receive(B, Message::Rejected { term: 1, at: 1, hint: at(0, 0), round: 9 });
+        node.receive(B, voted(1, Answer::Yes));
+        assert_eq!((node.server().role.clone(), node.terms()), before);
     }
 }
 
 #[test]
-fn a_candidate_gives_way_to_the_leader_of_its_term() {
+fn a_candidate_follows_the_leader_of_its_term() {
     // `TestCandidateFallback`.
     for term in [2, 3] {
-        for mut alone in everybody(CALM).into_iter().take(3) {
-            alone.hear(C, append(term, at(1, 1), &[], 0));
-            assert_eq!(alone.server().role, Role::Follower(Some(C)));
-            assert_eq!(alone.server().term, term);
+        for mut node in in_every_role(CALM).into_iter().take(3) {
+            node.receive(C, append(term, at(1, 1), &[], 0));
+            assert_eq!(node.server().role, Role::Follower(Some(C)));
+            assert_eq!(node.server().term, term);
         }
     }
 }
 
 #[test]
-fn when_the_election_timer_is_set() {
+fn only_a_granted_vote_or_a_current_leader_resets_the_election_timer() {
     for (what, message, set) in [
         ("a vote that is granted", vote(2, at(1, 1)), true),
         ("a vote that is refused", vote(2, at(0, 0)), false),
@@ -120,9 +121,9 @@ fn when_the_election_timer_is_set() {
         ),
         ("a snapshot", Message::Install { term: 2, snapshot: Rc::default(), round: 0 }, true),
     ] {
-        let mut alone = Alone::new(CALM, 2, &[1]);
-        alone.hear(B, message);
-        assert_eq!(alone.armed(Timer::Election), set, "{what}");
+        let mut node = TestNode::new(CALM, 2, &[1]);
+        node.receive(B, message);
+        assert_eq!(node.armed(Timer::Election), set, "{what}");
     }
 }
 
@@ -143,78 +144,78 @@ fn nothing_is_answered_before_it_is_on_disk() {
             Message::Rejected { term: 3, at: 9, hint: at(1, 1), round: 7 },
         ),
     ] {
-        let mut alone = Alone::new(&slow, 2, &[1]);
-        alone.hear(B, message);
-        assert_eq!(alone.said(B), [], "{what}");
-        assert!(alone.effects.iter().any(|effect| matches!(effect, Effect::Force(_))), "{what}");
-        alone.forced();
-        assert_eq!(alone.said(B), [answer], "{what}");
+        let mut node = TestNode::new(&slow, 2, &[1]);
+        node.receive(B, message);
+        assert_eq!(node.sent_to(B), [], "{what}");
+        assert!(node.effects.iter().any(|effect| matches!(effect, Effect::Force(_))), "{what}");
+        node.finish_writes();
+        assert_eq!(node.sent_to(B), [answer], "{what}");
     }
-    // Nothing new: answered at once.
-    let mut alone = Alone::new(&slow, 2, &[1]);
-    alone.hear(B, append(2, at(1, 1), &[], 0));
-    assert_eq!(alone.said(B), [Message::Accepted { term: 2, matched: 1, round: 7 }]);
+    // With nothing to persist, the response is immediate.
+    let mut node = TestNode::new(&slow, 2, &[1]);
+    node.receive(B, append(2, at(1, 1), &[], 0));
+    assert_eq!(node.sent_to(B), [Message::Accepted { term: 2, matched: 1, round: 7 }]);
 }
 
 #[test]
-fn an_own_vote_and_an_own_entry_count_when_they_are_on_disk() {
+fn a_node_counts_its_own_vote_and_entry_only_once_durable() {
     let slow = CALM.replace("force=off", "force=5ms");
-    let mut alone = Alone::new(&slow, 1, &[1]);
-    alone.step(Input::Timer(Timer::Election));
-    assert_eq!((alone.said(B), alone.said(C)), (vec![], vec![]), "its vote is not on disk");
-    alone.hear(B, voted(2, Answer::Yes));
-    assert!(matches!(alone.server().role, Role::Candidate(_)), "one vote of three");
-    alone.forced();
-    assert!(alone.server().lead().is_some(), "and now two");
-    // A leader sends while it writes, and B may have an entry first.
-    let mut alone = Alone::leader(&slow, 2, &[1]);
-    alone.hear(B, Message::Accepted { term: 2, matched: 2, round: 0 });
-    alone.hear(NodeId(3), request(1));
-    assert_eq!(alone.said(B).len(), 1, "the request is sent while it is written");
-    alone.hear(B, Message::Accepted { term: 2, matched: 3, round: 0 });
-    assert_eq!(alone.server().commit, 2, "its own copy of entry 3 is not on disk");
-    alone.forced();
-    assert_eq!(alone.server().commit, 3);
+    let mut node = TestNode::new(&slow, 1, &[1]);
+    node.step(Input::Timer(Timer::Election));
+    assert_eq!((node.sent_to(B), node.sent_to(C)), (vec![], vec![]), "its vote is not on disk");
+    node.receive(B, voted(2, Answer::Yes));
+    assert!(matches!(node.server().role, Role::Candidate(_)), "one vote of three");
+    node.finish_writes();
+    assert!(node.server().lead().is_some(), "and now two");
+    // A leader replicates while it writes, so B may persist an entry first.
+    let mut node = TestNode::leader(&slow, 2, &[1]);
+    node.receive(B, Message::Accepted { term: 2, matched: 2, round: 0 });
+    node.receive(NodeId(3), request(1));
+    assert_eq!(node.sent_to(B).len(), 1, "the request is sent while it is written");
+    node.receive(B, Message::Accepted { term: 2, matched: 3, round: 0 });
+    assert_eq!(node.server().commit, 2, "its own copy of entry 3 is not on disk");
+    node.finish_writes();
+    assert_eq!(node.server().commit, 3);
 }
 
 #[test]
-fn an_own_vote_comes_too_late_when_another_leads() {
+fn a_late_self_vote_is_ignored_when_another_node_leads() {
     // `TestCandidateSelfVoteAfterLostElection`.
     let slow = CALM.replace("force=off", "force=5ms");
-    let mut alone = Alone::new(&slow, 1, &[]);
-    alone.step(Input::Timer(Timer::Election));
-    alone.hear(B, append(2, at(0, 0), &[], 0));
-    alone.forced();
-    assert_eq!(alone.server().role, Role::Follower(Some(B)));
+    let mut node = TestNode::new(&slow, 1, &[]);
+    node.step(Input::Timer(Timer::Election));
+    node.receive(B, append(2, at(0, 0), &[], 0));
+    node.finish_writes();
+    assert_eq!(node.server().role, Role::Follower(Some(B)));
     // `TestLeaderMsgAppSelfAckAfterTermChange`.
-    let mut alone = Alone::leader(&slow, 2, &[]);
-    alone.hear(NodeId(3), request(1));
-    alone.hear(B, append(3, at(0, 0), &[], 0));
-    alone.forced();
-    assert_eq!((&alone.server().role, alone.server().commit), (&Role::Follower(Some(B)), 0));
+    let mut node = TestNode::leader(&slow, 2, &[]);
+    node.receive(NodeId(3), request(1));
+    node.receive(B, append(3, at(0, 0), &[], 0));
+    node.finish_writes();
+    assert_eq!((&node.server().role, node.server().commit), (&Role::Follower(Some(B)), 0));
 }
 
 #[test]
-fn answers_to_a_leader() {
-    // `TestLeaderAppResp`: the log is 1 1 and the first entry of the leader, in term 1; the next
-    // entry for B is the third.
+fn append_responses_update_match_index_and_next_index() {
+    // `TestLeaderAppResp`: the log is 1 1 plus the leader's no-op, all in term 1. B's nextIndex is
+    // 3.
     let rejected = |at_index, hint| Message::Rejected { term: 1, at: at_index, hint, round: 0 };
     let accepted = |matched| Message::Accepted { term: 1, matched, round: 0 };
-    for (answer, matched, next, said) in [
+    for (answer, matched, next, sent) in [
         (rejected(3, at(0, 3)), None, 3, None),
         (rejected(2, at(0, 2)), None, 2, Some(1)),
         (accepted(2), Some(2), 4, Some(2)),
         (accepted(0), Some(0), 4, Some(0)),
     ] {
-        let mut alone = Alone::leader(CALM, 1, &[1, 1]);
-        alone.hear(B, answer.clone());
-        let peer = alone.server().lead().map(|lead| lead.peers[&B]);
+        let mut node = TestNode::leader(CALM, 1, &[1, 1]);
+        node.receive(B, answer.clone());
+        let peer = node.server().lead().map(|lead| lead.peers[&B]);
         assert_eq!(peer.map(|peer| (peer.matched, peer.next)), Some((matched, next)), "{answer}");
         let prev = |message: &Message| match message {
             Message::Append { prev, .. } => Some(prev.index),
             _ => None,
         };
-        assert_eq!(alone.said(B).iter().find_map(prev), said, "{answer}");
+        assert_eq!(node.sent_to(B).iter().find_map(prev), sent, "{answer}");
     }
 }
 
@@ -223,83 +224,83 @@ fn request(sequence: u32) -> Message {
 }
 
 #[test]
-fn heartbeats_move_the_commit_index_on_and_never_back() {
+fn heartbeats_advance_the_commit_index_and_never_lower_it() {
     // `TestHandleHeartbeat`.
     for (commit, expected) in [(3, 3), (1, 2)] {
-        let mut alone = Alone::new(CALM, 3, &[1, 2, 3]);
-        alone.hear(B, append(3, at(2, 2), &[], 2));
-        assert_eq!(alone.server().commit, 2);
-        alone.hear(B, append(3, at(3, 3), &[], commit));
-        assert_eq!(alone.server().commit, expected);
+        let mut node = TestNode::new(CALM, 3, &[1, 2, 3]);
+        node.receive(B, append(3, at(2, 2), &[], 2));
+        assert_eq!(node.server().commit, 2);
+        node.receive(B, append(3, at(3, 3), &[], commit));
+        assert_eq!(node.server().commit, expected);
     }
 }
 
 #[test]
 fn a_leader_probes_then_streams() {
-    let mut alone = Alone::leader(CALM, 2, &[1, 1]);
-    let pace = |alone: &Alone, id| alone.server().lead().map(|lead| lead.peers[&id]);
-    assert_eq!(pace(&alone, B).map(|peer| peer.pace), Some(Pace::Probe(Sent::Yes)));
-    // While it does not know where the logs part, it sends one message at a time.
-    alone.hear(NodeId(3), request(1));
-    assert_eq!(alone.said(B), []);
-    alone.hear(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
-    let Some(Message::Append { prev, entries, .. }) = alone.said(B).pop() else { panic!() };
+    let mut node = TestNode::leader(CALM, 2, &[1, 1]);
+    let pace = |node: &TestNode, id| node.server().lead().map(|lead| lead.peers[&id]);
+    assert_eq!(pace(&node, B).map(|peer| peer.pace), Some(Pace::Probe(Sent::Yes)));
+    // Until the leader knows where the logs diverge, it sends one message at a time.
+    node.receive(NodeId(3), request(1));
+    assert_eq!(node.sent_to(B), []);
+    node.receive(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
+    let Some(Message::Append { prev, entries, .. }) = node.sent_to(B).pop() else { panic!() };
     assert_eq!((prev, entries.len()), (at(1, 1), 3));
-    alone.hear(B, Message::Accepted { term: 2, matched: 4, round: 0 });
-    assert_eq!(pace(&alone, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 5)));
-    assert_eq!(alone.server().commit, 4);
-    // Then they leave as they come.
-    alone.hear(NodeId(4), request(1));
-    assert_eq!(alone.said(B).len(), 1);
-    alone.hear(NodeId(5), request(1));
-    let Some(Message::Append { prev, .. }) = alone.said(B).pop() else { panic!() };
+    node.receive(B, Message::Accepted { term: 2, matched: 4, round: 0 });
+    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 5)));
+    assert_eq!(node.server().commit, 4);
+    // After that, entries are pipelined.
+    node.receive(NodeId(4), request(1));
+    assert_eq!(node.sent_to(B).len(), 1);
+    node.receive(NodeId(5), request(1));
+    let Some(Message::Append { prev, .. }) = node.sent_to(B).pop() else { panic!() };
     assert_eq!(prev, at(2, 5));
-    // A late rejection of what has been accepted since changes nothing.
-    alone.hear(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
-    assert_eq!(pace(&alone, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 7)));
+    // A stale rejection of entries that have since been accepted changes nothing.
+    node.receive(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
+    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 7)));
 }
 
 #[test]
 fn a_read_waits_for_an_entry_of_the_term_and_for_a_majority() {
     // `TestReadOnlyForNewLeader`.
-    let mut alone = Alone::leader(CALM, 2, &[1]);
+    let mut node = TestNode::leader(CALM, 2, &[1]);
     let client = NodeId(5);
-    alone.hear(client, Message::Request { sequence: 1, ask: Ask::Read });
-    let round = alone.server().lead().map_or(0, |lead| lead.round);
-    alone.hear(B, Message::Accepted { term: 2, matched: 1, round });
-    assert_eq!(alone.said(client), [], "it does not know what is committed");
-    alone.hear(B, Message::Accepted { term: 2, matched: 2, round });
-    assert_eq!(alone.said(client).len(), 1);
-    alone.hear(client, Message::Request { sequence: 2, ask: Ask::Read });
-    alone.hear(B, Message::Accepted { term: 2, matched: 2, round });
-    assert_eq!(alone.said(client), [], "that answer is of an earlier round");
-    alone.hear(C, Message::Rejected { term: 2, at: 1, hint: at(0, 0), round: round + 1 });
-    assert_eq!(alone.said(client).len(), 1, "who rejects entries follows all the same");
+    node.receive(client, Message::Request { sequence: 1, ask: Ask::Read });
+    let round = node.server().lead().map_or(0, |lead| lead.round);
+    node.receive(B, Message::Accepted { term: 2, matched: 1, round });
+    assert_eq!(node.sent_to(client), [], "it does not know what is committed");
+    node.receive(B, Message::Accepted { term: 2, matched: 2, round });
+    assert_eq!(node.sent_to(client).len(), 1);
+    node.receive(client, Message::Request { sequence: 2, ask: Ask::Read });
+    node.receive(B, Message::Accepted { term: 2, matched: 2, round });
+    assert_eq!(node.sent_to(client), [], "that answer is of an earlier round");
+    node.receive(C, Message::Rejected { term: 2, at: 1, hint: at(0, 0), round: round + 1 });
+    assert_eq!(node.sent_to(client).len(), 1, "a rejection also confirms the leader");
 }
 
 #[test]
-fn a_request_that_comes_twice_is_logged_once() {
-    let mut alone = Alone::leader(CALM, 2, &[]);
+fn a_duplicate_request_is_logged_once() {
+    let mut node = TestNode::leader(CALM, 2, &[]);
     let client = NodeId(3);
-    alone.hear(client, request(1)).hear(client, request(1));
-    assert_eq!(alone.terms(), [2, 2]);
-    alone.hear(B, Message::Accepted { term: 2, matched: 1, round: 0 });
-    alone.hear(B, Message::Accepted { term: 2, matched: 2, round: 0 });
-    assert_eq!(alone.said(client).len(), 1);
-    alone.hear(client, request(1));
-    assert_eq!((alone.said(client).len(), alone.terms().len()), (1, 2), "from the session");
-    assert_eq!(alone.server().machine.view.alerts, 1);
-    // Who does not lead sends the client on.
-    let mut alone = Alone::new(CALM, 2, &[]);
-    alone.hear(client, request(1));
-    assert_eq!(alone.said(client), [Message::Redirect { sequence: 1, leader: None }]);
-    alone.hear(C, append(2, at(0, 0), &[], 0)).hear(client, request(1));
-    assert_eq!(alone.said(client), [Message::Redirect { sequence: 1, leader: Some(C) }]);
+    node.receive(client, request(1)).receive(client, request(1));
+    assert_eq!(node.terms(), [2, 2]);
+    node.receive(B, Message::Accepted { term: 2, matched: 1, round: 0 });
+    node.receive(B, Message::Accepted { term: 2, matched: 2, round: 0 });
+    assert_eq!(node.sent_to(client).len(), 1);
+    node.receive(client, request(1));
+    assert_eq!((node.sent_to(client).len(), node.terms().len()), (1, 2), "from the session");
+    assert_eq!(node.server().machine.view.alerts, 1);
+    // A follower redirects the client.
+    let mut node = TestNode::new(CALM, 2, &[]);
+    node.receive(client, request(1));
+    assert_eq!(node.sent_to(client), [Message::Redirect { sequence: 1, leader: None }]);
+    node.receive(C, append(2, at(0, 0), &[], 0)).receive(client, request(1));
+    assert_eq!(node.sent_to(client), [Message::Redirect { sequence: 1, leader: Some(C) }]);
 }
 
 #[test]
-fn snapshots_that_are_new_and_old() {
-    // `TestRestore`, `TestRestoreIgnoreSnapshot`, and a log that goes on behind it.
+fn a_snapshot_is_installed_only_if_it_is_past_the_commit_index() {
+    // `TestRestore`, `TestRestoreIgnoreSnapshot`, and a log that extends past the snapshot.
     let snapshot = |last| Rc::new(Snapshot { last, machine: Machine::default() });
     for (terms, last, commit, left) in [
         (&[1][..], at(2, 5), 5, &[][..]),
@@ -307,16 +308,16 @@ fn snapshots_that_are_new_and_old() {
         (&[1, 1, 1, 1], at(2, 3), 3, &[]),
         (&[1, 1, 1, 1], at(1, 1), 2, &[1, 1, 1, 1]),
     ] {
-        let mut alone = Alone::new(CALM, 2, terms);
+        let mut node = TestNode::new(CALM, 2, terms);
         let before = terms.len().min(2) as u32;
-        alone.hear(B, append(2, at(1, before), &[], if last.index < 2 { before } else { 0 }));
+        node.receive(B, append(2, at(1, before), &[], if last.index < 2 { before } else { 0 }));
         let message = Message::Install { term: 2, snapshot: snapshot(last), round: 3 };
-        alone.hear(B, message);
-        assert_eq!(alone.server().commit, commit, "{terms:?} {last}");
-        assert_eq!(alone.terms(), left, "{terms:?} {last}");
+        node.receive(B, message);
+        assert_eq!(node.server().commit, commit, "{terms:?} {last}");
+        assert_eq!(node.terms(), left, "{terms:?} {last}");
         let matched = commit;
-        assert_eq!(alone.said(B), [Message::Accepted { term: 2, matched, round: 3 }]);
-        assert_eq!(alone.server().disk.log, alone.server().log);
+        assert_eq!(node.sent_to(B), [Message::Accepted { term: 2, matched, round: 3 }]);
+        assert_eq!(node.server().disk.log, node.server().log);
     }
 }
 
@@ -324,33 +325,33 @@ fn snapshots_that_are_new_and_old() {
 fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
     // `TestProvideSnap`.
     let query = CALM.replace("snapshot=off", "snapshot=1");
-    let mut alone = Alone::leader(&query, 2, &[]);
-    alone.hear(B, Message::Accepted { term: 2, matched: 1, round: 0 });
-    assert_eq!(alone.server().log.base(), at(2, 1));
-    alone.hear(C, Message::Rejected { term: 2, at: 0, hint: at(0, 0), round: 0 });
-    alone.step(Input::Timer(Timer::Heartbeat));
-    assert!(matches!(alone.said(C)[..], [Message::Install { .. }]), "{:?}", alone.said(C));
-    alone.hear(C, Message::Accepted { term: 2, matched: 1, round: 1 });
-    let peer = alone.server().lead().map(|lead| lead.peers[&C]);
+    let mut node = TestNode::leader(&query, 2, &[]);
+    node.receive(B, Message::Accepted { term: 2, matched: 1, round: 0 });
+    assert_eq!(node.server().log.base(), at(2, 1));
+    node.receive(C, Message::Rejected { term: 2, at: 0, hint: at(0, 0), round: 0 });
+    node.step(Input::Timer(Timer::Heartbeat));
+    assert!(matches!(node.sent_to(C)[..], [Message::Install { .. }]), "{:?}", node.sent_to(C));
+    node.receive(C, Message::Accepted { term: 2, matched: 1, round: 1 });
+    let peer = node.server().lead().map(|lead| lead.peers[&C]);
     assert_eq!(peer.map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 2)));
 }
 
 #[test]
-fn check_quorum_ends_a_leader_that_nobody_hears() {
+fn check_quorum_makes_an_isolated_leader_step_down() {
     let query = CALM.replace("check_quorum=off", "check_quorum=on");
-    let mut alone = Alone::leader(&query, 2, &[]);
-    alone.step(Input::Timer(Timer::Quorum));
-    assert!(alone.server().lead().is_some(), "everybody has just voted");
-    alone.hear(C, Message::Accepted { term: 2, matched: 1, round: 0 });
-    alone.step(Input::Timer(Timer::Quorum));
-    assert!(alone.server().lead().is_some(), "C and itself are a majority");
-    alone.step(Input::Timer(Timer::Quorum));
-    assert_eq!(alone.server().role, Role::Follower(None));
-    // Who hears a leader does not vote, and its term does not change.
-    let mut alone = Alone::new(&query, 2, &[1]);
-    alone.hear(B, append(2, at(1, 1), &[], 0)).hear(C, vote(5, at(9, 9)));
-    assert_eq!((alone.server().term, alone.said(C)), (2, vec![]));
-    alone.pass(Span::ms(10_000));
-    alone.hear(C, vote(5, at(9, 9)));
-    assert_eq!((alone.server().term, alone.said(C)), (5, vec![voted(5, Answer::Yes)]));
+    let mut node = TestNode::leader(&query, 2, &[]);
+    node.step(Input::Timer(Timer::Quorum));
+    assert!(node.server().lead().is_some(), "everybody has just voted");
+    node.receive(C, Message::Accepted { term: 2, matched: 1, round: 0 });
+    node.step(Input::Timer(Timer::Quorum));
+    assert!(node.server().lead().is_some(), "C and itself are a majority");
+    node.step(Input::Timer(Timer::Quorum));
+    assert_eq!(node.server().role, Role::Follower(None));
+    // A follower that hears from a leader neither votes nor changes its term.
+    let mut node = TestNode::new(&query, 2, &[1]);
+    node.receive(B, append(2, at(1, 1), &[], 0)).receive(C, vote(5, at(9, 9)));
+    assert_eq!((node.server().term, node.sent_to(C)), (2, vec![]));
+    node.advance_clock(Span::ms(10_000));
+    node.receive(C, vote(5, at(9, 9)));
+    assert_eq!((node.server().term, node.sent_to(C)), (5, vec![voted(5, Answer::Yes)]));
 }

@@ -1,8 +1,8 @@
-//! Reads by lease: when a lease ends, worked out by hand; what slow clocks, late answers and
-//! restarts do to it; and random runs in which clocks drift as far as it allows for, and further.
+//! Tests of lease reads: expiry times computed by hand, the effects of slow clocks, delayed
+//! responses and restarts, and random runs with clock drift within and beyond the bound.
 
-use super::alone::Alone;
-use super::{Played, announces, link, run, told};
+use super::harness::TestNode;
+use super::{Played, announces, has_part, link, run};
 use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
 use crate::patterns::state_machine_replication::Raft;
@@ -33,50 +33,50 @@ fn accepted(matched: u32, round: u32) -> Message {
     Message::Accepted { term: 2, matched, round }
 }
 
-/// Node A, which was elected for term 2 when its stopwatch showed 10 s, and has committed its first
-/// entry.
-fn leader(more: &str) -> Alone {
-    let mut alone = Alone::leader(&format!("{CALM}{more}"), 2, &[]);
-    alone.hear(B, accepted(1, 0));
-    assert_eq!(alone.server().commit, 1);
-    alone
+/// Returns Node A, elected for term 2 at 10 s on its monotonic clock, with its first entry
+/// committed.
+fn leader(more: &str) -> TestNode {
+    let mut node = TestNode::leader(&format!("{CALM}{more}"), 2, &[]);
+    node.receive(B, accepted(1, 0));
+    assert_eq!(node.server().commit, 1);
+    node
 }
 
-/// At which entry a read was answered alone, if it was.
-fn read(alone: &mut Alone, sequence: u32) -> Option<u32> {
-    alone.hear(OPERATOR, Message::Request { sequence, ask: Ask::Read });
-    let index = alone.effects.iter().find_map(|effect| match effect {
+/// Sends a read, and returns its read index if it was served from the lease.
+fn read(node: &mut TestNode, sequence: u32) -> Option<u32> {
+    node.receive(OPERATOR, Message::Request { sequence, ask: Ask::Read });
+    let index = node.effects.iter().find_map(|effect| match effect {
         Effect::Note(Note::ReadsAlone { index, .. }) => Some(*index),
         _ => None,
     });
-    // Either the client is answered or the others are asked.
-    let (answers, asks) = (alone.said(OPERATOR).len(), alone.said(B).len());
+    // Either the client gets a reply or the followers get a heartbeat.
+    let (answers, asks) = (node.sent_to(OPERATOR).len(), node.sent_to(B).len());
     assert_eq!((answers, asks), if index.is_some() { (1, 0) } else { (0, 1) });
     index
 }
 
-fn until(alone: &Alone) -> Option<LocalTime> {
-    alone.server().lead().expect("it leads").lease.0.until
+fn until(node: &TestNode) -> Option<LocalTime> {
+    node.server().lead().expect("it leads").lease.0.until
 }
 
 #[test]
-fn a_lease_ends_when_it_does_by_hand() {
-    let mut alone = leader("&election=150ms&drift=10%");
-    assert_eq!((until(&alone), read(&mut alone, 1)), (None, None), "no majority has answered");
-    // The read was round 1. A heartbeat is sent at 10.02 s and answered at 10.06 s.
-    alone.pass(Span::ms(20));
-    alone.step(Input::Timer(Timer::Heartbeat));
-    alone.pass(Span::ms(40));
-    alone.hear(B, accepted(1, 2));
-    // 150 ms less 10 % are 135 ms, from when it was sent.
-    assert_eq!(until(&alone), Some(LocalTime(10_155_000)));
-    alone.hear(C, accepted(1, 2));
-    alone.hear(C, accepted(1, 1));
-    assert_eq!(until(&alone), Some(LocalTime(10_155_000)), "later answers change nothing");
-    alone.pass(Span(94_999));
-    assert_eq!(read(&mut alone, 2), Some(1));
-    alone.pass(Span(1));
-    assert_eq!(read(&mut alone, 3), None, "it is over, so the leader asks");
+fn a_lease_expires_at_the_computed_time() {
+    let mut node = leader("&election=150ms&drift=10%");
+    assert_eq!((until(&node), read(&mut node, 1)), (None, None), "no majority has answered");
+    // The read was round 1. A heartbeat is sent at 10.02 s and acknowledged at 10.06 s.
+    node.advance_clock(Span::ms(20));
+    node.step(Input::Timer(Timer::Heartbeat));
+    node.advance_clock(Span::ms(40));
+    node.receive(B, accepted(1, 2));
+    // 150 ms less 10% is 135 ms, measured from when the heartbeat was sent.
+    assert_eq!(until(&node), Some(LocalTime(10_155_000)));
+    node.receive(C, accepted(1, 2));
+    node.receive(C, accepted(1, 1));
+    assert_eq!(until(&node), Some(LocalTime(10_155_000)), "later answers change nothing");
+    node.advance_clock(Span(94_999));
+    assert_eq!(read(&mut node, 2), Some(1));
+    node.advance_clock(Span(1));
+    assert_eq!(read(&mut node, 3), None, "it is over, so the leader asks");
     for (election, slower, expected) in [
         (150_000, 0, 150_000),
         (150_000, 90, 15_000),
@@ -87,43 +87,43 @@ fn a_lease_ends_when_it_does_by_hand() {
     }
 }
 
-/// `TestReadOnlyOptionLease` of etcd's raft: after every ten proposals a read is answered at the
-/// index of the last, and no message is needed.
+/// `TestReadOnlyOptionLease` in etcd's raft: after every ten proposals, a read is served at the
+/// index of the last one without any message.
 #[test]
 fn a_read_is_answered_at_the_last_committed_entry() {
-    let mut alone = leader("");
-    alone.step(Input::Timer(Timer::Heartbeat));
-    alone.hear(B, accepted(1, 1));
+    let mut node = leader("");
+    node.step(Input::Timer(Timer::Heartbeat));
+    node.receive(B, accepted(1, 1));
     let mut sequence = 0;
     for expected in [11, 21, 31, 41, 51, 61] {
         for _ in 0..10 {
             sequence += 1;
-            alone.hear(NodeId(3), Message::Request { sequence, ask: Ask::Alert });
-            alone.hear(B, accepted(sequence + 1, 1));
+            node.receive(NodeId(3), Message::Request { sequence, ask: Ask::Alert });
+            node.receive(B, accepted(sequence + 1, 1));
         }
-        assert_eq!(read(&mut alone, expected), Some(expected));
+        assert_eq!(read(&mut node, expected), Some(expected));
     }
 }
 
-/// `TestReadOnlyForNewLeader` of etcd's raft: a leader that has committed nothing in its term does
-/// not know what is committed, whoever follows it.
+/// `TestReadOnlyForNewLeader` in etcd's raft: a leader that has committed nothing in its term does
+/// not know what is committed, even if a majority follows it.
 #[test]
 fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
-    let mut alone = Alone::leader(CALM, 2, &[1]);
-    alone.step(Input::Timer(Timer::Heartbeat));
-    // Node B follows it and lacks the entry of term 1.
+    let mut node = TestNode::leader(CALM, 2, &[1]);
+    node.step(Input::Timer(Timer::Heartbeat));
+    // Node B follows the leader but lacks the entry of term 1.
     let (at, hint) = (1, Position::default());
-    alone.hear(B, Message::Rejected { term: 2, at, hint, round: 1 });
-    assert!(until(&alone).is_some());
-    assert_eq!(read(&mut alone, 1), None);
-    alone.hear(B, accepted(2, 1));
-    assert_eq!(read(&mut alone, 2), Some(2));
+    node.receive(B, Message::Rejected { term: 2, at, hint, round: 1 });
+    assert!(until(&node).is_some());
+    assert_eq!(read(&mut node, 1), None);
+    node.receive(B, accepted(2, 1));
+    assert_eq!(read(&mut node, 2), Some(2));
 }
 
-/// A leader that leads again counts its rounds anew. What it said in an earlier term may be
-/// answered only now, and must not count for a round that it has not begun.
+/// A reelected leader restarts its round numbers. A late response to a message from its earlier
+/// term must not count for a round that it has not started.
 #[test]
-fn an_answer_to_an_earlier_term_confirms_no_round() {
+fn a_response_to_an_earlier_term_confirms_no_round() {
     let late = Message::Append {
         term: 3,
         prev: Position::default(),
@@ -132,11 +132,15 @@ fn an_answer_to_an_earlier_term_confirms_no_round() {
         round: 50,
     };
     for reads in ["lease", "index"] {
-        let mut alone = Alone::new(&CALM.replace("reads=lease", &format!("reads={reads}")), 5, &[]);
-        let round = alone.hear(C, late.clone()).said(C).into_iter().find_map(|said| match said {
-            Message::Rejected { term: 5, round, .. } => Some(round),
-            _ => None,
-        });
+        let mut node =
+            TestNode::new(&CALM.replace("reads=lease", &format!("reads={reads}")), 5, &[]);
+        let round =
+            node.receive(C, late.clone()).sent_to(C).into_iter().find_map(
+                |message| match message {
+                    Message::Rejected { term: 5, round, .. } => Some(round),
+                    _ => None,
+                },
+            );
         assert_eq!(round, Some(0), "{reads}");
     }
 }
@@ -154,12 +158,12 @@ fn a_read_by_lease_costs_no_message_between_the_nodes() {
     assert_eq!(messages(&index) - messages(&lease), 8.0, "four questions and four answers");
     let took = |trace| metric(trace, "answer_ms").expect("it was answered");
     assert!((took(&index) - took(&lease) - 16.0).abs() < 0.01, "a round trip");
-    assert!(told(&lease, "lease") && !told(&index, "lease"));
+    assert!(has_part(&lease, "lease") && !has_part(&index, "lease"));
 }
 
-/// The inspector says until when, and the lane of the leader shows it.
+/// The inspector shows the expiry time, and the leader's lane shows the lease as a bar.
 #[test]
-fn a_lease_is_shown_until_it_is_over() {
+fn a_lease_is_shown_until_it_expires() {
     let trace = run(&format!("{}~450ms.cut.A,B,D,E-C", link("read-lease")));
     let c = trace.node("C").expect("a node of this code");
     let bars = trace.bars.iter().filter(|bar| bar.what.words == words::ANSWERS_ALONE);
@@ -172,7 +176,7 @@ fn a_lease_is_shown_until_it_is_over() {
     assert!((500_000..600_000).contains(&end.0), "{end}");
 }
 
-/// The clock of the leader runs at 40 %, and it is cut off.
+/// The leader's clock runs at 40%, and the leader is partitioned off.
 #[test]
 fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
     let [slow, allowed] = ["slow-leader", "slow-leader-allowed"].map(|id| run(link(id)));
@@ -180,7 +184,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         let mut parts = trace.beats.iter();
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
-    let text = late(&slow).expect("it is told");
+    let text = late(&slow).expect("the part occurs");
     assert!(text.contains("runs at 40%") && text.contains("Node D already leads term 2"), "{text}");
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
@@ -194,7 +198,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
 }
 
 #[test]
-fn without_a_rule_of_leases_a_read_is_stale() {
+fn disabling_a_lease_rule_allows_a_stale_read() {
     for rule in LEASE_RULES {
         let query = link(rule.line);
         let trace = run(query);
@@ -202,7 +206,7 @@ fn without_a_rule_of_leases_a_read_is_stale() {
             breaks(&trace, guarantee);
             assert_eq!(promised(&trace, guarantee), Ok(()), "{}", rule.line);
         }
-        assert!(told(&trace, "broken-rule"), "{}", rule.line);
+        assert!(has_part(&trace, "broken-rule"), "{}", rule.line);
         let kept = run(&query.replace(&format!("&off={}", rule.line), ""));
         keeps_its_promises(&kept);
         holds(&kept, LINEARIZABLE);
@@ -210,7 +214,7 @@ fn without_a_rule_of_leases_a_read_is_stale() {
 }
 
 #[test]
-fn a_restarted_node_votes_when_no_lease_can_rest_on_it_any_longer() {
+fn a_restarted_node_votes_only_after_any_lease_has_expired() {
     let query = link("wait-after-restart").replace("&off=wait-after-restart", "");
     let played = Played::new(&query);
     let back = played.time("B", |note| matches!(note, Note::Back { .. }));
@@ -223,7 +227,7 @@ fn a_restarted_node_votes_when_no_lease_can_rest_on_it_any_longer() {
 }
 
 #[test]
-fn the_listing_has_the_lines_of_leases() {
+fn the_listing_includes_the_lease_lines() {
     let (with, without) =
         (rules::listing::<Raft>("reads=lease&drift=25%"), rules::listing::<Raft>(""));
     for line in ["length -= 25%", "on Read, while now < leaseEnd:"] {
@@ -237,12 +241,12 @@ fn the_listing_has_the_lines_of_leases() {
 }
 
 #[test]
-fn every_rule_of_leases_is_needed() {
+fn every_lease_rule_is_needed() {
     rules::every_rule_is_needed::<Raft>(LEASE_RULES);
     rules::shortest_runs_are_found::<Raft>(LEASE_RULES);
 }
 
-/// Without leases their rules and their bound mean nothing.
+/// Without lease reads, the lease rules and the drift bound have no effect.
 #[test]
 fn without_leases_nothing_changes() {
     let plain = run("").digest();
@@ -250,23 +254,25 @@ fn without_leases_nothing_changes() {
         assert_eq!(run(query).digest(), plain, "{query}");
     }
     assert!(super::raft("off=lease-start").algorithm().off.is_empty());
-    let alone = ["", "&reads=lease"].map(|more| run(&format!("replication=none{more}")).digest());
-    assert_eq!(alone[0], alone[1]);
+    let unreplicated =
+        ["", "&reads=lease"].map(|more| run(&format!("replication=none{more}")).digest());
+    assert_eq!(unreplicated[0], unreplicated[1]);
 }
 
-/// What a storm is like.
-struct Storm {
-    /// What the lease allows for, in percent.
+/// The parameters of a random run.
+struct Scenario {
+    /// The drift that the lease tolerates, in percent.
     drift: u32,
-    /// The slowest clock, in parts per million; the fastest is true.
+    /// Rate of the slowest clock, in parts per million. The fastest clock is accurate.
     slowest: u32,
-    /// A rule that is off.
+    /// The rule to switch off.
     off: &'static str,
 }
 
-/// Plays run `number`; how many reads were answered alone, or what broke. A sensor sends readings
-/// all the time, and the operators read all the time; now and then a node is cut off with them.
-fn play(number: u64, storm: &Storm) -> Result<u32, String> {
+/// Plays run `number` and returns the number of lease reads, or the first violation. A sensor
+/// writes and the operators read continuously. From time to time a node is partitioned off with the
+/// operators.
+fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
     let mut rng = Random::stream(number, Tag::Test, [9, 0, 0]);
     let mut roll = |sides: u64| below(&mut rng, sides);
     let election = 60 + roll(90);
@@ -280,23 +286,23 @@ fn play(number: u64, storm: &Storm) -> Result<u32, String> {
         ["on", "off"][roll(2) as usize],
         ["constant", "uniform", "exponential"][roll(3) as usize],
         1 + roll(4),
-        storm.drift,
-        storm.off,
+        scenario.drift,
+        scenario.off,
     );
     let raft = super::raft(&query);
     let mut network = raft.network();
     network.loss_ppm = [0, 0, 50_000][roll(3) as usize];
     network.duplication_ppm = [0, 0, 100_000][roll(3) as usize];
     let mut simulation = Simulation::new(&raft, network, number, limits(Span::ms(100)));
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     let fault = |ms: u64, fault| (Time(ms * 1_000), Intervention::Fault(fault));
     for id in raft.servers() {
-        let rate = [1_000_000, storm.slowest][roll(2) as usize];
-        acts.push(fault(0, Fault::Clock(id, 0, rate)));
+        let rate = [1_000_000, scenario.slowest][roll(2) as usize];
+        interventions.push(fault(0, Fault::Clock(id, 0, rate)));
     }
     for read in 0..45 {
         let read = (Time((200 + read * 30) * 1_000), Command::Ask(Ask::Read));
-        acts.push((read.0, Intervention::Command(raft.operators(), read.1)));
+        interventions.push((read.0, Intervention::Command(raft.operators(), read.1)));
     }
     for episode in 0..4 {
         let mut node = || NodeId(roll(u64::from(raft.nodes)) as u16);
@@ -305,37 +311,37 @@ fn play(number: u64, storm: &Storm) -> Result<u32, String> {
         let here = [one, raft.operators()];
         let there = (0..raft.stream().0).map(NodeId).filter(|id| !here.contains(id));
         let pairs = there.flat_map(|id| here.map(|it| [(it, id), (id, it)]));
-        acts.push(fault(begins, Fault::Cut(pairs.flatten().collect())));
-        acts.push(fault(begins + 230, Fault::Heal));
+        interventions.push(fault(begins, Fault::Cut(pairs.flatten().collect())));
+        interventions.push(fault(begins + 230, Fault::Heal));
         let at = begins + roll(120);
         match roll(4) {
             0 | 1 => {
-                acts.push(fault(at, Fault::Crash(other)));
-                acts.push(fault(at + 1, Fault::Restart(other)));
+                interventions.push(fault(at, Fault::Crash(other)));
+                interventions.push(fault(at + 1, Fault::Restart(other)));
             }
             2 => {
-                acts.push(fault(at, Fault::Pause(other)));
-                acts.push(fault(at + roll(150), Fault::Resume(other)));
+                interventions.push(fault(at, Fault::Pause(other)));
+                interventions.push(fault(at + roll(150), Fault::Resume(other)));
             }
             _ => {
                 let name = MessageName { from: other, to: one, ordinal: 1 + roll(60) as u32 };
                 let late = MessageFault::Delay(Span::ms(roll(200)));
-                acts.push((Time(0), Intervention::Fate(name, late)));
+                interventions.push((Time(0), Intervention::Fate(name, late)));
             }
         }
     }
-    for (number, (time, act)) in (0..).zip(acts) {
-        simulation.post((time, Priority::Person), act, number, None);
+    for (number, (time, intervention)) in (0..).zip(interventions) {
+        simulation.post((time, Priority::Person), intervention, number, None);
     }
     let judged = |one: &Property<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
     let properties: Vec<_> = raft.properties().into_iter().filter(judged).collect();
     assert_eq!(properties.len(), 2);
-    let mut alone = 0;
+    let mut lease_reads = 0;
     while let Ok(step) = simulation.step() {
         let by_lease = |(_, effect): &(_, Effect<Raft>)| {
             matches!(effect, Effect::Note(Note::ReadsAlone { .. }))
         };
-        alone += step.applied.effects.iter().filter(|effect| by_lease(effect)).count() as u32;
+        lease_reads += step.applied.effects.iter().filter(|effect| by_lease(effect)).count() as u32;
         for property in &properties {
             if let Err(why) = (property.holds)(&raft, simulation.world()) {
                 let (name, at) = (property.name, step.time);
@@ -343,28 +349,29 @@ fn play(number: u64, storm: &Storm) -> Result<u32, String> {
             }
         }
     }
-    Ok(alone)
+    Ok(lease_reads)
 }
 
-/// Clocks differ by as much as the lease allows for, and everything else fails that can.
+/// Clocks drift by the maximum that the lease tolerates, combined with every other kind of fault.
 #[test]
 fn no_read_is_stale_while_clocks_drift_within_the_bound() {
-    let storm = Storm { drift: 30, slowest: 700_000, off: "none" };
-    let reads = (0..1_500).map(|number| play(number, &storm).unwrap_or_else(|why| panic!("{why}")));
+    let scenario = Scenario { drift: 30, slowest: 700_000, off: "none" };
+    let reads =
+        (0..1_500).map(|number| play(number, &scenario).unwrap_or_else(|why| panic!("{why}")));
     let reads: u32 = reads.sum();
     println!("{reads} reads by lease");
     assert!(reads > 50_000, "{reads}");
 }
 
-/// The same storms find a clock that is beyond the bound, and a lease without the margin.
+/// The random runs detect a clock beyond the bound, and a lease without its margin.
 #[test]
 fn beyond_the_bound_a_read_is_stale() {
-    for storm in [
-        Storm { drift: 0, slowest: 500_000, off: "none" },
-        Storm { drift: 30, slowest: 700_000, off: "lease-margin" },
+    for scenario in [
+        Scenario { drift: 0, slowest: 500_000, off: "none" },
+        Scenario { drift: 30, slowest: 700_000, off: "lease-margin" },
     ] {
-        let found = (0..500).find_map(|number| play(number, &storm).err());
-        println!("{} {}%: {found:?}", storm.off, storm.drift);
-        assert!(found.is_some(), "{} {}%: no read is stale", storm.off, storm.drift);
+        let found = (0..500).find_map(|number| play(number, &scenario).err());
+        println!("{} {}%: {found:?}", scenario.off, scenario.drift);
+        assert!(found.is_some(), "{} {}%: no read is stale", scenario.off, scenario.drift);
     }
 }

@@ -1,4 +1,4 @@
-//! A run of a link as it is played, with all types: what every node knows at any moment.
+//! Steps through a link's run with concrete types, so that tests can inspect any node's state.
 
 use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
@@ -11,7 +11,7 @@ use crate::run::trace::Actor;
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};
 
-/// The pattern of a query, and what people do in it.
+/// The pattern and the interventions of a query.
 pub(super) struct Script {
     pub(super) raft: Raft,
     link: Link,
@@ -25,7 +25,7 @@ impl Script {
         Script { raft: Raft::new(&values), link }
     }
 
-    /// The run, before its first step. The story's own script is not played.
+    /// Returns the run before its first step. The story's own script is not played.
     pub(super) fn play(&self) -> Live<'_> {
         let raft = &self.raft;
         let bounds = limits(raft.settle());
@@ -34,35 +34,35 @@ impl Script {
             |role: crate::sim::Role| Actor { code: role.code, name: role.name, kind: role.kind };
         let cast: Vec<Actor> = raft.cast().into_iter().map(actor).collect();
         for (number, text) in (0..).zip(&self.link.acts) {
-            let (time, act) = parse(raft, &cast, text).expect("an act");
-            simulation.post((time, Priority::Person), act, number, None);
+            let (time, intervention) = parse(raft, &cast, text).expect("an intervention");
+            simulation.post((time, Priority::Person), intervention, number, None);
         }
         Live { simulation }
     }
 }
 
-/// A run under way.
+/// A run in progress.
 pub(super) struct Live<'r> {
     pub(super) simulation: Simulation<'r, Raft>,
 }
 
 impl Live<'_> {
-    /// Goes on until somebody announces something like this.
+    /// Steps until an announcement matches `predicate`, and returns that step.
     #[track_caller]
-    pub(super) fn until(&mut self, says: impl Fn(NodeId, &Note) -> bool) -> Step<Raft> {
+    pub(super) fn until(&mut self, predicate: impl Fn(NodeId, &Note) -> bool) -> Step<Raft> {
         loop {
-            let step = self.simulation.step().expect("it is said before the end");
-            let said = step.applied.effects.iter().any(|(who, effect)| match effect {
-                Effect::Note(note) => says(*who, note),
+            let step = self.simulation.step().expect("a matching announcement");
+            let is_found = step.applied.effects.iter().any(|(who, effect)| match effect {
+                Effect::Note(note) => predicate(*who, note),
                 _ => false,
             });
-            if said {
+            if is_found {
                 return step;
             }
         }
     }
 
-    /// Goes on to the end.
+    /// Steps to the end of the run.
     pub(super) fn end(&mut self) {
         while self.simulation.step().is_ok() {}
     }
@@ -71,7 +71,7 @@ impl Live<'_> {
         self.simulation.world().node(id).server().expect("a node with a log")
     }
 
-    /// The terms of the log of node `id`, as on its disk.
+    /// Returns the terms of the log on the disk of node `id`.
     pub(super) fn on_disk(&self, id: NodeId) -> Vec<u32> {
         self.server(id).disk.log.entries().iter().map(|entry| entry.term).collect()
     }

@@ -1,6 +1,6 @@
-//! Tables of what becomes of logs. Where a table is that of a public test suite, it says whose:
-//! etcd's raft (`raft_test.go`, `raft_paper_test.go`, `log_test.go`, `progress_test.go`), Apache
-//! License 2.0, The etcd Authors 2015. The rows are written anew for these functions.
+//! Table-driven tests of the log rules. Tables taken from etcd's raft name their source
+//! (`raft_test.go`, `raft_paper_test.go`, `log_test.go`, `progress_test.go`; Apache License 2.0,
+//! The etcd Authors 2015). The rows are rewritten for these functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
@@ -11,7 +11,8 @@ fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)
 }
 
-/// What becomes of the log of these terms and of its commit index; `None` when it does not fit.
+/// Checks AppendEntries against a log, given as its terms and commitIndex. `expected` is the
+/// resulting matchIndex, terms and commitIndex, or `None` for a mismatch.
 #[track_caller]
 fn check_append(
     log: (&[u32], u32),
@@ -36,7 +37,7 @@ fn check_append(
 }
 
 #[test]
-fn entries_of_a_leader() {
+fn append_entries_matches_truncates_and_commits() {
     // `TestHandleMsgApp`: the log is 1 2, nothing is committed.
     let two = (&[1, 2][..], 0);
     check_append(two, (at(3, 2), &[], 3), None);
@@ -58,7 +59,7 @@ fn entries_of_a_leader() {
 }
 
 #[test]
-fn entries_after_committed_ones() {
+fn append_entries_extends_a_committed_prefix() {
     // `TestLogMaybeAppend`: the log is 1 2 3, the first entry is committed.
     let three = (&[1, 2, 3][..], 1);
     check_append(three, (at(2, 3), &[4], 3), None);
@@ -77,7 +78,7 @@ fn entries_after_committed_ones() {
 }
 
 #[test]
-fn a_short_or_late_message_cuts_nothing_off() {
+fn a_short_or_late_message_truncates_nothing() {
     let long = (&[1, 1, 1, 2, 2][..], 2);
     check_append(long, (at(0, 0), &[1, 1], 2), Some((2, &[1, 1, 1, 2, 2], 2)));
     check_append(long, (at(1, 3), &[2], 4), Some((4, &[1, 1, 1, 2, 2], 4)));
@@ -87,8 +88,8 @@ fn a_short_or_late_message_cuts_nothing_off() {
 }
 
 #[test]
-fn entries_before_a_snapshot() {
-    // The snapshot stands for 1 1 1; then 2 2.
+fn entries_covered_by_a_snapshot_are_skipped() {
+    // The snapshot covers 1 1 1, and 2 2 follow.
     let entries = Log::of_terms(&[2, 2]).entries().to_vec();
     let log = Log::new(at(1, 3), entries);
     let more = |terms: &[u32]| Log::of_terms(terms).entries().to_vec();
@@ -102,8 +103,8 @@ fn entries_before_a_snapshot() {
 }
 
 #[test]
-fn where_entries_conflict() {
-    // `TestFindConflict`: the log is 1 2 3; the first entry that is not there.
+fn the_first_conflicting_entry_is_found() {
+    // `TestFindConflict`: the log is 1 2 3. Expects the index of the first entry not in the log.
     let log = Log::of_terms(&[1, 2, 3]);
     for (first, terms, expected) in [
         (1, &[][..], None),
@@ -128,9 +129,9 @@ fn where_entries_conflict() {
 }
 
 #[test]
-fn where_logs_may_agree() {
-    // `TestFindConflictByTerm`: a log, a place in another, and the index; the term is that of the
-    // log there, or 0 where it knows none.
+fn conflict_hint_finds_the_last_possible_match() {
+    // `TestFindConflictByTerm`: a log, a position in another log, and the expected index. The
+    // expected term is the log's term at that index, or 0 if unknown.
     let whole = Log::of_terms(&[2, 2, 5, 5, 5]);
     let short = Log::new(at(3, 10), Log::of_terms(&[3, 3, 4, 4, 4]).entries().to_vec());
     for (log, index, term, expected) in [
@@ -162,7 +163,7 @@ fn where_logs_may_agree() {
 }
 
 #[test]
-fn hints_of_followers() {
+fn a_mismatch_returns_a_hint() {
     // `TestFollowerCheckMsgApp`: the log is 1 2.
     let log = Log::of_terms(&[1, 2]);
     let hint = |prev| match append_entries(&log, 0, prev, &[], 0) {
@@ -181,9 +182,9 @@ fn hints_of_followers() {
 }
 
 #[test]
-fn back_by_whole_terms() {
-    // `TestFastLogRejection`, and more: the leader's log, the follower's, the hint, and the place
-    // after which the leader goes on.
+fn backtracking_skips_whole_terms() {
+    // `TestFastLogRejection` and more: the leader's log, the follower's log, the hint, and the
+    // position after which the leader resumes.
     for (leader, follower, hint, go_on) in [
         (&[1, 2, 2, 4, 4, 4, 4][..], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3][..], at(3, 7), at(2, 3)),
         (&[1, 2, 2, 3, 4, 4, 4, 5], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3], at(3, 8), at(3, 4)),
@@ -208,9 +209,9 @@ fn back_by_whole_terms() {
 }
 
 #[test]
-fn the_next_entry_after_a_rejection() {
-    // `TestProgressMaybeDecr`, probing: matched, rejected, hint, next. The leader's log is all of
-    // term 1, so that it goes by the index of the hint.
+fn a_rejection_lowers_next_index() {
+    // `TestProgressMaybeDecr` while probing: matched, rejected, hint, next. The leader's log is all
+    // of term 1, so only the hint's index matters.
     let log = Log::of_terms(&[1; 12]);
     for (matched, rejected, hint, expected) in [
         (0, 9, at(1, 9), 9),

@@ -1,8 +1,8 @@
-//! Who votes, and how that changes: single nodes, the examples of chapter 4 of Ongaro's thesis, and
-//! random runs in which voters come and go while everything fails that can.
+//! Tests of membership changes: single servers, the examples in chapter 4 of Ongaro's thesis, and
+//! random runs that add and remove voters under faults.
 
-use super::alone::Alone;
-use super::{Played, announces, link, raft, run, told};
+use super::harness::TestNode;
+use super::{Played, announces, has_part, link, raft, run};
 use crate::lesson::lesson::limits;
 use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Tone};
 use crate::link::Link;
@@ -27,7 +27,7 @@ const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 const D: NodeId = NodeId(3);
 
-/// A, B and C vote, and D stands by.
+/// A, B and C are voters, and D is on standby.
 const CALM: &str = "nodes=4&standby=1&sensors=1&force=off&snapshot=off&prevote=off&\
                     check_quorum=off&workload=idle";
 
@@ -39,122 +39,124 @@ fn asked(change: Change) -> Input<Raft> {
     Input::Command(Command::Reconfigure(change))
 }
 
-fn courses(alone: &Alone) -> Vec<Course> {
-    let notes = alone.effects.iter().filter_map(|effect| match effect {
+fn courses(node: &TestNode) -> Vec<Course> {
+    let notes = node.effects.iter().filter_map(|effect| match effect {
         crate::sim::Effect::Note(Note::Reconfigures { course, .. }) => Some(*course),
         _ => None,
     });
     notes.collect()
 }
 
-/// Node A leads term 2, and its first entry is committed.
-fn leader() -> Alone {
-    let mut alone = Alone::leader(CALM, 2, &[]);
-    alone.hear(B, accepted(1));
-    assert_eq!(alone.server().commit, 1);
-    alone
+/// Returns Node A as leader of term 2, with its first entry committed.
+fn leader() -> TestNode {
+    let mut node = TestNode::leader(CALM, 2, &[]);
+    node.receive(B, accepted(1));
+    assert_eq!(node.server().commit, 1);
+    node
 }
 
-fn voters(alone: &Alone) -> Voters {
-    raft(CALM).voters(alone.server())
+fn voters(node: &TestNode) -> Voters {
+    raft(CALM).voters(node.server())
 }
 
 #[test]
-fn a_node_copies_the_log_before_it_votes_and_votes_for_its_own_entry() {
-    let mut alone = leader();
-    alone.step(asked(Change::Add(D)));
-    assert_eq!(courses(&alone), [Course::CopiesFirst]);
-    assert_eq!(alone.said(D).len(), 1, "it is sent the log");
-    assert_eq!(voters(&alone), Voters::first(3));
-    alone.hear(D, accepted(1));
-    assert_eq!(voters(&alone), Voters::first(4), "the set counts as soon as it is in the log");
-    alone.hear(B, accepted(2));
-    assert_eq!(alone.server().commit, 1, "two of four");
-    alone.hear(D, accepted(2));
-    assert_eq!(alone.server().commit, 2, "three of four, D among them");
+fn a_learner_catches_up_and_then_counts_toward_its_own_entry() {
+    let mut node = leader();
+    node.step(asked(Change::Add(D)));
+    assert_eq!(courses(&node), [Course::CopiesFirst]);
+    assert_eq!(node.sent_to(D).len(), 1, "it is sent the log");
+    assert_eq!(voters(&node), Voters::first(3));
+    node.receive(D, accepted(1));
+    assert_eq!(voters(&node), Voters::first(4), "the set counts as soon as it is in the log");
+    node.receive(B, accepted(2));
+    assert_eq!(node.server().commit, 1, "two of four");
+    node.receive(D, accepted(2));
+    assert_eq!(node.server().commit, 2, "three of four, D among them");
 }
 
 #[test]
 fn a_leader_that_removes_itself_does_not_count_itself_and_leaves() {
-    let mut alone = leader();
-    alone.step(asked(Change::Remove(A)));
-    alone.hear(B, accepted(2));
-    assert!(alone.server().lead().is_some());
-    assert_eq!(alone.server().commit, 1, "one of B and C");
-    alone.hear(C, accepted(2));
-    assert_eq!(alone.server().commit, 2);
-    assert!(alone.server().lead().is_none());
-    // It knows that it does not vote, so it stands for nothing.
-    alone.step(Input::Timer(Timer::Election));
-    assert_eq!((alone.sent(), alone.server().term), (Vec::new(), 2));
+    let mut node = leader();
+    node.step(asked(Change::Remove(A)));
+    node.receive(B, accepted(2));
+    assert!(node.server().lead().is_some());
+    assert_eq!(node.server().commit, 1, "one of B and C");
+    node.receive(C, accepted(2));
+    assert_eq!(node.server().commit, 2);
+    assert!(node.server().lead().is_none());
+    // The node knows that it is not a voter, so it does not campaign.
+    node.step(Input::Timer(Timer::Election));
+    assert_eq!((node.sent(), node.server().term), (Vec::new(), 2));
 }
 
 #[test]
-fn a_leader_waits_before_it_changes_who_votes() {
-    let mut alone = Alone::leader(CALM, 2, &[]);
-    alone.step(asked(Change::Remove(C)));
-    assert_eq!(courses(&alone), [Course::AfterOwnCommit]);
-    assert_eq!(voters(&alone), Voters::first(3));
-    alone.hear(B, accepted(1));
+fn a_membership_change_waits_for_earlier_commits() {
+    let mut node = TestNode::leader(CALM, 2, &[]);
+    node.step(asked(Change::Remove(C)));
+    assert_eq!(courses(&node), [Course::AfterOwnCommit]);
+    assert_eq!(voters(&node), Voters::first(3));
+    node.receive(B, accepted(1));
     let two = Voters::first(2);
-    assert_eq!(voters(&alone), two);
-    alone.step(asked(Change::Remove(B)));
-    assert_eq!(courses(&alone), [Course::AfterLastChange]);
-    assert_eq!(voters(&alone), two);
-    alone.hear(B, accepted(2));
-    assert_eq!(voters(&alone), Voters::first(1));
-    assert_eq!(alone.server().commit, 3, "alone it commits at once");
-    alone.step(asked(Change::Remove(A)));
-    assert_eq!(courses(&alone), [Course::LastVoter]);
-    alone.step(asked(Change::Add(A)));
-    assert_eq!(courses(&alone), [Course::NotNeeded]);
+    assert_eq!(voters(&node), two);
+    node.step(asked(Change::Remove(B)));
+    assert_eq!(courses(&node), [Course::AfterLastChange]);
+    assert_eq!(voters(&node), two);
+    node.receive(B, accepted(2));
+    assert_eq!(voters(&node), Voters::first(1));
+    assert_eq!(node.server().commit, 3, "alone it commits at once");
+    node.step(asked(Change::Remove(A)));
+    assert_eq!(courses(&node), [Course::LastVoter]);
+    node.step(asked(Change::Add(A)));
+    assert_eq!(courses(&node), [Course::NotNeeded]);
 }
 
 #[test]
-fn who_does_not_lead_passes_a_change_on() {
-    let mut alone = Alone::new(CALM, 2, &[]);
-    alone.step(asked(Change::Add(D)));
-    assert_eq!((courses(&alone), alone.sent()), (vec![Course::NoLeader], vec![]));
+fn a_follower_forwards_a_membership_change() {
+    let mut node = TestNode::new(CALM, 2, &[]);
+    node.step(asked(Change::Add(D)));
+    assert_eq!((courses(&node), node.sent()), (vec![Course::NoLeader], vec![]));
     let prev = Position::default();
-    alone.hear(C, Message::Append { term: 2, prev, entries: vec![], commit: 0, round: 1 });
-    alone.step(asked(Change::Add(D)));
-    assert_eq!(courses(&alone), [Course::PassedOn(C)]);
-    assert_eq!(alone.said(C), [Message::Reconfigure { change: Change::Add(D) }]);
+    node.receive(C, Message::Append { term: 2, prev, entries: vec![], commit: 0, round: 1 });
+    node.step(asked(Change::Add(D)));
+    assert_eq!(courses(&node), [Course::PassedOn(C)]);
+    assert_eq!(node.sent_to(C), [Message::Reconfigure { change: Change::Add(D) }]);
 }
 
-/// Entries that say nothing, and where there is a set, that.
+/// Returns a configuration entry for each `Some` and a no-op for each `None`.
 fn entries(term: u32, sets: &[Option<Voters>]) -> Vec<Entry> {
     let what = |set: &Option<Voters>| set.map_or(What::Noop, What::Voters);
     sets.iter().map(|set| Entry { term, what: what(set) }).collect()
 }
 
 #[test]
-fn a_set_counts_until_its_entry_is_cut_off() {
+fn a_configuration_applies_until_its_entry_is_truncated() {
     let (three, four) = (Voters::first(3), Voters::first(4));
-    let mut alone = Alone::seated(D, CALM, (1, None), &[]);
-    assert!(!alone.armed(Timer::Election), "who stands by waits for no leader");
+    let mut node = TestNode::with_state(D, CALM, (1, None), &[]);
+    assert!(!node.armed(Timer::Election), "a standby node has no election timer");
     let append = |term, index, entries| {
         let prev = Position::new(if index == 0 { 0 } else { 1 }, index);
         Message::Append { term, prev, entries, commit: 0, round: 1 }
     };
-    alone.hear(A, append(1, 0, entries(1, &[None, Some(four), None])));
-    assert_eq!(voters(&alone), four);
-    assert!(alone.armed(Timer::Election), "it votes");
-    alone.hear(B, append(2, 1, entries(2, &[None])));
-    assert_eq!(voters(&alone), three);
-    // What a snapshot says counts where the log says nothing.
+    node.receive(A, append(1, 0, entries(1, &[None, Some(four), None])));
+    assert_eq!(voters(&node), four);
+    assert!(node.armed(Timer::Election), "it votes");
+    node.receive(B, append(2, 1, entries(2, &[None])));
+    assert_eq!(voters(&node), three);
+    // The snapshot's configuration applies when the log has none.
     let mut machine = crate::patterns::state_machine_replication::machine::Machine::default();
     machine.voters.0 = Some(four);
     let snapshot = Rc::new(Snapshot { last: Position::new(2, 9), machine });
-    alone.hear(B, Message::Install { term: 2, snapshot, round: 2 });
-    assert_eq!(voters(&alone), four);
+    node.receive(B, Message::Install { term: 2, snapshot, round: 2 });
+    assert_eq!(voters(&node), four);
 }
 
 #[test]
 fn a_crashed_node_is_replaced() {
     let Played { trace, notes } = Played::new(link("replace"));
     keeps_its_promises(&trace);
-    assert!(told(&trace, "copies") && told(&trace, "voters") && told(&trace, "removed"));
+    assert!(
+        has_part(&trace, "copies") && has_part(&trace, "voters") && has_part(&trace, "removed")
+    );
     let sets = notes.iter().filter_map(|(_, who, note)| match note {
         Note::Counts { voters } if *who == C => Some(*voters),
         _ => None,
@@ -183,8 +185,8 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
         (played.all(|note| matches!(note, Note::Leads { .. })).len(), played.trace)
     };
     let (leaders, trace) = later("disturbs");
-    assert!(leaders > 1 && told(&trace, "deposed"), "{leaders}");
-    // The first time, two followers hear of the later term before their leader does.
+    assert!(leaders > 1 && has_part(&trace, "deposed"), "{leaders}");
+    // The first time, two followers see the higher term before their leader does.
     let first = trace
         .records
         .iter()
@@ -198,14 +200,14 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     assert!(announces(&trace, "rejects-vote"), "it asks");
 }
 
-/// The longest time between two answers, in milliseconds.
+/// Returns the longest time between two replies, in milliseconds.
 fn longest_wait(query: &str) -> u64 {
     let times = Played::new(query).all(|note| matches!(note, Note::Answered { .. }));
     times.windows(2).map(|pair| (pair[1] - pair[0]) / 1_000).max().expect("two answers")
 }
 
 #[test]
-fn an_empty_log_that_counts_stops_the_cluster_for_a_while() {
+fn a_voter_with_an_empty_log_stalls_the_cluster() {
     let query = link("gap");
     let [with, without] = [query.replace("&off=copy-first", ""), query.to_string()];
     breaks(&run(&without), COPIED);
@@ -222,14 +224,14 @@ fn two_changes_at_once_have_disjoint_majorities() {
     {
         let trace = run(link(id));
         breaks(&trace, COMPLETE);
-        assert!(promised(&trace, COMPLETE).is_ok() && told(&trace, "broken-rule"), "{id}");
+        assert!(promised(&trace, COMPLETE).is_ok() && has_part(&trace, "broken-rule"), "{id}");
         let kept = run(&link(id).replace(&format!("&off={line}"), ""));
         keeps_its_promises(&kept);
     }
     breaks(&run(link("disjoint")), SAME);
 }
 
-/// What the checker finds is what the experiments show.
+/// The experiments match the counterexamples that the checker finds.
 #[test]
 fn the_shortest_runs_are_experiments() {
     let mut other = Vec::new();
@@ -252,7 +254,7 @@ fn the_shortest_runs_are_experiments() {
 }
 
 #[test]
-fn in_its_shortest_run_it_is_the_removed_node_that_deposes_the_leader() {
+fn the_removed_node_deposes_the_leader_in_the_shortest_run() {
     let played = Played::new(link("removed-stands"));
     breaks(&played.trace, NOT_DEPOSED);
     let removed = played.time("A", |note| matches!(note, Note::Committed { index: 2, .. }));
@@ -271,50 +273,50 @@ fn an_entry_that_changes_the_voters_stands_out_in_the_log() {
     assert_eq!(marked.map(|cell| cell.label.as_str()).collect::<Vec<&str>>(), ["2"]);
 }
 
-/// Chance of this run and of no other.
-struct Luck(Random);
+/// The random source of one run.
+struct Rng(Random);
 
-impl Luck {
+impl Rng {
     fn below(&mut self, sides: u32) -> u32 {
         self.0.roll(sides)
     }
 
-    fn one<T: Copy>(&mut self, of: &[T]) -> T {
+    fn pick<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.below(of.len() as u32) as usize]
     }
 }
 
-fn drawn(luck: &mut Luck) -> String {
-    let nodes = 2 + luck.below(5);
-    let election = 50 + luck.below(100);
+fn random_settings(rng: &mut Rng) -> String {
+    let nodes = 2 + rng.below(5);
+    let election = 50 + rng.below(100);
     format!(
         "nodes={nodes}&standby={}&sensors=1&election={election}ms&election_most={}ms&force={}&\
          snapshot={}&batch={}&prevote={}&check_quorum={}&latency={}&delay={}ms",
-        luck.below(nodes),
-        election + luck.one(&[10, 50, 150]),
-        luck.one(&["off", "2ms", "15ms"]),
-        luck.one(&["off", "1", "3"]),
-        1 + luck.below(4),
-        luck.one(&["on", "off"]),
-        luck.one(&["on", "off"]),
-        luck.one(&["constant", "uniform", "exponential"]),
-        1 + luck.below(12),
+        rng.below(nodes),
+        election + rng.pick(&[10, 50, 150]),
+        rng.pick(&["off", "2ms", "15ms"]),
+        rng.pick(&["off", "1", "3"]),
+        1 + rng.below(4),
+        rng.pick(&["on", "off"]),
+        rng.pick(&["on", "off"]),
+        rng.pick(&["constant", "uniform", "exponential"]),
+        1 + rng.below(12),
     )
 }
 
-/// Something that a person does; mostly a change.
-fn act(raft: &Raft, luck: &mut Luck) -> Intervention<Raft> {
-    let mut node = || NodeId(luck.below(u32::from(raft.nodes)) as u16);
+/// Draws a random intervention, most often a membership change.
+fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
+    let mut node = || NodeId(rng.below(u32::from(raft.nodes)) as u16);
     let (at, other) = (node(), node());
     let change = |change| Intervention::Command(at, Command::Reconfigure(change));
-    match luck.below(20) {
+    match rng.below(20) {
         0..=3 => change(Change::Add(other)),
         4..=7 => change(Change::Remove(other)),
         8 | 9 => Intervention::Command(raft.sensor(1), Command::Ask(Ask::Alert)),
         10 => Intervention::Command(raft.operators(), Command::Ask(Ask::Read)),
         11 | 12 => Intervention::Fault(Fault::Crash(at)),
         13..=15 => Intervention::Fault(Fault::Restart(at)),
-        16 => Intervention::Fault(Fault::CrashAfter(at, luck.below(3))),
+        16 => Intervention::Fault(Fault::CrashAfter(at, rng.below(3))),
         17 => Intervention::Fault(Fault::Cut(vec![(at, other)])),
         18 => {
             let rest = raft.others(at).flat_map(|to| [(at, to), (to, at)]);
@@ -324,18 +326,19 @@ fn act(raft: &Raft, luck: &mut Luck) -> Intervention<Raft> {
     }
 }
 
-/// Plays run `number`, without the rule of `off`; how many changes were committed, or what broke.
+/// Plays run `number` with the rule `off` disabled. Returns the number of committed membership
+/// changes, or the first violation.
 fn play(number: u64, off: &str) -> Result<usize, String> {
-    let mut luck = Luck(Random::Seeded(Random::stream(number, Tag::Test, [4, 0, 0])));
-    let query = format!("{}&off={off}", drawn(&mut luck));
+    let mut rng = Rng(Random::Seeded(Random::stream(number, Tag::Test, [4, 0, 0])));
+    let query = format!("{}&off={off}", random_settings(&mut rng));
     let raft = raft(&query);
     let mut network = raft.network();
-    network.loss_ppm = luck.one(&[0, 0, 20_000, 200_000]);
-    network.duplication_ppm = luck.one(&[0, 0, 50_000, 300_000]);
+    network.loss_ppm = rng.pick(&[0, 0, 20_000, 200_000]);
+    network.duplication_ppm = rng.pick(&[0, 0, 50_000, 300_000]);
     let mut simulation = Simulation::new(&raft, network, number, limits(Span::ms(1_000)));
-    for at in 0..10 + luck.below(25) {
-        let time = Time(u64::from(100 + luck.below(2_400)) * 1_000);
-        simulation.post((time, Priority::Person), act(&raft, &mut luck), at, None);
+    for at in 0..10 + rng.below(25) {
+        let time = Time(u64::from(100 + rng.below(2_400)) * 1_000);
+        simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
     }
     let judged = |one: &Property<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
     let properties: Vec<_> = raft.properties().into_iter().filter(judged).collect();
@@ -355,7 +358,7 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
 }
 
 #[test]
-fn nothing_promised_breaks_while_voters_come_and_go() {
+fn no_guarantee_breaks_under_random_membership_changes() {
     let (mut changes, mut busy) = (0, 0);
     for number in 0..2_000 {
         let committed = play(number, "none").unwrap_or_else(|why| panic!("{why}"));
@@ -366,7 +369,7 @@ fn nothing_promised_breaks_while_voters_come_and_go() {
     assert!(changes > 1_200 && busy > 100, "{changes} changes, {busy} busy runs");
 }
 
-/// The same storms find a rule that is off: the test above can fail.
+/// The random runs detect a disabled rule, which shows that the previous test can fail.
 #[test]
 fn a_missing_rule_breaks_something_in_random_runs() {
     let found = (0..2_000).find_map(|number| play(number, "compare-logs").err());

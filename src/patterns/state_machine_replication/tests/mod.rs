@@ -1,24 +1,24 @@
-//! One test per claim, and tables of what nodes do.
+//! The pattern's tests and their shared helpers.
 
 mod algorithm;
-mod alone;
 mod captions;
 mod claims;
-mod corrections;
 mod handlers;
+mod harness;
 mod lease;
 mod live;
 mod logs;
 mod membership;
+mod narration;
 mod nemesis;
+mod nemesis_runs;
 mod network;
 mod paper;
 mod parts;
 mod random;
+mod regressions;
 mod service;
-mod storms;
 mod theory;
-mod told;
 mod votes;
 
 use super::Raft;
@@ -32,29 +32,29 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<Raft>(query)
 }
 
-/// The pattern under these parameters.
+/// Returns the pattern with the settings of `query`.
 fn raft(query: &str) -> Raft {
     let (values, complaints) = Raft::params().resolve(&Link::parse(&format!("x?{query}")).params);
     assert_eq!(complaints, [], "{query}");
     Raft::new(&values)
 }
 
-/// The link of the experiment of this id.
+/// Returns the link of experiment `id`.
 fn link(id: &str) -> &'static str {
     crate::patterns::testing::experiment::<Raft>(id)
 }
 
-/// Whether the part of this id was told.
-fn told(trace: &Trace, id: &str) -> bool {
+/// Whether story part `id` occurred in the run.
+fn has_part(trace: &Trace, id: &str) -> bool {
     trace.beats.iter().any(|part| part.name == id && part.at.is_some())
 }
 
-/// Whether somebody announced this fact.
+/// Whether any node announced `fact`.
 fn announces(trace: &Trace, fact: &str) -> bool {
     trace.records.iter().flat_map(|record| &record.notes).any(|note| note.fact == fact)
 }
 
-/// A run, with everything that was announced in it.
+/// A run with all of its announcements.
 struct Played {
     trace: Trace,
     notes: Vec<(Time, NodeId, Note)>,
@@ -65,21 +65,21 @@ impl Played {
         Played { trace: run(query), notes: crate::patterns::testing::notes::<Raft>(query) }
     }
 
-    /// When who (by code) announced something like this, in microseconds.
+    /// Returns the times, in microseconds, of the matching announcements by node `code`.
     fn times(&self, code: &str, is: impl Fn(&Note) -> bool) -> Vec<u64> {
-        let who = self.trace.node(code).expect("somebody of this code");
-        let said = self.notes.iter().filter(|(_, by, note)| *by == who && is(note));
-        said.map(|(time, ..)| time.0).collect()
+        let who = self.trace.node(code).expect("a node with this code");
+        let matching = self.notes.iter().filter(|(_, by, note)| *by == who && is(note));
+        matching.map(|(time, ..)| time.0).collect()
     }
 
-    /// The first time.
+    /// Returns the first of `times`.
     #[track_caller]
     fn time(&self, code: &str, is: impl Fn(&Note) -> bool) -> u64 {
         let times = self.times(code, is);
         *times.first().unwrap_or_else(|| panic!("{code} never announces that"))
     }
 
-    /// When anybody did.
+    /// Returns the times of the matching announcements by any node.
     fn all(&self, is: impl Fn(&Note) -> bool) -> Vec<u64> {
         self.notes.iter().filter(|(.., note)| is(note)).map(|(time, ..)| time.0).collect()
     }

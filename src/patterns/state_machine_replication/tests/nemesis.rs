@@ -18,11 +18,11 @@ use crate::sim::{
 };
 use rand_pcg::Pcg32;
 
-/// Length of the faulty part of a run, in election timeouts.
+/// Length of the fault injection phase, in election timeouts.
 const TIMEOUTS: u64 = 24;
 
 /// One seeded run under the nemesis.
-pub(super) struct Storm {
+pub(super) struct NemesisRun {
     pub(super) raft: Raft,
     pub(super) query: String,
     number: u64,
@@ -33,9 +33,9 @@ fn pick<T: Copy>(rng: &mut Pcg32, all: &[T]) -> T {
     all[below(rng, all.len() as u64) as usize]
 }
 
-impl Storm {
+impl NemesisRun {
     /// Draws the settings of run `number`. `more` is appended to its query.
-    pub(super) fn new(number: u64, more: &str) -> Storm {
+    pub(super) fn new(number: u64, more: &str) -> NemesisRun {
         let mut rng = Random::stream(number, Tag::Test, [11, 0, 0]);
         let nodes = pick(&mut rng, &[1, 2, 3, 3, 3, 3, 3, 3, 4, 5]);
         let reads = pick(&mut rng, &["index", "lease"]);
@@ -55,11 +55,12 @@ impl Storm {
             pick(&mut rng, &["constant", "uniform", "exponential"]),
             pick(&mut rng, &[1, 3, 6]),
         );
-        Storm { raft: super::raft(&query), query, number, rng }
+        NemesisRun { raft: super::raft(&query), query, number, rng }
     }
 
-    /// Shows every step to `see`. Returns why the run ended and the final cluster.
-    pub(super) fn play(&self, mut see: impl FnMut(&Now<'_>)) -> (End, World<Raft>) {
+    /// Plays the run and calls `on_step` for every step. Returns why the run ended and its final
+    /// state.
+    pub(super) fn play(&self, mut on_step: impl FnMut(&Now<'_>)) -> (End, World<Raft>) {
         let (raft, mut rng) = (&self.raft, self.rng.clone());
         let mut network = raft.network();
         network.loss_ppm = pick(&mut rng, &[0, 0, 0, 30_000]);
@@ -67,8 +68,8 @@ impl Storm {
         let mut simulation = Simulation::new(raft, network, self.number, limits(raft.settle()));
         let mut nemesis = Nemesis::new(raft, rng);
         loop {
-            for (time, act) in nemesis.plan.drain(..) {
-                simulation.post((time, Priority::Person), act, 0, None);
+            for (time, intervention) in nemesis.plan.drain(..) {
+                simulation.post((time, Priority::Person), intervention, 0, None);
             }
             let step = match simulation.step() {
                 Ok(step) => step,
@@ -76,7 +77,7 @@ impl Storm {
             };
             let (world, flights) = (simulation.world(), simulation.flights());
             let now = Now { protocol: raft, world, step: &step, flights };
-            see(&now);
+            on_step(&now);
             nemesis.react(&now);
         }
     }
@@ -86,12 +87,12 @@ struct Nemesis<'r> {
     raft: &'r Raft,
     rng: Pcg32,
     plan: Vec<(Time, Intervention<Raft>)>,
-    /// When all faults are healed.
+    /// The time at which all faults are healed.
     end: Time,
     next_episode: Time,
     next_read: Time,
     next_write: Time,
-    /// One in so many messages between nodes is held back.
+    /// Each message between servers is held back with probability 1 / `hold_one_in`.
     hold_one_in: u64,
     held: Vec<MessageName>,
     /// Longest pause between reads, in tenths of an election timeout.
@@ -105,7 +106,7 @@ impl<'r> Nemesis<'r> {
         let (start, end) = (Time(raft.election.0 * 5), Time(raft.election.0 * TIMEOUTS));
         let mut plan = vec![(end, Intervention::Fault(Fault::Heal))];
         for id in (0..=raft.operators().0).map(NodeId) {
-            // The crash clears a fuse that has not burnt down.
+            // The crash clears any mid-step crash that is still armed.
             let crash = Some(Fault::Crash(id)).filter(|_| id.0 < raft.nodes);
             let faults = crash.into_iter().chain([Fault::Restart(id), Fault::Resume(id)]);
             plan.extend(faults.map(|fault| (end, Intervention::Fault(fault))));
@@ -129,7 +130,8 @@ impl<'r> Nemesis<'r> {
         below(&mut self.rng, cases) == 0
     }
 
-    /// Returns a time up to so many tenths of an election timeout after `time`, before the end.
+    /// Returns a random time up to `tenths` tenths of an election timeout after `time`, but before
+    /// the end.
     fn within(&mut self, time: Time, tenths: u64) -> Time {
         let wait = Span(1 + below(&mut self.rng, self.raft.election.0 * tenths / 10));
         time.after(wait).min(Time(self.end.0 - 1))
@@ -152,7 +154,7 @@ impl<'r> Nemesis<'r> {
         self.hold(now);
         for (who, note) in now.notes() {
             match note {
-                Note::Leads { .. } => self.greet(time, who),
+                Note::Leads { .. } => self.attack_new_leader(time, who),
                 Note::Stands { .. } | Note::Back { .. } => self.release(time, 10),
                 _ => {}
             }
@@ -167,9 +169,9 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Meets a new leader with old messages, a write and another read rate. Often it is then
-    /// isolated early in its term.
-    fn greet(&mut self, time: Time, leader: NodeId) {
+    /// Hits a new leader with old messages, a write and a new read rate. Often also isolates it
+    /// early in its term.
+    fn attack_new_leader(&mut self, time: Time, leader: NodeId) {
         self.release(time, 2);
         self.next_write = time;
         self.read_gap = pick(&mut self.rng, &[1, 4, 10]);
@@ -211,7 +213,7 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Delivers one in so many held messages soon.
+    /// Schedules each held message for delivery with probability 1 / `one_in`.
     fn release(&mut self, time: Time, one_in: u64) {
         for name in std::mem::take(&mut self.held) {
             if self.one_in(one_in) {
@@ -256,7 +258,7 @@ impl<'r> Nemesis<'r> {
         if self.one_in(4) { time } else { over }
     }
 
-    /// Cuts `victim` off together with the operators, and sometimes with another node.
+    /// Partitions `victim` off together with the operators, and sometimes with another node.
     fn isolate(&mut self, victim: NodeId) -> Fault {
         let companion = if self.one_in(4) { self.any_node() } else { victim };
         let near = [victim, companion, self.raft.operators()];

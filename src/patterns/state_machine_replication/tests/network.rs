@@ -1,8 +1,8 @@
-//! Whole clusters in the manner of the `network` of etcd's `raft_test.go` (Apache License 2.0, The
-//! etcd Authors 2015): messages arrive in the order in which they were sent, and time passes only
-//! when it is told to. The scenarios are written anew for these nodes.
+//! Cluster tests modeled on `network` in etcd's `raft_test.go` (Apache License 2.0, The etcd
+//! Authors 2015). Messages arrive in FIFO order, and time passes only when a test advances it. The
+//! scenarios are rewritten for these nodes.
 
-use super::alone::Alone;
+use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::machine::Ask;
 use crate::patterns::state_machine_replication::message::{Message, Timer};
@@ -15,56 +15,56 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-/// How a node begins.
+/// The initial state of a node.
 #[derive(Copy, Clone)]
-enum Seat {
-    /// With nothing.
+enum Initial {
+    /// An empty disk.
     Fresh,
-    /// In this term, with a log of these terms.
+    /// A current term, and the terms of its log.
     With(u32, &'static [u32]),
-    /// In this term, in which it has voted for this node.
+    /// A current term, and the node that it voted for.
     Voted(u32, NodeId),
-    /// Never.
-    Gone,
+    /// A node that never runs.
+    Absent,
 }
-use Seat::{Fresh, Gone, Voted, With};
+use Initial::{Absent, Fresh, Voted, With};
 
 struct Network {
-    nodes: Vec<Option<Alone>>,
+    nodes: Vec<Option<TestNode>>,
     cut: Vec<(NodeId, NodeId)>,
-    /// Whether entries of leaders arrive.
+    /// Whether AppendEntries messages are delivered.
     appends: bool,
     sequence: u32,
 }
 
-/// With these rules; the others are off.
-fn network(rules: &str, seats: &[Seat]) -> Network {
+/// Creates a network with the features named in `rules` on, and the others off.
+fn network(rules: &str, initial: &[Initial]) -> Network {
     let has = |rule: &str| if rules.contains(rule) { "on" } else { "off" };
     let (prevote, quorum) = (has("prevote"), has("check_quorum"));
     let query = format!(
         "nodes={}&force=off&snapshot=off&prevote={prevote}&check_quorum={quorum}",
-        seats.len()
+        initial.len()
     );
-    let node = |(id, seat): (u16, &Seat)| {
-        let (state, terms) = match *seat {
+    let node = |(id, start): (u16, &Initial)| {
+        let (state, terms) = match *start {
             Fresh => ((0, None), &[][..]),
             With(term, terms) => ((term, None), terms),
             Voted(term, whom) => ((term, Some(whom)), &[][..]),
-            Gone => return None,
+            Absent => return None,
         };
-        Some(Alone::seated(NodeId(id), &query, state, terms))
+        Some(TestNode::with_state(NodeId(id), &query, state, terms))
     };
-    let nodes = (0..).zip(seats).map(node).collect();
+    let nodes = (0..).zip(initial).map(node).collect();
     Network { nodes, cut: Vec::new(), appends: true, sequence: 0 }
 }
 
 impl Network {
-    fn node(&mut self, id: NodeId) -> &mut Alone {
+    fn node(&mut self, id: NodeId) -> &mut TestNode {
         self.nodes[id.index()].as_mut().expect("a node that is there")
     }
 
-    /// What `from` has sent in its last step, as far as it arrives.
-    fn mail(&mut self, from: NodeId) -> Vec<(NodeId, NodeId, Message)> {
+    /// Returns the messages from the last step of `from` that the network does not drop.
+    fn outbox(&mut self, from: NodeId) -> Vec<(NodeId, NodeId, Message)> {
         let (cut, appends) = (self.cut.clone(), self.appends);
         let sent = self.node(from).sent().into_iter();
         let arrives = |(to, message): &(NodeId, Message)| {
@@ -74,34 +74,34 @@ impl Network {
         sent.filter(arrives).map(|(to, message)| (from, to, message)).collect()
     }
 
-    fn deliver(&mut self, mail: Vec<(NodeId, NodeId, Message)>) {
-        let mut mail = VecDeque::from(mail);
-        while let Some((from, to, message)) = mail.pop_front() {
+    fn deliver(&mut self, messages: Vec<(NodeId, NodeId, Message)>) {
+        let mut messages = VecDeque::from(messages);
+        while let Some((from, to, message)) = messages.pop_front() {
             if let Some(Some(node)) = self.nodes.get_mut(to.index()) {
-                node.hear(from, message);
-                mail.extend(self.mail(to));
+                node.receive(from, message);
+                messages.extend(self.outbox(to));
             }
         }
     }
 
-    /// Their election timeouts are over, all at once.
-    fn stand(&mut self, ids: &[NodeId]) {
-        let mut mail = Vec::new();
+    /// Fires the election timers of these nodes simultaneously.
+    fn campaign(&mut self, ids: &[NodeId]) {
+        let mut messages = Vec::new();
         for id in ids {
             self.node(*id).step(Input::Timer(Timer::Election));
-            mail.extend(self.mail(*id));
+            messages.extend(self.outbox(*id));
         }
-        self.deliver(mail);
+        self.deliver(messages);
     }
 
-    fn beat(&mut self, id: NodeId) {
+    fn heartbeat(&mut self, id: NodeId) {
         self.node(id).step(Input::Timer(Timer::Heartbeat));
-        let mail = self.mail(id);
-        self.deliver(mail);
+        let messages = self.outbox(id);
+        self.deliver(messages);
     }
 
-    /// A client asks `id` for something new.
-    fn ask(&mut self, id: NodeId) {
+    /// Sends a new client request to `id`.
+    fn propose(&mut self, id: NodeId) {
         self.sequence += 1;
         let message = Message::Request { sequence: self.sequence, ask: Ask::Alert };
         let client = NodeId(self.nodes.len() as u16);
@@ -121,16 +121,16 @@ impl Network {
         self.appends = true;
     }
 
-    /// So much time passes that nobody hears a leader any more.
-    fn silence(&mut self) {
-        self.nodes.iter_mut().flatten().for_each(|node| node.pass(Span::ms(10_000)));
+    /// Advances all clocks until no node has heard from a leader recently.
+    fn expire_leader_contact(&mut self) {
+        self.nodes.iter_mut().flatten().for_each(|node| node.advance_clock(Span::ms(10_000)));
     }
 
     fn server(&self, id: NodeId) -> &Server {
         self.nodes[id.index()].as_ref().expect("a node that is there").server()
     }
 
-    /// Role, term and last index of a node.
+    /// Returns a node's role, term and last log index.
     fn state(&self, id: NodeId) -> (&'static str, u32, u32) {
         let server = self.server(id);
         let role = match server.role {
@@ -160,40 +160,40 @@ impl Network {
 }
 
 #[test]
-fn who_wins() {
-    // `TestLeaderElection`, `TestLeaderElectionPreVote`, and the two of a single node.
-    let behind: &[Seat] = &[Fresh, With(1, &[1]), With(1, &[1]), With(1, &[1, 1]), Fresh];
-    for (seats, wins, term) in [
+fn a_candidate_wins_only_with_a_majority() {
+    // `TestLeaderElection`, `TestLeaderElectionPreVote`, and the two single-node tests.
+    let behind: &[Initial] = &[Fresh, With(1, &[1]), With(1, &[1]), With(1, &[1, 1]), Fresh];
+    for (initial, wins, term) in [
         (&[Fresh][..], true, 1),
         (&[Fresh, Fresh, Fresh], true, 1),
-        (&[Fresh, Fresh, Gone], true, 1),
-        (&[Fresh, Gone, Gone], false, 1),
-        (&[Fresh, Gone, Gone, Fresh], false, 1),
-        (&[Fresh, Gone, Gone, Fresh, Fresh], true, 1),
+        (&[Fresh, Fresh, Absent], true, 1),
+        (&[Fresh, Absent, Absent], false, 1),
+        (&[Fresh, Absent, Absent, Fresh], false, 1),
+        (&[Fresh, Absent, Absent, Fresh, Fresh], true, 1),
     ] {
         for (rules, waits, pre) in [("", "stands", 1), ("prevote", "asks", 0)] {
-            let mut net = network(rules, seats);
-            net.stand(&[A]);
+            let mut net = network(rules, initial);
+            net.campaign(&[A]);
             let expected = if wins { ("leads", term) } else { (waits, pre) };
             let found = (net.role(A), net.server(A).term);
-            assert_eq!(found, expected, "{rules} {}", seats.len());
+            assert_eq!(found, expected, "{rules} {}", initial.len());
         }
     }
     for rules in ["", "prevote"] {
         let mut net = network(rules, behind);
-        net.stand(&[A]);
+        net.campaign(&[A]);
         assert_eq!((net.role(A), net.server(A).term), ("follows", 1), "{rules}");
     }
 }
 
 #[test]
-fn everybody_leads_in_turn() {
+fn every_node_can_lead_in_turn() {
     // `TestLeaderCycle`, `TestLeaderCyclePreVote`.
     for rules in ["", "prevote"] {
         let mut net = network(rules, &[Fresh; 3]);
         for id in [A, B, C] {
-            net.silence();
-            net.stand(&[id]);
+            net.expire_leader_contact();
+            net.campaign(&[id]);
             let leads = |other| if other == id { "leads" } else { "follows" };
             for other in [A, B, C] {
                 assert_eq!(net.role(other), leads(other), "{rules} {id:?} {other:?}");
@@ -204,86 +204,86 @@ fn everybody_leads_in_turn() {
 
 #[test]
 fn newer_entries_are_overwritten_by_older_ones() {
-    // `TestLeaderElectionOverwriteNewerLogs`: C won term 2, and nobody got its entry.
+    // `TestLeaderElectionOverwriteNewerLogs`: C won term 2, and no other node received its entry.
     for rules in ["", "prevote"] {
-        let seats = [With(1, &[1]), With(1, &[1]), With(2, &[2]), Voted(2, C), Voted(2, C)];
-        let mut net = network(rules, &seats);
-        net.stand(&[A]);
+        let initial = [With(1, &[1]), With(1, &[1]), With(2, &[2]), Voted(2, C), Voted(2, C)];
+        let mut net = network(rules, &initial);
+        net.campaign(&[A]);
         assert_eq!((net.role(A), net.server(A).term), ("follows", 2), "{rules}");
-        net.stand(&[A]);
+        net.campaign(&[A]);
         assert_eq!((net.role(A), net.server(A).term), ("leads", 3), "{rules}");
         net.logs_are(&[1, 3]);
     }
 }
 
 #[test]
-fn what_clients_ask_is_replicated() {
+fn client_requests_are_replicated() {
     // `TestLogReplication`, `TestProposal`, `TestSingleNodeCommit`.
     let mut net = network("", &[Fresh; 3]);
-    net.stand(&[A]);
-    net.ask(A);
-    net.beat(A);
+    net.campaign(&[A]);
+    net.propose(A);
+    net.heartbeat(A);
     assert_eq!(net.commits(), [2; 3]);
-    net.stand(&[B]);
-    net.ask(B);
-    net.beat(B);
+    net.campaign(&[B]);
+    net.propose(B);
+    net.heartbeat(B);
     assert_eq!(net.commits(), [4; 3]);
     net.logs_are(&[1, 1, 2, 2]);
-    for (seats, done) in [
-        (&[Fresh, Fresh, Gone][..], true),
-        (&[Fresh, Gone, Gone], false),
-        (&[Fresh, Gone, Gone, Fresh], false),
-        (&[Fresh, Gone, Gone, Fresh, Fresh], true),
+    for (initial, done) in [
+        (&[Fresh, Fresh, Absent][..], true),
+        (&[Fresh, Absent, Absent], false),
+        (&[Fresh, Absent, Absent, Fresh], false),
+        (&[Fresh, Absent, Absent, Fresh, Fresh], true),
     ] {
-        let mut net = network("", seats);
-        net.stand(&[A]);
-        net.ask(A);
+        let mut net = network("", initial);
+        net.campaign(&[A]);
+        net.propose(A);
         net.logs_are(if done { &[1, 1] } else { &[] });
         assert_eq!(net.server(A).term, 1);
     }
     let mut net = network("", &[Fresh]);
-    net.stand(&[A]);
-    net.ask(A);
-    net.ask(A);
+    net.campaign(&[A]);
+    net.propose(A);
+    net.propose(A);
     assert_eq!(net.commits(), [3]);
 }
 
 #[test]
-fn entries_of_earlier_terms_wait_for_one_of_the_new() {
+fn entries_of_earlier_terms_commit_only_with_one_of_the_current_term() {
     // `TestCannotCommitWithoutNewTermEntry`, `TestCommitWithoutNewTermEntry`.
     for kept_back in [true, false] {
         let mut net = network("", &[Fresh; 5]);
-        net.stand(&[A]);
+        net.campaign(&[A]);
         [C, NodeId(3), NodeId(4)].into_iter().for_each(|id| net.cut(A, id));
-        net.ask(A);
-        net.ask(A);
+        net.propose(A);
+        net.propose(A);
         assert_eq!(net.server(A).commit, 1);
         net.heal();
         net.appends = !kept_back;
-        net.stand(&[B]);
+        net.campaign(&[B]);
         assert_eq!(net.role(B), "leads");
         assert_eq!(net.server(B).commit, if kept_back { 1 } else { 4 });
         net.heal();
-        net.beat(B);
-        net.ask(B);
+        net.heartbeat(B);
+        net.propose(B);
         assert_eq!(net.server(B).commit, 5);
     }
 }
 
 #[test]
-fn two_candidates() {
-    // `TestDuelingCandidates`, `TestDuelingPreCandidates`: A and C do not hear each other.
+fn dueling_candidates_disrupt_only_without_prevote() {
+    // `TestDuelingCandidates`, `TestDuelingPreCandidates`: A and C are cut off from each other.
     for (rules, loser, expected) in [
         ("", "stands", [("follows", 2, 1), ("follows", 2, 1), ("follows", 2, 0)]),
         ("prevote", "follows", [("leads", 1, 1), ("follows", 1, 1), ("follows", 1, 0)]),
     ] {
         let mut net = network(rules, &[Fresh; 3]);
         net.cut(A, C);
-        net.stand(&[A]);
-        net.stand(&[C]);
+        net.campaign(&[A]);
+        net.campaign(&[C]);
         assert_eq!((net.role(A), net.role(C)), ("leads", loser), "{rules}");
         net.heal();
-        net.stand(&[C]);
+        net.campaign(&[C]);
         assert_eq!([A, B, C].map(|id| net.state(id)), expected, "{rules}");
     }
 }
@@ -293,32 +293,32 @@ fn a_candidate_concedes() {
     // `TestCandidateConcede`.
     let mut net = network("", &[Fresh; 3]);
     net.isolate(A);
-    net.stand(&[A]);
-    net.stand(&[C]);
+    net.campaign(&[A]);
+    net.campaign(&[C]);
     net.heal();
-    net.beat(C);
-    net.ask(C);
-    net.beat(C);
+    net.heartbeat(C);
+    net.propose(C);
+    net.heartbeat(C);
     let expected = [("follows", 1, 2), ("follows", 1, 2), ("leads", 1, 2)];
     assert_eq!([A, B, C].map(|id| net.state(id)), expected);
     net.logs_are(&[1, 1]);
 }
 
 #[test]
-fn messages_of_an_old_leader() {
+fn messages_from_a_stale_leader_change_no_log() {
     // `TestOldMessages`.
     let mut net = network("", &[Fresh; 3]);
-    [A, B, A].into_iter().for_each(|id| net.stand(&[id]));
+    [A, B, A].into_iter().for_each(|id| net.campaign(&[id]));
     let entries = Log::of_terms(&[2]).entries().to_vec();
     let prev = Position::new(2, 2);
     net.deliver(vec![(B, A, Message::Append { term: 2, prev, entries, commit: 0, round: 9 })]);
-    net.ask(A);
+    net.propose(A);
     net.logs_are(&[1, 2, 3, 3]);
 }
 
 #[test]
-fn a_leader_mends_the_logs_of_figure_7() {
-    // `TestLeaderSyncFollowerLog`: B has one of the six logs, and C votes and is gone.
+fn a_leader_repairs_the_logs_of_figure_7() {
+    // `TestLeaderSyncFollowerLog`: B has one of the six logs, and C only contributes a vote.
     for log in [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6][..],
         &[1, 1, 1, 4],
@@ -328,42 +328,42 @@ fn a_leader_mends_the_logs_of_figure_7() {
         &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ] {
         let leader = With(8, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
-        let mut net = network("", &[leader, With(7, log), Gone]);
-        net.stand(&[A]);
+        let mut net = network("", &[leader, With(7, log), Absent]);
+        net.campaign(&[A]);
         let (answer, round) = (Answer::Yes, Round::Real);
         net.deliver(vec![(C, A, Message::Voted { term: 9, answer, round })]);
-        net.ask(A);
+        net.propose(A);
         net.logs_are(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 9, 9]);
     }
 }
 
 #[test]
-fn votes_while_a_leader_is_heard() {
+fn votes_are_refused_while_a_leader_is_alive() {
     // `TestLeaderSupersedingWithCheckQuorum`, `TestLeaderElectionWithCheckQuorum`.
     let mut net = network("check_quorum", &[Fresh; 3]);
-    net.stand(&[A]);
-    net.stand(&[C]);
+    net.campaign(&[A]);
+    net.campaign(&[C]);
     assert_eq!((net.role(A), net.role(C)), ("leads", "stands"));
-    net.node(B).pass(Span::ms(10_000));
-    net.stand(&[C]);
+    net.node(B).advance_clock(Span::ms(10_000));
+    net.campaign(&[C]);
     assert_eq!((net.role(A), net.role(C)), ("follows", "leads"));
 }
 
 #[test]
-fn a_candidate_that_is_stuck_in_a_later_term() {
+fn a_candidate_stuck_in_a_later_term_is_freed() {
     // `TestFreeStuckCandidateWithCheckQuorum`.
     let mut net = network("check_quorum", &[Fresh; 3]);
-    net.stand(&[A]);
+    net.campaign(&[A]);
     net.isolate(A);
     for later in [1, 2] {
-        net.stand(&[C]);
+        net.campaign(&[C]);
         assert_eq!((net.role(B), net.role(C)), ("follows", "stands"));
         assert_eq!(net.server(C).term, net.server(B).term + later);
     }
     net.heal();
-    net.beat(A);
+    net.heartbeat(A);
     assert_eq!((net.role(A), net.server(A).term), ("follows", 3));
-    net.stand(&[C]);
+    net.campaign(&[C]);
     assert_eq!(net.role(C), "leads");
 }
 
@@ -371,11 +371,11 @@ fn a_candidate_that_is_stuck_in_a_later_term() {
 fn a_split_vote_is_followed_by_another_election() {
     // `TestPreVoteWithSplitVote`.
     let mut net = network("prevote", &[Fresh; 3]);
-    net.stand(&[A]);
+    net.campaign(&[A]);
     net.isolate(A);
-    net.silence();
-    net.stand(&[B, C]);
+    net.expire_leader_contact();
+    net.campaign(&[B, C]);
     assert_eq!([B, C].map(|id| net.state(id)), [("stands", 2, 1), ("stands", 2, 1)]);
-    net.stand(&[B]);
+    net.campaign(&[B]);
     assert_eq!([B, C].map(|id| net.state(id)), [("leads", 3, 2), ("follows", 3, 2)]);
 }

@@ -19,12 +19,12 @@ fn leads(term: u32) -> impl Fn(NodeId, &Note) -> bool {
 }
 
 #[test]
-fn figure_7_is_reached_and_mended() {
+fn figure_7_is_reached_and_repaired() {
     let script = Script::new(FIGURE_7);
     let mut live = script.play();
     let step = live.until(leads(8));
     assert_eq!(step.applied.effects[0].0, G);
-    // (a) and (b) lack entries, (c) and (d) have more, (e) and (f) both.
+    // (a) and (b) lack entries, (c) and (d) have extra entries, and (e) and (f) do both.
     for (id, terms) in [
         (0, &[1, 1, 1, 4, 4, 5, 5, 6, 6][..]),
         (1, &[1, 1, 1, 4]),
@@ -51,15 +51,15 @@ fn figure_7_is_reached_and_mended() {
 fn figure_8_the_entry_of_term_2_is_replaced() {
     let script = Script::new(FIGURE_8_D);
     let mut live = script.play();
-    // (a) A has led term 2 and has reached B.
+    // (a) A has led term 2 and replicated its entry to B.
     live.until(|who, note| who == A && matches!(note, Note::Saved { last, .. } if last.term == 2));
-    // (b) E leads term 3 and reaches nobody.
+    // (b) E leads term 3 and reaches no other node.
     live.until(leads(3));
     let logs = |live: &super::live::Live<'_>| -> Vec<Vec<u32>> {
         (0..5).map(|id| live.on_disk(NodeId(id))).collect()
     };
     assert_eq!(logs(&live)[..4], [&[1, 2][..], &[1, 2], &[1], &[1]]);
-    // (c) A leads term 4, and its entry of term 2 is on a majority.
+    // (c) A leads term 4, and a majority has its entry of term 2.
     live.until(leads(4));
     assert_eq!(logs(&live)[4], [1, 3]);
     live.until(leads(5));
@@ -67,7 +67,7 @@ fn figure_8_the_entry_of_term_2_is_replaced() {
     let committed =
         |live: &super::live::Live<'_>| live.simulation.world().history().committed().len();
     assert_eq!(committed(&live), 1, "and it is not committed");
-    // (d) E has replaced it.
+    // (d) E has overwritten that entry.
     live.end();
     assert_eq!(logs(&live)[1..], [&[1, 3, 5][..], &[1, 3, 5], &[1, 3, 5], &[1, 3, 5]]);
     assert_eq!(committed(&live), 3);
@@ -81,7 +81,7 @@ fn figure_8_an_entry_of_its_own_term_protects_it() {
     live.until(leads(4));
     live.until(|who, note| who == A && matches!(note, Note::Committed { index: 3, .. }));
     assert_eq!(live.on_disk(A), [1, 2, 4]);
-    // E asks in term 5, and those that have the entry of term 4 refuse.
+    // E campaigns in term 5, and the nodes with the entry of term 4 refuse.
     live.until(|who, note| {
         let behind = Note::Refuses { term: 5, candidate: E, why: Refusal::LogBehind };
         who != A && *note == behind
@@ -105,17 +105,17 @@ fn figure_8_with_the_mistake_loses_a_committed_entry() {
     assert_eq!(why, "Node E leads term 5 without entry 2, committed in term 4");
 }
 
-/// The panels that a run comes to, in the order in which it does.
+/// Returns the panels that a run reaches, in order.
 fn panels(link: &str) -> Vec<&'static str> {
     let trace = super::run(link);
-    let mut told: Vec<_> = trace.beats.iter().filter_map(|told| Some((told.at?, told))).collect();
-    told.sort_by_key(|(at, _)| *at);
-    let ids = told.iter().map(|(_, told)| told.name);
+    let mut parts: Vec<_> = trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();
+    parts.sort_by_key(|(at, _)| *at);
+    let ids = parts.iter().map(|(_, part)| part.name);
     ids.filter(|id| id.starts_with("figure-") || id.starts_with("term-")).collect()
 }
 
 #[test]
-fn the_figures_are_told_panel_by_panel() {
+fn the_figures_are_narrated_panel_by_panel() {
     let figure_8 = ["figure-8-a", "figure-8-b", "figure-8-c", "figure-8-d"];
     assert_eq!(panels(FIGURE_8_D), figure_8);
     assert_eq!(panels(FIGURE_8_MISTAKE), figure_8);
@@ -129,6 +129,6 @@ fn the_figures_are_told_panel_by_panel() {
     logs.sort_unstable();
     let expected = ["a", "b", "c", "d", "e", "f"].map(|letter| format!("figure-7-{letter}"));
     assert_eq!(logs, expected);
-    // No figure is told whose logs do not come about.
+    // A figure is not narrated in a run that never produces its logs.
     assert_eq!(panels("workload=idle&do=300ms.alert.S1~500ms.crash.C"), [""; 0]);
 }

@@ -1,4 +1,4 @@
-//! What the story and the events say of runs in which something else happened than by default.
+//! Tests of story and event texts in runs that differ from the default.
 
 use super::Played;
 use crate::lesson::Lesson;
@@ -15,15 +15,15 @@ use crate::patterns::testing::{holds, mean, run};
 use crate::sim::NodeId;
 use std::collections::BTreeSet;
 
-/// What the part of this id says in a run, if it came.
+/// Returns the text of part `id`, if the run reached it.
 fn part(query: &str, id: &str) -> Option<String> {
     let mut parts = run::<Raft>(query).beats.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
-/// The reading that came first changes nothing, and is needed after the other one.
+/// The earlier reading changes nothing when invoked, but must be linearized after the other one.
 #[test]
-fn a_reading_of_what_is_shown_already_is_a_request_like_others() {
+fn a_reading_that_repeats_the_current_value_is_linearizable() {
     for (first, second) in [(50, 20), (20, 50), (20, 20)] {
         for apart in ["800ms", "801ms", "805ms"] {
             holds(
@@ -38,7 +38,7 @@ fn a_reading_of_what_is_shown_already_is_a_request_like_others() {
 }
 
 #[test]
-fn the_crash_that_leaves_no_majority_is_told() {
+fn the_crash_that_leaves_no_majority_is_narrated() {
     let crashes = "do=400ms.crash.C~1.2s.crash.A~1.8s.alert.S1";
     let too_few = |query: &str| part(query, "too-few");
     let three = too_few(&format!("latency=constant&skip=all&nodes=3&{crashes}"));
@@ -50,31 +50,31 @@ fn the_crash_that_leaves_no_majority_is_told() {
     assert_eq!(too_few(&format!("latency=constant&skip=all&{crashes}")), None, "3 of 5 are");
     let more = too_few(&format!("latency=constant&skip=all&{crashes}~2s.crash.E"));
     assert_eq!(more, Some(story::too_few(NodeId(4), 2, Cluster::new(Voters::first(5), 5))));
-    assert_eq!(too_few("skip=all&nodes=2&do=1s.crash.A"), None, "the first is told by itself");
+    assert_eq!(too_few("skip=all&nodes=2&do=1s.crash.A"), None, "the first has its own part");
 }
 
-/// Node A stands for election itself when Node B asks whether it would win.
+/// Node A is already a candidate when Node B's PreVote arrives.
 #[test]
-fn a_node_that_is_only_asked_says_what_it_would_do() {
+fn a_refused_prevote_is_narrated_as_hypothetical() {
     let [a, b] = [NodeId(0), NodeId(1)];
-    let said = story::rejected(a, b, (2, Round::Pre), Rejects::Voted(a));
-    assert!(said.ends_with("to itself."), "{said}");
-    assert_eq!(part("", "rejected"), Some(said));
+    let expected = story::rejected(a, b, (2, Round::Pre), Rejects::Voted(a));
+    assert!(expected.ends_with("to itself."), "{expected}");
+    assert_eq!(part("", "rejected"), Some(expected));
 }
 
-/// A later message may overtake an entry. What was sent to a node that was down is lost.
+/// A later message can overtake an entry, whereas a message to a crashed node is lost.
 #[test]
-fn a_missing_entry_may_be_on_its_way() {
+fn a_missing_entry_may_be_in_flight() {
     for (query, who, hint, on_its_way) in [("", 1, 3, true), ("latency=constant", 4, 2, false)] {
-        let said = story::lacks(NodeId(who), Position::new(1, 4), hint, on_its_way);
-        assert_eq!(part(query, "lacks"), Some(said), "{query}");
+        let expected = story::lacks(NodeId(who), Position::new(1, 4), hint, on_its_way);
+        assert_eq!(part(query, "lacks"), Some(expected), "{query}");
     }
 }
 
-/// How many nodes have applied the alert by then is a question of the story.
+/// The story asks how many nodes have applied the alert by the time it is answered.
 #[test]
 fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
-    for (query, says) in [
+    for (query, words) in [
         ("", "Of 4 running nodes, only Node C has"),
         ("do=552ms.crash.C", "No running node has"),
         ("do=0.delay.C-S1.2.60ms", "Every running node has"),
@@ -83,14 +83,14 @@ fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
         let mut records = trace.records.iter();
         let answer = records.find(|it| it.notes.iter().any(|note| note.fact == "alert-answered"));
         let text = &answer.expect("it is answered").text;
-        assert!(text.contains(says), "{text}");
+        assert!(text.contains(words), "{text}");
     }
 }
 
-/// Who steps down from a term stands in it or leads it until then, so it does that once; who only
-/// asks with PREVOTE does neither.
+/// A node steps down from a term only as its candidate or leader, and therefore only once. A
+/// pre-candidate is neither.
 #[test]
-fn only_who_stands_or_leads_steps_down() {
+fn only_candidates_and_leaders_step_down() {
     let mut seen = 0;
     for more in ["", "&prevote=off", "&check_quorum=off", "&election_most=170ms", "&nodes=3"] {
         for seed in 0..12 {
@@ -115,7 +115,7 @@ fn only_who_stands_or_leads_steps_down() {
     assert!(seen > 20, "{seen}");
 }
 
-/// Where many elections are split, many runs end before anybody has won: they count, too.
+/// When split votes are frequent, many runs end without a winner. Those runs must count too.
 #[test]
 fn split_votes_are_counted_in_runs_without_a_second_leader() {
     const RUNS: u64 = 1_500;
@@ -132,7 +132,7 @@ fn split_votes_are_counted_in_runs_without_a_second_leader() {
     }
 }
 
-/// Every sentence keeps to the lengths that fit the page.
+/// Every text is short enough to fit the page.
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
@@ -169,8 +169,8 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Whoever has predicted otherwise can see a run in which that answer is the right one.
+/// For each wrong answer, a learner can see a run in which that answer is right.
 #[test]
-fn a_question_has_its_other_answers_elsewhere() {
+fn every_wrong_answer_is_right_in_another_run() {
     crate::patterns::testing::answers_are_elsewhere::<Raft>();
 }

@@ -1,5 +1,5 @@
-//! Random runs in which everything goes wrong that can, and nothing promised breaks: crashes and
-//! restarts, pauses, one-way cuts, loss, duplication, late messages, clocks, slow and broken disks.
+//! Checks that no guarantee breaks in random runs with crashes, restarts, pauses, one-way cuts,
+//! loss, duplication, delays, clock drift, and slow or damaged disks.
 
 use crate::lesson::Lesson;
 use crate::lesson::lesson::limits;
@@ -16,12 +16,12 @@ use crate::sim::{
     Span, Time, When,
 };
 
-/// Chance of this run and of no other.
-struct Luck(Random);
+/// The random source of one run.
+struct Rng(Random);
 
-impl Luck {
-    fn new(number: u64) -> Luck {
-        Luck(Random::Seeded(Random::stream(number, Tag::Test, [7, 0, 0])))
+impl Rng {
+    fn new(number: u64) -> Rng {
+        Rng(Random::Seeded(Random::stream(number, Tag::Test, [7, 0, 0])))
     }
 
     fn below(&mut self, sides: u32) -> u32 {
@@ -32,43 +32,43 @@ impl Luck {
         least + self.below(most - least + 1)
     }
 
-    fn one<'a, T>(&mut self, of: &'a [T]) -> &'a T {
+    fn pick<'a, T>(&mut self, of: &'a [T]) -> &'a T {
         &of[self.below(of.len() as u32) as usize]
     }
 }
 
-fn drawn(luck: &mut Luck) -> (Raft, String) {
-    let nodes = *luck.one(&[1, 2, 3, 3, 3, 4, 5, 5]);
-    let election = luck.between(50, 150);
-    let most = election + *luck.one(&[0, 10, 50, 150]);
-    let force = *luck.one(&["off", "0", "2ms", "15ms"]);
-    let snapshot = *luck.one(&["off", "1", "2", "5"]);
-    let (prevote, quorum) = (*luck.one(&["on", "off"]), *luck.one(&["on", "off"]));
-    let latency = *luck.one(&["constant", "uniform", "exponential"]);
+fn random_settings(rng: &mut Rng) -> (Raft, String) {
+    let nodes = *rng.pick(&[1, 2, 3, 3, 3, 4, 5, 5]);
+    let election = rng.between(50, 150);
+    let most = election + *rng.pick(&[0, 10, 50, 150]);
+    let force = *rng.pick(&["off", "0", "2ms", "15ms"]);
+    let snapshot = *rng.pick(&["off", "1", "2", "5"]);
+    let (prevote, quorum) = (*rng.pick(&["on", "off"]), *rng.pick(&["on", "off"]));
+    let latency = *rng.pick(&["constant", "uniform", "exponential"]);
     let query = format!(
         "nodes={nodes}&sensors={}&election={election}ms&election_most={most}ms&force={force}\
          &snapshot={snapshot}&batch={}&prevote={prevote}&check_quorum={quorum}&latency={latency}\
          &delay={}ms",
-        luck.between(1, 3),
-        luck.between(1, 4),
-        luck.between(1, 15),
+        rng.between(1, 3),
+        rng.between(1, 4),
+        rng.between(1, 15),
     );
     (super::raft(&query), query)
 }
 
-/// Something that a person does.
-fn act(raft: &Raft, luck: &mut Luck) -> Intervention<Raft> {
-    let node = NodeId(luck.below(u32::from(raft.nodes)) as u16);
-    let other = NodeId(luck.below(u32::from(raft.operators().0) + 1) as u16);
-    let sensor = raft.sensor(luck.between(1, u32::from(raft.sensors)) as u16);
+/// Draws a random intervention.
+fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
+    let node = NodeId(rng.below(u32::from(raft.nodes)) as u16);
+    let other = NodeId(rng.below(u32::from(raft.operators().0) + 1) as u16);
+    let sensor = raft.sensor(rng.between(1, u32::from(raft.sensors)) as u16);
     let ask = |who, ask| Intervention::Command(who, Command::Ask(ask));
-    match luck.below(24) {
+    match rng.below(24) {
         0..=2 => ask(sensor, Ask::Alert),
-        3 => ask(sensor, Ask::Reading(*luck.one(&SENSED), luck.between(1, 99) as i32)),
+        3 => ask(sensor, Ask::Reading(*rng.pick(&SENSED), rng.between(1, 99) as i32)),
         4 | 5 => ask(raft.operators(), Ask::Read),
         6 => ask(raft.operators(), Ask::Reset),
         7 | 8 => Intervention::Fault(Fault::Crash(node)),
-        9 => Intervention::Fault(Fault::CrashAfter(node, luck.below(3))),
+        9 => Intervention::Fault(Fault::CrashAfter(node, rng.below(3))),
         10..=13 => Intervention::Fault(Fault::Restart(node)),
         14 => Intervention::Fault(Fault::Pause(node)),
         15 => Intervention::Fault(Fault::Resume(node)),
@@ -78,51 +78,50 @@ fn act(raft: &Raft, luck: &mut Luck) -> Intervention<Raft> {
             Intervention::Fault(Fault::Cut(rest.flat_map(|to| [(node, to), (to, node)]).collect()))
         }
         18 => Intervention::Fault(Fault::Heal),
-        19 => Intervention::Fault(Fault::Disk(node, Some(Span::ms(u64::from(luck.below(60)))))),
-        20 => Intervention::Fault(Fault::Clock(node, 0, luck.between(500_000, 2_000_000))),
+        19 => Intervention::Fault(Fault::Disk(node, Some(Span::ms(u64::from(rng.below(60)))))),
+        20 => Intervention::Fault(Fault::Clock(node, 0, rng.between(500_000, 2_000_000))),
         21 => Intervention::Fault(Fault::Crash(other)),
         22 => Intervention::Fault(Fault::Restart(other)),
         _ => {
-            let name = MessageName { from: node, to: other, ordinal: luck.between(1, 60) };
-            let late = MessageFault::Delay(Span::ms(u64::from(luck.below(400))));
+            let name = MessageName { from: node, to: other, ordinal: rng.between(1, 60) };
+            let late = MessageFault::Delay(Span::ms(u64::from(rng.below(400))));
             Intervention::Fate(
                 name,
-                *luck.one(&[MessageFault::Drop, MessageFault::Duplicate, late]),
+                *rng.pick(&[MessageFault::Drop, MessageFault::Duplicate, late]),
             )
         }
     }
 }
 
-/// Plays run `number`; what was seen of it: how many steps, entries committed, and a broken
-/// promise.
+/// Plays run `number`. Returns the numbers of steps and committed entries, or the first violation.
 fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), String> {
-    let mut luck = Luck::new(number);
-    let (mut raft, mut query) = drawn(&mut luck);
+    let mut rng = Rng::new(number);
+    let (mut raft, mut query) = random_settings(&mut rng);
     if let Some((mistake, _)) = broken {
         query += &format!("&mistake={mistake}");
         raft = super::raft(&query);
     }
     let mut network = raft.network();
-    network.loss_ppm = *luck.one(&[0, 0, 20_000, 200_000]);
-    network.duplication_ppm = *luck.one(&[0, 0, 50_000, 300_000]);
+    network.loss_ppm = *rng.pick(&[0, 0, 20_000, 200_000]);
+    network.duplication_ppm = *rng.pick(&[0, 0, 50_000, 300_000]);
     let bounds = limits(Span::ms(1_000));
     let mut simulation = Simulation::new(&raft, network, number, bounds);
-    for at in 0..luck.between(5, 30) {
-        let time = Time(u64::from(luck.between(100, 2_500)) * 1_000);
-        simulation.post((time, Priority::Person), act(&raft, &mut luck), at, None);
+    for at in 0..rng.between(5, 30) {
+        let time = Time(u64::from(rng.between(100, 2_500)) * 1_000);
+        simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
     }
-    // A disk may break in some runs; never in most.
-    if luck.below(4) == 0 {
-        let node = NodeId(luck.below(u32::from(raft.nodes)) as u16);
-        let acts = [
+    // Damage a disk in a quarter of the runs.
+    if rng.below(4) == 0 {
+        let node = NodeId(rng.below(u32::from(raft.nodes)) as u16);
+        let interventions = [
             Intervention::Command(node, Command::Damage),
             Intervention::Fault(Fault::Crash(node)),
             Intervention::Fault(Fault::Restart(node)),
             Intervention::Command(node, Command::Repair),
         ];
-        for (at, act) in (1..).zip(acts) {
-            let time = Time(at * u64::from(luck.between(50, 500)) * 1_000);
-            simulation.post((time, Priority::Person), act, 100, None);
+        for (at, intervention) in (1..).zip(interventions) {
+            let time = Time(at * u64::from(rng.between(50, 500)) * 1_000);
+            simulation.post((time, Priority::Person), intervention, 100, None);
         }
     }
     let judged = |one: &Property<Raft>| match broken {
@@ -147,7 +146,7 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
 }
 
 #[test]
-fn nothing_promised_breaks_in_random_runs() {
+fn no_guarantee_breaks_in_random_runs() {
     let (mut steps, mut committed, mut calls) = (0, 0, 0);
     for number in 0..2_000 {
         match play(number, None) {
@@ -163,8 +162,8 @@ fn nothing_promised_breaks_in_random_runs() {
     assert!(committed > 6_000 && calls > 700, "{committed} entries, {calls} busy runs");
 }
 
-/// The same storms find the rules that are left out: the test above can fail. Figure 8 of the paper
-/// needs more than luck, and has a test of its own.
+/// The random runs detect each mistake, which shows that the previous test can fail. Figure 8
+/// of the paper is too unlikely to occur at random, and has its own test.
 #[test]
 fn every_mistake_breaks_something_in_random_runs() {
     for (mistake, property) in [

@@ -1,4 +1,5 @@
-//! What clients, operators and subscribers get: through crashes, snapshots, lost disks, duplicates.
+//! Tests of what clients and subscribers observe across crashes, snapshots, lost disks and
+//! duplicates.
 
 use super::live::Script;
 use super::{announces, run};
@@ -11,7 +12,7 @@ use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
 use crate::run::trace::Standing;
 use crate::sim::NodeId;
 
-/// A calm cluster whose first leader is known: A's clock is fast until it leads.
+/// A fault-free cluster whose first leader is A, because A's clock is fast.
 const CALM: &str = "workload=idle&latency=constant&nodes=3&sensors=1&do=0.clock.A.0,200%";
 
 fn subscribers(live: &super::live::Live<'_>) -> Vec<Subscriber> {
@@ -20,7 +21,7 @@ fn subscribers(live: &super::live::Live<'_>) -> Vec<Subscriber> {
 }
 
 #[test]
-fn an_alert_stops_the_machine_everywhere_and_reaches_who_is_subscribed() {
+fn an_alert_stops_every_replica_and_reaches_the_subscribers() {
     let script = Script::new(&format!("{CALM}~300ms.alert.S1~600ms.reset.OP~900ms.alert.S1"));
     let mut live = script.play();
     live.end();
@@ -35,26 +36,26 @@ fn an_alert_stops_the_machine_everywhere_and_reaches_who_is_subscribed() {
 
 #[test]
 fn readings_above_their_limits_slow_the_machine() {
-    let acts = "~300ms.reading.S1.vibration.9~500ms.reading.S1.vibration.3~700ms.read.OP";
-    let trace = run(&format!("{CALM}{acts}"));
+    let steps = "~300ms.reading.S1.vibration.9~500ms.reading.S1.vibration.3~700ms.read.OP";
+    let trace = run(&format!("{CALM}{steps}"));
     assert!(announces(&trace, "machine-slows") && announces(&trace, "machine-runs"));
     assert_eq!(metric(&trace, "answered"), Some(3.0));
     keeps_its_promises(&trace);
 }
 
 #[test]
-fn events_are_taken_once_and_in_order_whatever_happens_on_the_way() {
-    // Leaders change between the events, subscribers crash, and every message may come twice.
-    let acts = "~300ms.alert.S1~500ms.crash.A~510ms.crash.DB~1100ms.reset.OP~1500ms.restart.DB\
+fn events_are_consumed_once_and_in_order_despite_faults() {
+    // Leaders change between the events, subscribers crash, and any message may be duplicated.
+    let steps = "~300ms.alert.S1~500ms.crash.A~510ms.crash.DB~1100ms.reset.OP~1500ms.restart.DB\
                 ~1600ms.restart.A~1700ms.unsubscribe.OP~1800ms.alert.S1~2600ms.crash.ES\
                 ~2700ms.restart.ES~2800ms.subscribe.OP~3200ms.reset.OP";
     for seed in 1..20 {
-        let trace = run(&format!("{CALM}{acts}&dup=40%&loss=10%&seed={seed}"));
+        let trace = run(&format!("{CALM}{steps}&dup=40%&loss=10%&seed={seed}"));
         holds(&trace, TAKEN);
         holds(&trace, ONCE);
         keeps_its_promises(&trace);
     }
-    let script = Script::new(&format!("{CALM}{acts}"));
+    let script = Script::new(&format!("{CALM}{steps}"));
     let mut live = script.play();
     live.end();
     assert!(subscribers(&live).iter().all(|subscriber| subscriber.next == 5));
@@ -62,20 +63,20 @@ fn events_are_taken_once_and_in_order_whatever_happens_on_the_way() {
 
 #[test]
 fn a_request_whose_answer_is_lost_is_applied_once() {
-    // The first answer to the sensor is lost; it asks again, and the session table answers.
+    // The first reply to the sensor is lost. Its retry is answered from the session table.
     let trace = run(&format!("{CALM}~0.drop.A-S1.1~300ms.alert.S1"));
     assert!(announces(&trace, "answers-again"));
     assert_eq!(metric(&trace, "answered"), Some(1.0));
     holds(&trace, ONCE);
-    // The session survives in a snapshot, and a new leader knows it.
-    let acts = "~0.drop.A-S1.1~300ms.alert.S1~450ms.crash.A";
-    let trace = run(&format!("{CALM}{acts}&snapshot=1&retry=200ms"));
+    // The session survives in a snapshot, so a new leader has it.
+    let steps = "~0.drop.A-S1.1~300ms.alert.S1~450ms.crash.A";
+    let trace = run(&format!("{CALM}{steps}&snapshot=1&retry=200ms"));
     assert!(announces(&trace, "answers-again") && announces(&trace, "takes-snapshot"));
     holds(&trace, ONCE);
 }
 
 #[test]
-fn a_log_that_is_lost_is_reported_and_waits_for_a_person() {
+fn a_lost_log_is_reported_and_needs_manual_repair() {
     let damage = format!(
         "{CALM}~300ms.alert.S1~500ms.damage.B~510ms.crash.B~600ms.restart.B~650ms.restart.B"
     );
@@ -87,12 +88,12 @@ fn a_log_that_is_lost_is_reported_and_waits_for_a_person() {
     assert_eq!(live.server(b).disk.lost.map(|lost| lost.index), Some(2));
     let last = Some(Item::Unreadable(b));
     assert!(subscribers(&live).iter().all(|subscriber| subscriber.last == last));
-    // It votes for nobody: with A down as well, C is alone and nobody leads.
+    // B does not vote, so with A down as well, C is alone and no leader is elected.
     let script = Script::new(&format!("{damage}~700ms.crash.A"));
     let mut live = script.play();
     live.end();
     assert_eq!(live.simulation.world().history().leaders.len(), 1);
-    // A person comes: it follows, and has everything again.
+    // After a repair, B follows the leader and recovers everything.
     for snapshot in ["off", "1"] {
         let query = format!("{damage}~800ms.repair.B~1500ms.alert.S1&snapshot={snapshot}");
         let script = Script::new(&query);
@@ -109,7 +110,7 @@ fn a_log_that_is_lost_is_reported_and_waits_for_a_person() {
 #[test]
 fn a_repaired_node_votes_by_the_log_that_it_lost() {
     // C is behind: an entry is on A and B only. B loses its log and is repaired while A is down. C
-    // must not be elected with B's vote, and B must not stand itself.
+    // must not be elected with B's vote, and B must not campaign.
     let query = format!(
         "election=50ms&{CALM}~250ms.cut.A,B-C~300ms.alert.S1~400ms.damage.B~400ms.crash.A\
          ~401ms.crash.B\
@@ -129,7 +130,7 @@ fn a_repaired_node_votes_by_the_log_that_it_lost() {
 }
 
 #[test]
-fn without_replication_everybody_acts_alone() {
+fn without_replication_nodes_act_independently() {
     let trace = run("replication=none&workload=idle&do=300ms.alert.S1");
     assert_eq!(*standing(&trace, STOPPED), Standing::NeverReached);
     let script = Script::new("replication=none&workload=idle&do=300ms.alert.S1");
@@ -141,7 +142,7 @@ fn without_replication_everybody_acts_alone() {
 }
 
 #[test]
-fn what_people_do_is_understood() {
+fn commands_are_parsed() {
     let raft = super::raft("");
     use crate::lesson::{Arg, Lesson};
     let reading =

@@ -1,4 +1,4 @@
-//! What theory expects, and what is measured.
+//! Compares theoretical expectations with measurements.
 
 use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
@@ -8,7 +8,7 @@ use crate::patterns::state_machine_replication::measures::{
 use crate::patterns::testing::mean;
 
 #[test]
-fn split_votes_of_the_thesis() {
+fn split_vote_probabilities_match_the_thesis() {
     // Ongaro 2014, chapter 9: five nodes, of which one has failed.
     for (latency, expected) in [(0.01, 0.0006), (0.1, 0.0523), (0.2, 0.1808)] {
         let found = split_vote(5, 4, latency);
@@ -22,7 +22,7 @@ fn split_votes_of_the_thesis() {
 }
 
 #[test]
-fn mean_round_trips() {
+fn quorum_round_trips_match_known_means() {
     let close = |found: f64, expected: f64| {
         assert!((found - expected).abs() < 0.001, "{found}, not {expected}");
     };
@@ -31,13 +31,13 @@ fn mean_round_trips() {
     // Two nodes: the mean of the sum of two delays.
     close(quorum_round_trip(2, Latency::Exponential), 2.0);
     close(quorum_round_trip(2, Latency::Uniform), 2.0);
-    // Three nodes: the smaller of two sums of two exponentials. ∫ (e^−t (1 + t))² dt = 5/4.
+    // Three nodes: the minimum of two sums of two exponentials. ∫ (e^−t (1 + t))² dt = 5/4.
     close(quorum_round_trip(3, Latency::Exponential), 1.25);
 }
 
 /// Elections after the first leader has failed.
 #[test]
-fn elections_split_as_often_as_they_should() {
+fn the_measured_split_vote_rate_matches_theory() {
     for (nodes, delay, range) in [(5, 10, 150), (5, 25, 150), (3, 10, 50), (4, 10, 100)] {
         let query = format!(
             "workload=election&nodes={nodes}&latency=constant&delay={delay}ms&prevote=off\
@@ -59,8 +59,8 @@ fn elections_split_as_often_as_they_should() {
     }
 }
 
-/// The narrow range of 40 ms, without forced writes: l = 8/40. Of a few hundred runs .07 to .13
-/// were split, which was the luck of those seeds: of thousands it is what the closed form says.
+/// A narrow timeout range of 40 ms without fsync, so l = 8/40. Samples of a few hundred runs gave
+/// split shares of 0.07 to 0.13, which was sampling noise: thousands of runs match the closed form.
 #[test]
 fn the_closed_form_holds_for_a_narrow_range() {
     const RUNS: u64 = 4_000;
@@ -73,9 +73,9 @@ fn the_closed_form_holds_for_a_narrow_range() {
     assert!((found - expected).abs() < 4.0 * sigma, "{found}, not {expected}");
 }
 
-/// One request after the other: a round trip and a forced write.
+/// With sequential requests, a commit takes one round trip and one fsync.
 #[test]
-fn a_commit_takes_a_round_trip_and_a_forced_write() {
+fn a_commit_takes_a_round_trip_and_an_fsync() {
     for latency in ["constant", "uniform", "exponential"] {
         for nodes in [1, 2, 3, 5, 9] {
             let query = format!(

@@ -1,7 +1,6 @@
-//! Tables of votes, quorums and commit indexes. Where a table is that of a public test suite, it
-//! says whose: etcd's raft (`raft_test.go`, `raft_paper_test.go`, `log_test.go`,
-//! `quorum/testdata`), Apache License 2.0, The etcd Authors 2015. The rows are written anew for
-//! these functions.
+//! Table-driven tests of votes, quorums and commit indexes. Tables taken from etcd's raft name
+//! their source (`raft_test.go`, `raft_paper_test.go`, `log_test.go`, `quorum/testdata`; Apache
+//! License 2.0, The etcd Authors 2015). The rows are rewritten for these functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
@@ -15,8 +14,8 @@ fn at(term: u32, index: u32) -> Position {
 }
 
 #[test]
-fn who_has_won() {
-    // `majority_vote.txt`, and more: y yes, n no, - not yet.
+fn tally_decides_by_majority() {
+    // `majority_vote.txt` and more. `y` is yes, `n` is no, and `-` is no response yet.
     for (votes, expected) in [
         ("", Tally::Won),
         ("-", Tally::Pending),
@@ -62,8 +61,9 @@ fn who_has_won() {
 }
 
 #[test]
-fn a_round_of_votes() {
-    // `TestLeaderElectionInOneRoundRPC`: nodes, and how the others answered beside the own yes.
+fn one_round_of_votes_is_tallied() {
+    // `TestLeaderElectionInOneRoundRPC`: cluster size, and the responses besides the candidate's
+    // own vote.
     for (nodes, others, expected) in [
         (1, "", Tally::Won),
         (3, "yy", Tally::Won),
@@ -89,7 +89,7 @@ fn a_round_of_votes() {
 }
 
 #[test]
-fn majorities() {
+fn a_majority_is_more_than_half() {
     for (voters, needed) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5), (9, 5)]
     {
         assert_eq!(majority(voters), needed);
@@ -98,8 +98,8 @@ fn majorities() {
 }
 
 #[test]
-fn what_a_majority_has_acknowledged() {
-    // `majority_commit.txt`, and more; 0 stands for nothing.
+fn acknowledged_is_the_highest_index_on_a_majority() {
+    // `majority_commit.txt` and more. 0 stands for no acknowledgment.
     for (indexes, expected) in [
         (&[12][..], 12),
         (&[0], 0),
@@ -129,8 +129,8 @@ fn what_a_majority_has_acknowledged() {
 }
 
 #[test]
-fn only_entries_of_the_own_term_are_counted() {
-    // `TestLeaderOnlyCommitsLogFromCurrentTerm`: the log is 1 2, and then 3 of the leader.
+fn only_entries_of_the_current_term_commit_by_counting() {
+    // `TestLeaderOnlyCommitsLogFromCurrentTerm`: the log is 1 2, plus the leader's entry of term 3.
     let log = Log::of_terms(&[1, 2, 3]);
     for (acknowledged, expected) in [(1, 0), (2, 0), (3, 3)] {
         let term = log.term(acknowledged);
@@ -141,8 +141,8 @@ fn only_entries_of_the_own_term_are_counted() {
 }
 
 #[test]
-fn commit_indexes() {
-    // `TestCommit`: matches, terms of the log, the leader's term.
+fn the_commit_index_follows_the_match_indexes() {
+    // `TestCommit`: matchIndex values, the log's terms, and the leader's term.
     for (matches, terms, term, expected) in [
         (&[1][..], &[1][..], 1, 1),
         (&[1], &[1], 2, 0),
@@ -167,8 +167,8 @@ fn commit_indexes() {
 }
 
 #[test]
-fn who_acknowledges() {
-    // `TestLeaderAcknowledgeCommit`: the leader has the entry, and so many others.
+fn an_entry_needs_acknowledgments_from_a_majority() {
+    // `TestLeaderAcknowledgeCommit`: the leader and `others` followers have the entry.
     for (nodes, others, committed) in [
         (1, 0, true),
         (3, 0, false),
@@ -186,7 +186,8 @@ fn who_acknowledges() {
     }
 }
 
-/// Terms of the voter's log; last term and index of the candidate; whether the vote is refused.
+/// Checks whether a voter with a log of `terms` refuses a candidate whose log ends at `term` and
+/// `index`.
 #[track_caller]
 fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
     let last = Log::of_terms(terms).last();
@@ -201,7 +202,7 @@ fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
 }
 
 #[test]
-fn whose_log_is_up_to_date() {
+fn logs_are_compared_by_last_term_then_length() {
     // `TestVoter`.
     check_log(&[1], 1, 1, false);
     check_log(&[1], 1, 2, false);
@@ -230,8 +231,9 @@ fn whose_log_is_up_to_date() {
 }
 
 #[test]
-fn votes() {
-    // `TestRecvMsgVote` and `TestRecvMsgPreVote`: the log is 2 2, and everybody is in one term.
+fn a_vote_depends_on_the_log_and_on_an_earlier_vote() {
+    // `TestRecvMsgVote` and `TestRecvMsgPreVote`: the log is 2 2, and both nodes are in the same
+    // term.
     let last = Log::of_terms(&[2, 2]).last();
     let (a, b, c) = (NodeId(0), NodeId(1), NodeId(2));
     for (index, term, before, expected) in [
@@ -278,7 +280,7 @@ fn votes() {
 }
 
 #[test]
-fn terms_and_leaders_in_votes() {
+fn a_vote_depends_on_the_term_and_on_leader_contact() {
     use Hears::{Leader, Nobody};
     let (a, b) = (NodeId(0), NodeId(1));
     let old = Err(Refusal::OldTerm);
@@ -286,11 +288,11 @@ fn terms_and_leaders_in_votes() {
         (Round::Real, 4, Nobody, old),
         (Round::Real, 5, Nobody, Err(Refusal::Voted(a))),
         (Round::Real, 6, Nobody, Ok(())),
-        // Who hears a leader leaves no term for a candidate; one of its own term it answers.
+        // A voter that hears from a leader refuses a later term, but treats its own term as usual.
         (Round::Real, 4, Leader, old),
         (Round::Real, 5, Leader, Err(Refusal::Voted(a))),
         (Round::Real, 6, Leader, Err(Refusal::HearsLeader)),
-        // Before an election the answer is what it would be in it.
+        // A PreVote gets the answer that the real vote would get.
         (Round::Pre, 4, Nobody, old),
         (Round::Pre, 5, Nobody, Err(Refusal::Voted(a))),
         (Round::Pre, 6, Nobody, Ok(())),

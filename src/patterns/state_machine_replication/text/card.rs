@@ -1,4 +1,4 @@
-//! Cards: the names of rows, and what stands in them.
+//! Text for cards: row names and values.
 
 use super::{entries, letter, letters, node};
 use crate::lesson::{Cell, Durability, Picture};
@@ -9,7 +9,7 @@ use crate::patterns::state_machine_replication::state::{Client, Subscriber};
 use crate::patterns::state_machine_replication::voters::Seat;
 use crate::sim::{LocalTime, NodeId};
 
-// Names of rows.
+// Row names.
 
 pub const ROLE: &str = "role";
 pub const VOTERS: &str = "voters";
@@ -34,14 +34,14 @@ pub const EVENTS: &str = "events";
 pub const LEASE: &str = "lease";
 pub const SUBSCRIBERS: &str = "subscribers";
 
-// How far somebody has come in a log.
+// Log markers.
 
 pub const COMMIT: &str = "commit";
 pub const APPLIED: &str = "applied";
 pub const MATCH: &str = "match";
 pub const NEXT: &str = "next";
 
-// What stands in them.
+// Row values.
 
 pub const NO_VOTE: &str = "none";
 pub const NO_ANSWER: &str = "–";
@@ -60,10 +60,10 @@ pub const THE_LEASE: &str = "the lease";
 pub const IN_SNAPSHOT: &str = "These entries are in the snapshot.";
 pub const LAST_APPLIED: &str = "The last request of this client that was applied.";
 
-/// The temperatures that the gauge shows, in degrees Celsius.
+/// The range of the gauge, in degrees Celsius.
 const GAUGE: [i32; 2] = [0, 120];
 
-/// What a node's copy of the machine knows of the temperature.
+/// Returns a gauge of the temperature in a node's replica.
 pub fn gauge(view: &View) -> Picture {
     let [least, most] = GAUGE;
     let percent = |value: i32| ((value.clamp(least, most) - least) * 100 / (most - least)) as u8;
@@ -75,7 +75,7 @@ pub fn gauge(view: &View) -> Picture {
     }
 }
 
-// Lines on the stage.
+// Status lines on the stage.
 
 pub fn machine(status: Status) -> String {
     format!("machine {status}")
@@ -88,7 +88,7 @@ pub fn follows(status: Status, leader: Option<NodeId>) -> String {
     }
 }
 
-/// What a node is that does not vote; `None` for one that does.
+/// Describes a non-voter's membership status. Returns `None` for a voter.
 pub fn seat(seat: Seat) -> Option<&'static str> {
     match seat {
         Seat::Votes => None,
@@ -106,7 +106,7 @@ pub fn leads(status: Status) -> String {
     format!("{status}, leads")
 }
 
-/// So many of the votes that a majority is.
+/// Formats the number of granted votes against the majority size.
 pub fn counted(yes: usize, needed: usize) -> String {
     format!("{yes} of {needed}")
 }
@@ -137,7 +137,7 @@ pub fn term(term: u32) -> String {
     format!("term {term}")
 }
 
-/// [`seat`] in one word.
+/// A one-word form of [`seat`].
 pub fn seat_badge(seat: Seat) -> Option<&'static str> {
     match seat {
         Seat::Votes => None,
@@ -167,23 +167,24 @@ pub fn stands_in(term: u32) -> String {
 
 // Rows.
 
-/// Expiry time of a lease on its holder's clock. The card does not know whether that has passed.
+/// Formats a lease's expiry on its holder's clock. The card does not know whether that time has
+/// passed.
 pub fn until(end: LocalTime) -> String {
     format!("expiry time {end} on its clock")
 }
 
-/// What a node is in its term, for the inspector.
+/// A server's role, for the inspector.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Is {
-    /// It follows this node, or none.
+    /// A follower, with its leader if known.
     Follower(Option<NodeId>),
-    /// It asks whether it could win this term.
+    /// A pre-candidate for this term.
     Asking(u32),
-    /// It stands in this term.
+    /// A candidate in this term.
     Standing(u32),
-    /// It leads this term.
+    /// The leader of this term.
     Leading(u32),
-    /// It cannot read its log.
+    /// Unable to read its log.
     Halted,
 }
 
@@ -198,7 +199,7 @@ pub fn role(is: Is) -> String {
     }
 }
 
-/// "4 entries, the last of term 2".
+/// Summarizes a log: "4 entries, the last of term 2".
 pub fn log(log: &Log) -> String {
     let last = log.last();
     match last.index {
@@ -216,7 +217,7 @@ pub fn entry(entry: &Entry) -> String {
     }
 }
 
-/// A cell for everything that is in the snapshot.
+/// Returns the cell that stands for all entries in the snapshot.
 pub fn up_to(index: u32, keep: Durability) -> Cell {
     Cell { keep, about: IN_SNAPSHOT.to_string(), ..Cell::new(format!("≤{index}"), SNAPSHOT) }
 }

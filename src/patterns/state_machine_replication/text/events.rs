@@ -1,4 +1,4 @@
-//! Events: what messages, timers and requests are called, and what is announced.
+//! Text for events: the display forms of messages, timers, commands and announcements.
 
 use super::{entries, letter, letters, names, node, nodes};
 use crate::patterns::kit::words::{listed, many};
@@ -12,7 +12,7 @@ use crate::patterns::state_machine_replication::voters::Change;
 use crate::sim::NodeId;
 use std::fmt;
 
-/// What a person asks of `who`, as a sentence.
+/// Describes a command to `who` as a sentence.
 pub fn asked(who: &str, command: &Command) -> String {
     match command {
         Command::Ask(Ask::Reading(sensed, value)) => {
@@ -31,7 +31,7 @@ pub fn asked(who: &str, command: &Command) -> String {
     }
 }
 
-/// A repair is requested of a node that has not lost its log.
+/// Describes a repair command to a node that has not lost its log.
 pub fn needs_no_repair(who: &str) -> String {
     format!("{who} is not waiting for repair, so it keeps its disk.")
 }
@@ -41,7 +41,8 @@ pub fn needs_no_repair(who: &str) -> String {
 pub enum Forgotten<'c> {
     /// A leader's queued membership changes.
     Changes(&'c [Change]),
-    /// The number of a client's open request, and how many more it had queued.
+    /// The sequence number of a client's pending request, and the number of requests queued behind
+    /// it.
     Requests { open: u32, queued: usize },
 }
 
@@ -68,12 +69,14 @@ pub fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{who} crashes. It forgets {forgotten}.")
 }
 
-/// The same for a crash in the middle of `step`. The recorder appends a sentence about that crash.
+/// Like `crashes_and_forgets`, for a crash in the middle of `step`. The recorder appends a sentence
+/// about that crash.
 pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
-/// A sensor gets the answer to its alert, which these nodes have applied, of so many that run.
+/// Describes the reply to a sensor's alert. `have` lists the nodes that have applied the alert, out
+/// of `running` nodes.
 pub fn alert_answered(
     sensor: &str,
     message: &Message,
@@ -93,7 +96,7 @@ pub fn alert_answered(
     format!("{sensor} receives {} from {}. {applied}.", names::title(message), node(from))
 }
 
-/// A few characters on the diagram.
+/// Returns a short label for the diagram.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Leads { term } => Some(format!("leads term {term}")),
@@ -267,7 +270,7 @@ impl fmt::Display for Change {
     }
 }
 
-/// What becomes of a change, as a sentence of the node that was asked for it.
+/// Describes the status of a membership change, with the node that received it as the subject.
 fn changed(change: Change, course: Course) -> String {
     let (Change::Add(id) | Change::Remove(id)) = change;
     let who = node(id);
@@ -301,7 +304,7 @@ fn changed(change: Change, course: Course) -> String {
     }
 }
 
-/// "entry 4", "entries 4 to 6".
+/// Formats an index range: "entry 4", "entries 4 to 6".
 fn range(from: u32, count: usize) -> String {
     match count as u32 {
         1 => format!("entry {from}"),
@@ -309,7 +312,7 @@ fn range(from: u32, count: usize) -> String {
     }
 }
 
-/// A sentence, mostly of whoever announces it.
+/// Formats a sentence, usually with the announcing node as its subject.
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -509,7 +512,7 @@ impl Note {
             Note::Duplicate { request } => {
                 write!(f, "It has the request “{}” in its log already.", request.ask)
             }
-            // What it has applied was announced just before.
+            // The preceding announcement already named the applied request.
             Note::Replies { source: Source::Applied, .. } => f.write_str("It answers the client."),
             Note::Replies { request, source: Source::Session } => {
                 write!(f, "It tells the client that “{}” had been applied before.", request.ask)

@@ -1,10 +1,10 @@
-//! Guarantees: the rules, why one is not guaranteed or broken, what each line of the algorithm is
-//! for, and what is checked in every order.
+//! Text for guarantees: their statements, why one does not apply or is violated, the purpose of
+//! each rule, and the titles of the checks.
 
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, phrase};
 
-// The rule, and more about it.
+// Each guarantee's statement and explanation.
 
 pub const GUARANTEES: &[Phrase] = &[
     phrase(
@@ -119,7 +119,8 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// How exports call them since the first version; those that came later are called as here.
+/// The names of guarantees in exports, unchanged since the first release. Later guarantees use
+/// their titles.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("one_leader", "At most one leader in a term"),
     ("one_vote", "At most one vote of a node in a term"),
@@ -145,7 +146,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("reads_alone", "A leader answers alone only while no other node leads"),
 ];
 
-/// Why something is not guaranteed under these settings, or in this run.
+/// Reasons why a guarantee does not apply under these settings or in this run.
 pub mod unless {
     use crate::patterns::state_machine_replication::text::node;
     use crate::sim::NodeId;
@@ -164,7 +165,8 @@ pub mod unless {
         format!("the clock of {} is wrong, so it may notice too late", node(who))
     }
 
-    /// Rates in parts per million, and what the settings allow for in percent.
+    /// Describes excessive clock drift. Rates are in parts per million, and `allowed` is in
+    /// percent.
     pub fn drift(slowest: u32, fastest: u32, allowed: u32) -> String {
         let slower = (u64::from(fastest - slowest) * 100).div_ceil(u64::from(fastest));
         format!("one clock was {slower}% slower than another, and leases allow for {allowed}%")
@@ -175,7 +177,7 @@ pub mod unless {
     }
 }
 
-/// Why a guarantee is broken.
+/// Descriptions of violations.
 pub mod broken {
     use crate::patterns::kit::words::many;
     use crate::patterns::state_machine_replication::calls::Call;
@@ -242,7 +244,7 @@ pub mod broken {
         format!("{} and {} share a later entry, but not entry {index}", node(a), node(b))
     }
 
-    /// The terms of the entry that was committed and of the other one.
+    /// `was` is the term of the committed entry, and `is` the term of the conflicting one.
     pub fn two_entries(who: NodeId, index: u32, [was, is]: [u32; 2]) -> String {
         format!(
             "{} takes entry {index} of term {is} for committed, and that of term {was} was",
@@ -281,7 +283,7 @@ pub mod broken {
         format!("{} adds {}, which has not copied any of the log", node(who), node(new))
     }
 
-    /// Who answers a read and the term that it leads, and who was elected later.
+    /// `who` serves a read as leader of `term`, although `other` was elected for the `later` term.
     pub fn reads_alone((who, term): (NodeId, u32), (other, later): (NodeId, u32)) -> String {
         format!(
             "{} answers a read by the lease of term {term}, and {} was elected for term {later}",
@@ -318,15 +320,15 @@ pub mod broken {
     pub const NOT_COMMITTED: &str = "nothing has been committed";
     pub const NOT_STOPPED: &str = "on some node the machine has not been shut down";
 
-    /// A request of a history that no order explains.
+    /// Describes one request of a non-linearizable history.
     pub fn request(call: &Call) -> String {
-        let told = match call.ended {
+        let outcome = match call.ended {
             Some((_, _, view)) => {
                 format!("answered: {} after {}", view.status, alerts(view.alerts))
             }
             None => "never answered".to_string(),
         };
-        format!("“{}” at {}, {told}", call.ask, call.began_at)
+        format!("“{}” at {}, {outcome}", call.ask, call.began_at)
     }
 }
 
@@ -431,7 +433,7 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Checks: what is to be seen in every order.
+// Titles of the exhaustive checks.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("one-vote", "No node votes twice, with a crash at any moment", ""),
@@ -457,7 +459,7 @@ pub const CHECKS: &[Phrase] = &[
     phrase("copy-first", "Broken rule: a new node votes with an empty log", ""),
 ];
 
-/// The title of the check of this id.
+/// Returns the title of check `id`.
 pub const fn check(id: &str) -> &'static str {
     said_of(id, CHECKS).title
 }

@@ -1,8 +1,8 @@
-//! Every sentence of this pattern that a learner reads: here what is said of the pattern itself, in
-//! the other files one kind of text each.
+//! The learner-facing text of this pattern. This file describes the pattern itself, and each
+//! submodule holds one other kind of text.
 //!
-//! What has an id is said in a table: the id never changes, the words may. What depends on a run is
-//! a function of facts, so nothing here decides when something is said.
+//! Text with an id is kept in tables: the id never changes, but the wording may. Text that depends
+//! on a run is a function of facts, so nothing here decides when a text is shown.
 
 pub mod card;
 mod events;
@@ -25,22 +25,22 @@ pub use guarantees::{RULES, broken, check, unless};
 
 // Names.
 
-/// The letter of a node. Nodes come first in the cast.
+/// Returns a server's letter. Servers come first in the cast.
 pub fn letter(id: NodeId) -> char {
     cast::letter(id.0)
 }
 
-/// The name of a node: "Node A".
+/// Returns a server's name: "Node A".
 pub fn node(id: NodeId) -> String {
     cast::named("Node", id)
 }
 
-/// The letters of these nodes: "A B D".
+/// Returns the voters' letters: "A B D".
 pub fn letters(voters: Voters) -> String {
     voters.iter().map(|id| letter(id).to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// "Nodes A, B and D".
+/// Lists the voters: "Nodes A, B and D".
 fn nodes(voters: Voters) -> String {
     let letters: Vec<String> = voters.iter().map(|id| letter(id).to_string()).collect();
     match letters.as_slice() {
@@ -49,7 +49,7 @@ fn nodes(voters: Voters) -> String {
     }
 }
 
-/// "1 entry", "4 entries".
+/// Formats a count: "1 entry", "4 entries".
 pub fn entries(count: usize) -> String {
     match count {
         1 => "1 entry".to_string(),
@@ -57,12 +57,12 @@ pub fn entries(count: usize) -> String {
     }
 }
 
-/// "1 alert".
+/// Formats a count: "1 alert", "2 alerts".
 pub fn alerts(count: u32) -> String {
     many(count, "alert")
 }
 
-/// The nodes that a sentence counts. They are called voters if some node on stage does not vote.
+/// The nodes that a sentence counts. They are called voters if the run also has non-voters.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
     size: usize,
@@ -70,13 +70,13 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// These `voters`, out of so many `nodes` on stage.
+    /// Describes `voters` in a run with `nodes` servers.
     pub fn new(voters: Voters, nodes: u16) -> Cluster {
         let size = voters.count();
         Cluster { size, noun: if size == usize::from(nodes) { "node" } else { "voter" } }
     }
 
-    /// "3 of 5 nodes", "the only voter", "no node".
+    /// Formats a count: "3 of 5 nodes", "the only voter", "no node".
     fn of(self, count: usize) -> String {
         let Cluster { size, noun } = self;
         match (count, size) {
@@ -86,7 +86,7 @@ impl Cluster {
         }
     }
 
-    /// The same with a verb that agrees: "1 of 5 nodes has", "3 of 5 nodes have".
+    /// Like `of`, followed by a verb that agrees: "1 of 5 nodes has", "3 of 5 nodes have".
     fn subject(self, count: usize, [singular, plural]: [&str; 2]) -> String {
         format!("{} {}", self.of(count), if count > 1 { plural } else { singular })
     }
@@ -122,7 +122,7 @@ pub const TRADE_OFFS: &[TradeOff] = &[
     bad(18, "A lease is safe only as long as no clock is much slower than the others"),
 ];
 
-// Settings: what the form calls them, and what they control.
+// Settings: their labels and descriptions.
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("nodes", "Nodes", "How many nodes keep a copy of the log and of the machine's state"),
@@ -200,7 +200,7 @@ pub const WORKLOAD: &[(&str, &str)] = &[
     ("steady", "every sensor sends its next reading as soon as the last one is answered"),
 ];
 
-/// What the nodes do when a rule is off, by the name of its line.
+/// The nodes' behavior when a rule is off, by the name of the rule's line.
 const WITHOUT: &[(&str, &str)] = &[
     ("committed-only", "a node applies entries before they are committed"),
     ("apply-once", "a repeated request is not recognized"),
@@ -223,7 +223,7 @@ const WITHOUT: &[(&str, &str)] = &[
     ("lease-margin", "a lease lasts a whole election timeout"),
 ];
 
-/// What the nodes do without the rule of this line.
+/// Describes the nodes' behavior when the rule on `line` is off.
 pub const fn without(line: &str) -> &'static str {
     described_by(line, WITHOUT)
 }
@@ -240,7 +240,7 @@ pub const MISTAKE: &[(&str, &str)] = &[
     ("local-read", without("ask-before-read")),
 ];
 
-// Experiments: a title, and what to look at.
+// Experiments: a title, and what to watch for.
 
 pub const EXPERIMENTS: &[Phrase] = &[
     phrase(
@@ -516,7 +516,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings among the experiments, each by the id of its first one.
+/// Headings that group the experiments, each keyed by the id of its first experiment.
 pub const TOPICS: &[Phrase] = &[
     phrase("apart", "One order on every node", "Watch the logs, and the State column beside them."),
     phrase("catches-up", "Repairing a log", "The leader brings every follower's log in line."),
@@ -542,7 +542,7 @@ pub const TOPICS: &[Phrase] = &[
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];
 
-// What people may ask for.
+// Command labels.
 
 pub const WHAT: &str = "what";
 pub const VALUE: &str = "value";
@@ -564,9 +564,9 @@ pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-// Figures.
+// Metrics.
 
-/// The figures of a run, by their names in exports.
+/// The labels of a run's metrics, by their names in exports.
 pub const FIGURES: &[(&str, &str)] = &[
     ("commit_ms", "From log to commit, ms"),
     ("answer_ms", "From request to answer, ms"),
@@ -589,7 +589,7 @@ the delay as a part of the range";
 pub const ELECTION_TIME: &str = "\
 the first timeout, a round trip and two forced writes; again if nobody wins";
 
-/// What is measured over many seeds, each with what to look at.
+/// The sweeps: a title, and what to watch for.
 pub const SWEEPS: &[Phrase] = &[
     phrase(
         "election",

@@ -1,4 +1,4 @@
-//! The story: what each part is called and says, and what it asks.
+//! Text for the story: each part's title, narration and question.
 
 use super::{Cluster, entries, node, nodes};
 use crate::lesson::{Phrase, phrase};
@@ -12,8 +12,8 @@ use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::patterns::state_machine_replication::{Raft, Replication};
 use crate::sim::{LocalTime, NodeId};
 
-// A title, and what it takes when the part did not come. Without that the part is listed only in
-// runs in which it comes.
+// A title, and a hint that is shown when the part did not occur. A part without a hint is listed
+// only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("factory", "A factory machine", ""),
@@ -128,64 +128,64 @@ pub const PARTS: &[Phrase] = &[
     phrase("figure-7-all", "Figure 7: all logs are equal", ""),
 ];
 
-// Clauses that say how something came about. Each is said only where it is so, and a test holds
-// every one against what is the case.
+// Clauses that explain how something happened. Each is used only where it is true, and a test
+// checks every one against the actual state.
 
-/// So many votes have reached a new leader. More nodes may have voted for it.
+/// A new leader has received the stated number of votes. More nodes may have voted for it.
 pub const COUNTED: &str = "has counted the votes of";
-/// Each of these votes was on its voter's disk before it was counted.
+/// Each vote was on its voter's disk before it was counted.
 pub const VOTES_ON_DISK: &str = "each saved on disk first";
-/// What a new leader appends.
+/// A new leader appends a no-op.
 pub const EMPTY_ENTRY: &str = "begins the term with an empty entry, a no-op";
-/// An entry has just been appended.
+/// An entry has just been appended and is not applied yet.
 pub const NOT_APPLIED: &str = "No node acts on it yet.";
-/// A leader without others has committed it.
+/// A leader that is the only voter has committed the entry.
 pub const ALONE: &str = "No other node votes, so the entry is committed at once.";
-/// What a committed entry means for later leaders.
+/// Every later leader has the committed entry.
 pub const STAYS: &str = "Only a node that has it can win a later term";
-/// What a voter that compares logs brings about.
+/// The election restriction protects committed entries.
 pub const KEEPS_COMMITTED: &str = "This rule keeps committed entries from being lost";
-/// An alert that a node applies is committed.
+/// The alert that a node applies is committed.
 pub const ALERT_IS_COMMITTED: &str = "the alert, is committed";
-/// A change that is published is committed.
+/// The published change is committed.
 pub const CHANGE_IS_COMMITTED: &str = "The entry is committed, so the leader publishes";
-/// Everything of a crashed node but its memory is on its disk.
+/// A crashed node's term, vote and log are all on disk.
 pub const ALL_SAFE: &str = "Its term, vote and log are safe on disk";
-/// The same of its log alone.
+/// A crashed node's log is on disk.
 pub const LOG_SAFE: &str = "Its log is safe on disk";
-/// A leader has heard from a majority before it answered a read.
+/// A majority confirmed the leader before it answered a read.
 pub const CONFIRMED: &str = "after a majority had confirmed that it was still the leader";
-/// None of the entries that were cut off was committed.
+/// None of the truncated entries was committed.
 pub const NEVER_COMMITTED: &str = "not committed, so no answer to a client is taken back";
-/// Entries that are cut off may have been applied.
+/// The truncated entries may have been applied.
 pub const APPLIED_ALREADY: &str = "here a node applies entries without waiting for that";
-/// All nodes that run have the same state.
+/// All running nodes have the same state.
 pub const SAME_STATE: &str = "The same log in the same order has led to the same state.";
-/// All nodes that run know how far the log is committed.
+/// All running nodes know how far the log is committed.
 pub const TOLD: &str = "With its next messages the leader tells the others how far the log is \
                         committed.";
-/// All nodes that run have the machine do the same.
+/// The machine has the same status on all running nodes.
 pub const EVERYWHERE: &str = ", as on every other running node";
-/// A new leader has everything that was committed.
+/// A new leader has every committed entry.
 pub const NOTHING_LOST: &str = "So every request that was answered is still there.";
 /// A restarted node does not know what is committed.
 pub const DOES_NOT_KNOW: &str = "does not know yet which entries are committed";
-/// The session table answers.
+/// The reply comes from the session table.
 pub const REPEATS: &str = "repeats the answer that it gave then";
-/// The session table is a part of a snapshot.
+/// The snapshot includes the session table.
 pub const WITH_SESSIONS: &str = "The number of each client's last request is part of the state, so \
                                  that a repeated request is still recognized.";
-/// What would have prevented it.
+/// PreVote would have prevented the disruption.
 pub const WITH_PREVOTE: &str = "With PreVote, a node asks the others before it begins a new term.";
-/// The algorithm does not run whole.
+/// One rule is switched off.
 pub const RULE_IS_OFF: &str = "A rule is off here";
-/// The same of several rules.
+/// Several rules are switched off.
 pub const RULES_ARE_OFF: &str = "Several rules are off here";
-/// Enough voters work, and one of them is connected to a majority.
+/// Enough voters are working, and one of them is connected to a majority.
 pub const MAJORITY_LEFT: &str = "which is still a majority";
-/// Enough voters work, but the network separates them.
+/// Enough voters are working, but a partition separates them.
 pub const SEPARATED: &str = "but none of them can reach a majority";
-/// Too few voters work.
+/// Too few voters are working.
 pub const TOO_FEW: &str = "but an election or a commit needs";
 
 const HAS: [&str; 2] = ["has", "have"];
@@ -222,16 +222,16 @@ pub fn factory(raft: &Raft) -> String {
     }
 }
 
-/// How a node stands for election.
+/// The way in which a node starts its campaign.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Stands {
     /// It is the only node.
     Alone,
-    /// It is the only one that votes.
+    /// It is the only voter.
     OnlyVoter,
-    /// It first asks whether it could win.
+    /// It runs a PreVote round first.
     AsksFirst,
-    /// It asks for votes at once.
+    /// It requests votes immediately.
     AtOnce,
 }
 
@@ -274,10 +274,10 @@ pub fn leads(
     }
 }
 
-/// How a candidacy ends without a win.
+/// The way in which a candidacy fails.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum NoWinner {
-    /// The candidate's election timeout is over.
+    /// The candidate's election timeout expired.
     TimedOut,
     /// The voters that have not rejected it can no longer form a majority.
     Outvoted,
@@ -312,33 +312,33 @@ pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refused) -> St
     text
 }
 
-/// "Node A", "Nodes A, B and D".
+/// Lists nodes: "Node A", "Nodes A, B and D".
 fn names(ids: &[NodeId]) -> String {
     nodes(ids.iter().fold(Voters::default(), |all, id| all.after(Change::Add(*id))))
 }
 
-/// Why a node does not vote for a candidate.
+/// The reason why a voter refuses a candidate.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Rejects {
-    /// It is in a later term.
+    /// The voter is in a later term.
     LaterTerm,
-    /// It is a leader.
+    /// The voter is a leader.
     Leads,
-    /// It hears a leader.
+    /// The voter has heard from a leader recently.
     HearsLeader,
-    /// It has just restarted.
+    /// The voter has just restarted.
     Restarted,
-    /// It has voted for this node, perhaps for itself.
+    /// The voter has voted for this node, which may be itself.
     Voted(NodeId),
-    /// Its log is more up to date, and all nodes keep what is committed.
+    /// The voter's log is more up to date, and the rules that protect committed entries are on.
     LogBehind,
-    /// Its log is more up to date, and a rule is off.
+    /// The voter's log is more up to date, but a rule that protects committed entries is off.
     LogBehindOnly,
-    /// The log that it has lost was more up to date.
+    /// The log that the voter lost was more up to date.
     LostLogAhead,
 }
 
-/// The candidate asks for a vote in this term, or beforehand whether it would get one.
+/// Narrates a refused vote or PreVote for `term`.
 pub fn rejected(
     who: NodeId,
     candidate: NodeId,
@@ -373,16 +373,16 @@ pub fn rejected(
     }
 }
 
-/// Why a leader no longer leads.
+/// The reason why a leader steps down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Gone {
-    /// No majority has answered it.
+    /// It has not heard from a majority.
     NoQuorum,
     /// Another node leads the same term.
     SameTerm,
-    /// It has heard of a later term.
+    /// It has seen a higher term.
     LaterTerm,
-    /// It does not vote any longer.
+    /// It is no longer a voter.
     Removed,
 }
 
@@ -415,14 +415,14 @@ pub fn deposed(who: NodeId, term: u32, followers: usize) -> String {
 
 // Requests.
 
-/// What a client does with a request that is not answered.
+/// A client's behavior when a request is not answered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Repeats {
-    /// It sends it again, and the nodes recognise it.
+    /// It retries, and the nodes detect the duplicate.
     Recognised,
-    /// It sends it again, and the nodes do not.
+    /// It retries, and the nodes do not detect the duplicate.
     NotRecognised,
-    /// It does not.
+    /// It does not retry.
     Never,
 }
 
@@ -440,10 +440,10 @@ pub fn reading(sensor: &str, ask: Ask, number: u32, repeats: Repeats) -> String 
     }
 }
 
-/// What becomes of an entry in the step in which it is appended.
+/// The state of an entry after the step that appends it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Fresh {
-    /// It waits.
+    /// It is waiting to be committed.
     NotApplied,
     /// The only voter has committed and applied it.
     Alone,
@@ -451,7 +451,7 @@ pub enum Fresh {
     AtOnce,
 }
 
-/// The leader sends the entry to `receivers`, of so many `others`.
+/// Narrates an append. The entry is sent to `receivers`, out of `others` other nodes.
 pub fn appends(
     who: NodeId,
     (ask, index): (Ask, u32),
@@ -486,18 +486,18 @@ pub fn order(
     )
 }
 
-/// What a leader knows of an entry that it commits.
+/// The basis on which a leader commits an entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Commits {
-    /// It is the only node.
+    /// The leader is the only node.
     Alone,
-    /// It is the only one that votes.
+    /// The leader is the only voter.
     OnlyVoter,
-    /// So many have told it that they have the entry, and every later leader has it.
+    /// This many nodes have acknowledged the entry, and every later leader will have it.
     ForGood(usize),
-    /// The same, with a rule off by which that would be so.
+    /// This many nodes have acknowledged the entry, but a rule that protects it is off.
     Perhaps(usize),
-    /// A majority has said so, and in truth so many disks have it.
+    /// A majority has acknowledged the entry, but only this many disks have it.
     TooEarly(usize),
 }
 
@@ -531,24 +531,25 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: Commits) -> S
     }
 }
 
-/// Whether all know what is committed, and whether all have come to the same state.
-pub fn applied(count: usize, client: &str, number: u32, told: bool, same: bool) -> String {
-    let told = if told { format!("{TOLD} ") } else { String::new() };
+/// Narrates that all running nodes have applied a request. `knows_commit` says whether all know
+/// that it is committed, and `same` whether all have the same state.
+pub fn applied(count: usize, client: &str, number: u32, knows_commit: bool, same: bool) -> String {
+    let prefix = if knows_commit { format!("{TOLD} ") } else { String::new() };
     let same = if same { format!(" {SAME_STATE}") } else { String::new() };
     let all = if count == 2 { "both".to_string() } else { format!("all {count}") };
-    format!("{told}Now {all} running nodes have applied request #{number} of {client}.{same}")
+    format!("{prefix}Now {all} running nodes have applied request #{number} of {client}.{same}")
 }
 
-/// Whom a sensor tells.
+/// The recipients of a sensor's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hears {
-    /// This node, which leads.
+    /// The current leader.
     Leader(NodeId),
-    /// This node, which does not know that a later term has a leader.
+    /// A stale leader, which does not know that a later term has a leader.
     FormerLeader(NodeId),
-    /// This node, which does not lead.
+    /// A node that is not a leader.
     Other(NodeId),
-    /// Whoever listens.
+    /// The sensor's listeners, without replication.
     Listeners(Vec<NodeId>),
 }
 
@@ -572,14 +573,14 @@ pub fn alert(sensor: &str, hears: &Hears, up: usize, cluster: Cluster) -> String
     format!("{sensor} measures a dangerous temperature and sends {to} {up} running.")
 }
 
-/// Why a node applies an alert.
+/// The reason why a node applies an alert.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Stops {
-    /// It is committed.
+    /// The alert is committed.
     Committed,
-    /// It is in the log.
+    /// The alert is in the node's log, but not known to be committed.
     Logged,
-    /// It has heard it.
+    /// The node received the alert directly, without replication.
     Heard,
 }
 
@@ -600,14 +601,14 @@ pub fn stops(who: NodeId, index: u32, why: Stops) -> String {
     }
 }
 
-/// How all nodes came to shut the machine down.
+/// The way in which all nodes came to shut the machine down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum AllStopped {
-    /// By the same entry.
+    /// They applied the same entry.
     OnePlace,
-    /// By different entries.
+    /// They applied different entries.
     OtherPlaces,
-    /// Each by itself.
+    /// Each acted independently.
     ByThemselves,
 }
 
@@ -631,29 +632,32 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
     }
 }
 
-/// `down` of the `up` running nodes have shut the machine down, and `deaf` listen to other sensors.
-pub fn apart(down: usize, up: usize, deaf: usize) -> String {
-    let others = match deaf {
+/// `down` of the `up` running nodes have shut the machine down, and `missed` listen to other
+/// sensors.
+pub fn apart(down: usize, up: usize, missed: usize) -> String {
+    let others = match missed {
         0 => String::new(),
         1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
-        _ => format!(" {deaf} nodes never heard the alert, because they listen to another sensor."),
+        _ => {
+            format!(" {missed} nodes never heard the alert, because they listen to another sensor.")
+        }
     };
     let have = Cluster { size: up, noun: "running node" }.subject(down, HAS);
     format!("{} shut the machine down.{others}", capital(&have))
 }
 
-/// How a read came to its answer.
+/// The way in which a read was served.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Reads {
-    /// A majority has confirmed the leader.
+    /// A majority confirmed the leader.
     Confirmed,
-    /// The leader has asked nobody.
+    /// The leader did not confirm its leadership.
     Unconfirmed,
     /// The leader had a lease.
     Leased,
     /// There is no other node.
     Alone,
-    /// Nobody leads.
+    /// There is no leader, because replication is off.
     ForItself,
 }
 
@@ -672,7 +676,7 @@ pub fn read(status: Status, by: NodeId, how: Reads) -> String {
     )
 }
 
-/// The lease lasts until `until` on the leader's clock.
+/// Narrates a new lease, which expires at `until` on the leader's clock.
 pub fn lease(who: NodeId, until: LocalTime) -> String {
     let who = node(who);
     format!(
@@ -682,7 +686,8 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     )
 }
 
-/// `ppm` is the rate of the former leader's clock, `status` that of the machine at the new one.
+/// `ppm` is the rate of the former leader's clock, and `status` is the machine's status on the new
+/// leader.
 pub fn late_lease(
     (who, ppm): (NodeId, u32),
     (leader, term): (NodeId, u32),
@@ -700,7 +705,7 @@ pub fn late_lease(
     )
 }
 
-/// `first` and `then` are what the two answers say and the other does not.
+/// `first` and `then` describe how each reply differs from the other.
 pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \
@@ -709,7 +714,7 @@ pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     )
 }
 
-/// How a published change relates to the commit of its entry.
+/// The relation between a published change and the commit of its entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Publishes {
     /// The leader has waited for the commit.
@@ -741,14 +746,14 @@ pub fn taken(who: &str, number: u32, item: Item) -> String {
     )
 }
 
-/// How a request is recognised that came before.
+/// The way in which a duplicate request is detected.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Repeated {
-    /// It is in the log.
+    /// The request is already in the log.
     InLog,
-    /// It has been applied, and its client is answered again.
+    /// The request has been applied, and the reply is repeated.
     Answered,
-    /// It is in the log a second time, as this entry.
+    /// The request is in the log a second time, at this index.
     Skipped(u32),
 }
 
@@ -769,9 +774,9 @@ pub fn repeated(who: NodeId, ask: Ask, how: Repeated) -> String {
     }
 }
 
-// Who votes.
+// Membership changes.
 
-/// The last entry of the leader's log is `last`.
+/// Narrates the start of a learner's catch-up. `last` is the leader's last log index.
 pub fn copies(new: NodeId, leader: NodeId, last: u32) -> String {
     let (new, leader) = (node(new), node(leader));
     let extent =
@@ -782,7 +787,7 @@ pub fn copies(new: NodeId, leader: NodeId, last: u32) -> String {
     )
 }
 
-/// The leader has appended the set as this entry.
+/// Narrates that the leader has appended the configuration `voters` at `index`.
 pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     let needs = match (voters.majority(), voters.count()) {
         (_, 1) => "the one node in it".to_string(),
@@ -796,7 +801,7 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     )
 }
 
-/// The leader has appended the set without `gone` as this entry.
+/// Narrates that the leader has appended a configuration without `gone` at `index`.
 pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> String {
     let (whom, then) = match leader == gone {
         true => (
@@ -816,7 +821,8 @@ pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> Stri
 
 // Logs.
 
-/// `hint` is the last entry that may match, or 0; the missing one may be `on_its_way`.
+/// Narrates a log mismatch. `hint` is the last index that may match, or 0. `on_its_way` says
+/// whether the missing entry is in flight.
 pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
     let but = if on_its_way { "that entry is still on its way" } else { "it does not" };
@@ -833,12 +839,12 @@ pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
     )
 }
 
-/// What it means that entries are cut off.
+/// The consequence of truncating entries.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Lost {
     /// None was committed.
     Uncommitted,
-    /// None was committed, but nodes apply what is not.
+    /// None was committed, but nodes apply uncommitted entries.
     Applied,
     /// At least one was committed.
     Committed,
@@ -846,7 +852,8 @@ pub enum Lost {
     Disputed,
 }
 
-/// Whether the leader has other entries there, or its message ends before them.
+/// Narrates a truncation. `replaced` is `true` if the leader has other entries there, and `false`
+/// if its message ends before them.
 pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: Lost) -> String {
     let because = match replaced {
         true => "because the leader has other entries there",
@@ -906,38 +913,38 @@ pub fn installed(who: NodeId, index: u32) -> String {
 
 // Crashes.
 
-/// What of a log is on its disk.
+/// The part of a log that is on disk.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum LogOnDisk {
-    /// All of it.
+    /// The whole log.
     Whole,
-    /// Everything up to this entry.
+    /// The entries up to this index.
     UpTo(u32),
     /// The disk is damaged.
     Damaged,
 }
 
-/// What a crash leaves of a node.
+/// The state that survives a node's crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Left {
-    /// The term on the disk, where that is not the node's.
+    /// The term on disk, if it differs from the term in memory.
     pub old_term: Option<u32>,
     /// Whether the vote is on disk.
     pub has_vote: bool,
-    /// What of the log is.
+    /// The part of the log that is on disk.
     pub log: LogOnDisk,
 }
 
-/// The nodes that are left after a crash. Each count is of voters that work.
+/// The nodes that remain after a crash. Each count is of working voters.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Others {
-    /// There are none.
+    /// There are no other nodes.
     None,
     /// Without replication, each of them acts alone.
     ForThemselves(usize),
     /// They are fewer than a majority.
     TooFew(usize),
-    /// They are a majority, but none of them is connected to one.
+    /// They are a majority, but none of them is connected to a majority.
     Separated(usize),
     /// One of them is connected to a majority.
     Majority(usize),
@@ -955,7 +962,7 @@ fn others(others: Others, cluster: Cluster) -> String {
     }
 }
 
-/// What is on the disk of a crashed node, as a sentence.
+/// Describes what is on a crashed node's disk.
 fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
@@ -980,7 +987,8 @@ fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
     }
 }
 
-/// `votes` tells whether nodes have terms and votes at all; `led` is the term that the node led.
+/// Narrates a crash. `votes` says whether nodes have terms and votes at all, and `led` is the term
+/// that the node led, if any.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
     has: Left,
@@ -991,18 +999,18 @@ pub fn crash(
     format!("{}{role} crashes. {} {}", node(who), left(has, votes), others(rest, cluster))
 }
 
-/// What a new leader has of the entries that were committed before.
+/// The previously committed entries that a new leader has.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Inherits {
-    /// All of them, and nothing else was answered.
+    /// All of them, and only committed requests were answered.
     Everything,
     /// All of them.
     Committed,
-    /// Not all.
+    /// Not all of them.
     NotAll,
 }
 
-/// So many entries were committed before.
+/// Narrates a leader change. `committed` is the number of entries committed before it.
 pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: Inherits) -> String {
     let all = match committed {
         0 => "No entry was committed before.".to_string(),
@@ -1018,7 +1026,8 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: Inherits) 
     format!("{} has the votes of a majority and leads term {term}. {has}", node(who))
 }
 
-/// `silent` is the node that the client asked first, if it got no answer there.
+/// Narrates a new leader's commit. `silent` is the node that the client tried first, if it never
+/// replied.
 pub fn goes_on(
     who: NodeId,
     term: u32,
@@ -1043,20 +1052,21 @@ pub fn too_few(who: NodeId, up: usize, cluster: Cluster) -> String {
     format!("{} crashes, too. {}", node(who), others(Others::TooFew(up), cluster))
 }
 
-/// What a node does with its log when it restarts.
+/// The way in which a restarted node replays its log.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Replays {
-    /// It waits to hear what is committed.
+    /// It waits to learn what is committed.
     WhenCommitted,
-    /// There is none.
+    /// There are no entries to replay.
     Nothing,
-    /// It applies all of it, committed or not.
+    /// It applies every entry, committed or not.
     AtOnce,
-    /// It applies all of it, as it did before.
+    /// It applies every entry again, without replication.
     Again,
 }
 
-/// `term` is none where nodes have no terms; `base` is the last entry in its snapshot, or 0.
+/// Narrates a restart. `term` is `None` without replication, and `base` is the last index in the
+/// snapshot, or 0.
 pub fn restart(
     who: NodeId,
     term: Option<u32>,
@@ -1085,12 +1095,12 @@ pub fn restart(
     )
 }
 
-/// How a node has come as far as the leader.
+/// The way in which a node caught up with the leader.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum CaughtUp {
-    /// Entry by entry.
+    /// It received the missing entries.
     ByLog,
-    /// It has taken over a snapshot.
+    /// It installed a snapshot.
     BySnapshot,
 }
 
@@ -1137,7 +1147,8 @@ pub fn complete(who: NodeId) -> String {
     )
 }
 
-/// `guarantee` is what breaks, and `without` what the nodes do that they should not.
+/// Narrates a violation of `guarantee`. `without` describes the nodes' behavior for each disabled
+/// rule.
 pub fn broken_rule(guarantee: &str, why: &str, without: &[&str]) -> String {
     let off = if without.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
     format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(without))
@@ -1187,8 +1198,8 @@ pub fn figure_8_f(who: NodeId, term: u32) -> String {
     )
 }
 
-/// What a leader leaves behind: so many entries of its term, of which so many are committed and so
-/// many on its own disk alone.
+/// Narrates a leader's crash in Figure 7. It appended `wrote` entries in its term, of which
+/// `committed` are committed and `alone` are only on its own disk.
 pub fn leaves(who: NodeId, term: u32, wrote: usize, committed: usize, alone: usize) -> String {
     let of_them = match (wrote, committed) {
         (1, 0) => "It is not committed".to_string(),
@@ -1219,8 +1230,8 @@ pub const FIGURE_7_ALL: &str = "\
 All seven disks have the first entry of term 8 at index 11. So they have the same entries before \
 it, too: a follower takes an entry only if it has the one before.";
 
-/// How a log of Figure 7 becomes the leader's: so often it rejected a message, what it cuts off by
-/// count and terms, and the first and the last entry that it takes.
+/// Narrates the repair of a log in Figure 7: the number of rejected messages, the count and terms
+/// of the truncated entries, and the first and last index appended.
 pub fn mended(
     who: NodeId,
     rejected: usize,
@@ -1245,7 +1256,7 @@ pub fn mended(
     format!("{} {asked}. Now it {cut}appends {taken}.", node(who))
 }
 
-// Questions. The order of the answers counts: `story.rs` knows the right one by its place.
+// Questions. The order of the answers matters: `story.rs` identifies the right one by its index.
 
 pub const WHO_WILL_LEAD: Asked = (
     "This node's timer ran out first. How will the election end?",

@@ -1,4 +1,4 @@
-//! A node by itself, without a cluster around it: what it is told, and what it wants done.
+//! A harness that drives one server without a cluster and captures its effects.
 
 use super::raft;
 use crate::patterns::state_machine_replication::Raft;
@@ -9,8 +9,8 @@ use crate::patterns::state_machine_replication::state::{Node, Server};
 use crate::sim::random::{Random, Tag};
 use crate::sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Span};
 
-/// A node, with what it has asked for in its last step.
-pub(super) struct Alone {
+/// A server under test, with the effects of its last step.
+pub(super) struct TestNode {
     me: NodeId,
     raft: Raft,
     node: Node,
@@ -18,45 +18,45 @@ pub(super) struct Alone {
     now: LocalTime,
 }
 
-impl Alone {
-    /// Node A as a follower of nobody, in this term, with a log of these terms on its disk.
-    pub(super) fn new(query: &str, term: u32, terms: &[u32]) -> Alone {
-        Alone::seated(NodeId(0), query, (term, None), terms)
+impl TestNode {
+    /// Creates Node A as a follower without a leader, in `term`, with a log of `terms` on its disk.
+    pub(super) fn new(query: &str, term: u32, terms: &[u32]) -> TestNode {
+        TestNode::with_state(NodeId(0), query, (term, None), terms)
     }
 
-    /// The same of node `me`, which may have voted in that term.
-    pub(super) fn seated(
+    /// Like `new`, for node `me` and with an optional vote in that term.
+    pub(super) fn with_state(
         me: NodeId,
         query: &str,
         (term, vote): (u32, Option<NodeId>),
         terms: &[u32],
-    ) -> Alone {
+    ) -> TestNode {
         let raft = raft(query);
         let mut server = Server::new();
         (server.disk.term, server.disk.vote) = (term, vote);
         server.disk.log = Log::of_terms(terms);
         let node = raft.boot(me, Some(&Node::Server(Box::new(server))));
-        let mut alone = Alone { me, raft, node, effects: Vec::new(), now: LocalTime(0) };
-        alone.step(Input::Boot);
-        alone.pass(Span::ms(10_000));
-        alone
+        let mut harness = TestNode { me, raft, node, effects: Vec::new(), now: LocalTime(0) };
+        harness.step(Input::Boot);
+        harness.advance_clock(Span::ms(10_000));
+        harness
     }
 
-    /// Node A after it was elected in `term`.
-    pub(super) fn leader(query: &str, term: u32, terms: &[u32]) -> Alone {
-        let mut alone = Alone::new(query, term - 1, terms);
-        alone.step(Input::Timer(Timer::Election));
+    /// Creates Node A as the newly elected leader of `term`.
+    pub(super) fn leader(query: &str, term: u32, terms: &[u32]) -> TestNode {
+        let mut harness = TestNode::new(query, term - 1, terms);
+        harness.step(Input::Timer(Timer::Election));
         let (answer, round) = (Answer::Yes, Round::Real);
         for from in [1, 2] {
-            alone.hear(NodeId(from), Message::Voted { term, answer, round });
-            alone.forced();
+            harness.receive(NodeId(from), Message::Voted { term, answer, round });
+            harness.finish_writes();
         }
-        assert!(alone.server().lead().is_some());
-        alone
+        assert!(harness.server().lead().is_some());
+        harness
     }
 
-    /// Time passes, and no timer goes off.
-    pub(super) fn pass(&mut self, span: Span) {
+    /// Advances the clock without firing timers.
+    pub(super) fn advance_clock(&mut self, span: Span) {
         self.now = LocalTime(self.now.0 + span.0 as i64);
     }
 
@@ -67,13 +67,13 @@ impl Alone {
         self.effects = io.finish().0;
     }
 
-    pub(super) fn hear(&mut self, from: NodeId, message: Message) -> &mut Alone {
+    pub(super) fn receive(&mut self, from: NodeId, message: Message) -> &mut TestNode {
         self.step(Input::Message { from, message });
         self
     }
 
-    /// What is being written becomes durable; what that brings about is added to the last step.
-    pub(super) fn forced(&mut self) {
+    /// Completes all pending disk writes, and adds their effects to those of the last step.
+    pub(super) fn finish_writes(&mut self) {
         while self.server().writing.is_some() {
             let before = std::mem::take(&mut self.effects);
             self.step(Input::Forced(0));
@@ -85,12 +85,12 @@ impl Alone {
         self.node.server().expect("a node with a log")
     }
 
-    /// The terms of its log.
+    /// Returns the terms of the log's entries.
     pub(super) fn terms(&self) -> Vec<u32> {
         self.server().log.entries().iter().map(|entry| entry.term).collect()
     }
 
-    /// What it has sent, and to whom.
+    /// Returns the messages sent in the last step, with their recipients.
     pub(super) fn sent(&self) -> Vec<(NodeId, Message)> {
         let sent = |effect: &Effect<Raft>| match effect {
             Effect::Send { to, message } => Some((*to, message.clone())),
@@ -99,13 +99,13 @@ impl Alone {
         self.effects.iter().filter_map(sent).collect()
     }
 
-    /// What it has sent to `to`.
-    pub(super) fn said(&self, to: NodeId) -> Vec<Message> {
+    /// Returns the messages sent to `to` in the last step.
+    pub(super) fn sent_to(&self, to: NodeId) -> Vec<Message> {
         let sent = self.sent().into_iter();
         sent.filter(|(whom, _)| *whom == to).map(|(_, message)| message).collect()
     }
 
-    /// Whether it has set this timer.
+    /// Whether the last step set `timer`.
     pub(super) fn armed(&self, timer: Timer) -> bool {
         let arms =
             |effect: &Effect<Raft>| matches!(effect, Effect::Arm { timer: t, .. } if *t == timer);

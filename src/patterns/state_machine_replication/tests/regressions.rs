@@ -1,7 +1,7 @@
 //! Regression tests for wrong results of released versions: stale reads, runs that ended early and
 //! requests that were lost without notice.
 
-use super::alone::Alone;
+use super::harness::TestNode;
 use super::{Played, run};
 use crate::patterns::state_machine_replication::guarantees::{LINEARIZABLE, STOPPED};
 use crate::patterns::state_machine_replication::log::Position;
@@ -59,16 +59,17 @@ fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
 /// A delayed response moves a follower into the candidate's term while a lease relies on it.
 #[test]
 fn a_follower_protects_a_lease_in_the_term_of_the_candidate() {
-    let mut follower = Alone::new("nodes=3&force=off&prevote=off&reads=lease", 1, &[]);
+    let mut follower = TestNode::new("nodes=3&force=off&prevote=off&reads=lease", 1, &[]);
     let prev = Position::default();
-    follower.hear(B, Message::Append { term: 1, prev, entries: Vec::new(), commit: 0, round: 1 });
-    follower.hear(C, Message::Voted { term: 2, answer: Answer::No, round: Round::Real });
+    follower
+        .receive(B, Message::Append { term: 1, prev, entries: Vec::new(), commit: 0, round: 1 });
+    follower.receive(C, Message::Voted { term: 2, answer: Answer::No, round: Round::Real });
     assert_eq!(follower.server().term, 2);
     let request = Message::Vote { term: 2, last: prev, round: Round::Real };
-    follower.pass(Span::ms(149));
-    assert_eq!(follower.hear(C, request.clone()).server().vote, None);
-    follower.pass(Span::ms(1));
-    assert_eq!(follower.hear(C, request).server().vote, Some(C));
+    follower.advance_clock(Span::ms(149));
+    assert_eq!(follower.receive(C, request.clone()).server().vote, None);
+    follower.advance_clock(Span::ms(1));
+    assert_eq!(follower.receive(C, request).server().vote, Some(C));
 }
 
 #[test]
@@ -140,9 +141,9 @@ fn a_crash_reports_the_requests_that_were_only_in_memory() {
     assert!(caption(&trace, 402).contains("#1 and 1 request that it has not sent"));
 }
 
-/// Node A may be removed only after Node B is added, and Node B never copies the log.
+/// Node A can be removed only after Node B is added, and Node B never catches up.
 #[test]
-fn a_change_that_relied_on_an_abandoned_one_is_reported() {
+fn a_change_queued_behind_an_aborted_change_is_reported() {
     let played = calm("nodes=2&standby=1&do=0.crash.B~400ms.add.A.B~401ms.remove.A.A");
     let stays = Note::Reconfigures { change: Change::Remove(A), course: Course::LastVoter };
     assert!(played.has(|note| *note == stays));

@@ -1,6 +1,6 @@
 //! Safety and completeness of runs under the nemesis. `STORMS` overrides the number of runs.
 
-use super::nemesis::Storm;
+use super::nemesis::NemesisRun;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::state_machine_replication::guarantees::LINEARIZABLE;
 use crate::patterns::state_machine_replication::machine::Ask;
@@ -16,8 +16,8 @@ use std::collections::{BTreeMap, VecDeque};
 struct Coverage {
     reads: u32,
     reelections: u32,
-    /// Messages of a leader's earlier term that arrived while it led again.
-    from_earlier_reign: u32,
+    /// Messages from a leader's earlier term that arrived while it was leader again.
+    from_earlier_term: u32,
     dropped_changes: u32,
 }
 
@@ -36,13 +36,13 @@ impl Coverage {
             }
         }
         if let Some((from, _, Message::Append { term, .. })) = now.arrived() {
-            self.from_earlier_reign += u32::from(history.leading.get(&from) > Some(term));
+            self.from_earlier_term += u32::from(history.leading.get(&from) > Some(term));
         }
     }
 }
 
-/// A staleness oracle without a bound on the history: the count of alerts only grows, so an answer
-/// has at least the count of every answer that arrived before its request was sent.
+/// A staleness oracle for histories of any length. The alert count only grows, so a reply must have
+/// at least the count of every reply that arrived before its request was sent.
 #[derive(Default)]
 struct Freshness {
     seen: u32,
@@ -65,13 +65,13 @@ impl Freshness {
     }
 }
 
-/// Checks the read-index rule from the messages: before a leader answers a read, a majority must
-/// have received a message of its term that it sent after it took the read.
+/// Checks ReadIndex from the messages: before a leader answers a read, a majority must have
+/// received a message of its term that it sent after the read arrived.
 #[derive(Default)]
 struct Confirmations {
-    /// The steps at which each leader took its open reads, oldest first.
+    /// The steps at which each leader received its pending reads, oldest first.
     open: BTreeMap<NodeId, VecDeque<u32>>,
-    /// The step that sent the newest message that a follower took, by leader and follower.
+    /// The step that sent the newest message that a follower received, by leader and follower.
     newest: BTreeMap<(NodeId, NodeId), u32>,
 }
 
@@ -115,12 +115,12 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let has_crashed = crashed(now) == Some(id);
         let is_leading = now.world.history().leading.contains_key(&id);
         let before = std::mem::replace(&mut queued[id.index()], if is_leading { held } else { 0 });
-        let is_told = || story::caption(now).is_some_and(|it| it.contains("requested again"));
+        let is_reported = || story::caption(now).is_some_and(|it| it.contains("requested again"));
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })
         };
         let is_silent = match has_crashed {
-            true => held > 0 && !is_told(),
+            true => held > 0 && !is_reported(),
             false => before > held + now.notes().filter(settles).count(),
         };
         if is_silent {
@@ -152,10 +152,10 @@ fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String>
     if is_done { Ok(()) } else { Err("the run ends with work left".to_string()) }
 }
 
-/// Plays one storm and returns its first violation.
+/// Plays one nemesis run and returns its first violation.
 fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> {
-    let storm = Storm::new(number, more);
-    let raft = &storm.raft;
+    let nemesis = NemesisRun::new(number, more);
+    let raft = &nemesis.raft;
     let mut properties = raft.properties();
     // `Freshness` replaces the linearizability search, which gives up on long histories.
     properties.retain(|it| {
@@ -175,14 +175,14 @@ fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> 
         })
     };
     let mut result = Ok(());
-    let (end, world) = storm.play(|now| {
+    let (end, world) = nemesis.play(|now| {
         coverage.count(now);
         if result.is_ok() {
             result = check(now).map_err(|why| format!("{why} at {}", now.step.time));
         }
     });
     let result = result.and_then(|()| is_complete(raft, end, &world));
-    result.map_err(|why| format!("storm {number}: {why} ({})", storm.query))
+    result.map_err(|why| format!("storm {number}: {why} ({})", nemesis.query))
 }
 
 #[test]
@@ -192,9 +192,9 @@ fn no_guarantee_breaks_and_no_work_is_lost_under_the_nemesis() {
     let wrong: Vec<String> = (0..runs).filter_map(|it| play(it, "", &mut coverage).err()).collect();
     println!("{coverage:?}");
     assert!(wrong.is_empty(), "{} of {runs}:\n{}", wrong.len(), wrong.join("\n"));
-    let Coverage { reads, reelections, from_earlier_reign, dropped_changes } = coverage;
+    let Coverage { reads, reelections, from_earlier_term, dropped_changes } = coverage;
     assert!(reads > 5_000 && reelections > 300, "{coverage:?}");
-    assert!(from_earlier_reign > 200 && dropped_changes > 5, "{coverage:?}");
+    assert!(from_earlier_term > 200 && dropped_changes > 5, "{coverage:?}");
 }
 
 #[test]

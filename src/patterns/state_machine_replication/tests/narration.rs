@@ -1,7 +1,7 @@
-//! What the story says is so: every sentence that rests on a rule or a fact is held against what is
-//! the case, under every mistake, with and without forced writes, PreVote, CheckQuorum and
-//! replication, through crashes, cuts, lost logs and repairs. Beats are asked at every event, not
-//! only at the first that answers.
+//! Checks that the story is true. Every sentence that relies on a rule or fact is compared with the
+//! actual state: under every mistake, with and without fsync, PreVote, CheckQuorum and replication,
+//! and across crashes, cuts, lost logs and repairs. Parts are evaluated at every event, not only at
+//! the first that matches.
 
 use super::live::Script;
 use crate::lesson::Lesson;
@@ -19,8 +19,8 @@ use crate::patterns::state_machine_replication::{Raft, Replication};
 use crate::sim::{Journey, NodeId};
 use std::collections::BTreeSet;
 
-/// What happens in the runs; X is the last node.
-const TROUBLE: &[&str] = &[
+/// The interventions of each scenario. X stands for the last node.
+const SCENARIOS: &[&str] = &[
     "320ms.reading.S1.temperature.71~400ms.crash.X~450ms.alert.S1~800ms.restart.X~1.2s.read.OP",
     "320ms.reading.S1.temperature.71~400ms.damage.X~420ms.crash.X~500ms.restart.X~700ms.alert.S1~\
      1s.repair.X~1.5s.read.OP~1.6s.crash.A~1.9s.restart.A",
@@ -31,7 +31,7 @@ const TROUBLE: &[&str] = &[
 
 pub(super) type Premise = fn(&Now<'_>) -> bool;
 
-/// Clauses, and what must be so where they are said.
+/// Clauses, each with the condition that must hold wherever it appears.
 pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::COUNTED, |now| {
         let (who, term) = elected(now);
@@ -50,8 +50,8 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
             let disk = &server.disk;
             disk.term > term || (disk.term, disk.vote) == (term, Some(who))
         };
-        now.protocol.keeps(Line::VoteOnDisk)
-            && now.protocol.keeps(Line::DiskFirst)
+        now.protocol.is_enabled(Line::VoteOnDisk)
+            && now.protocol.is_enabled(Line::DiskFirst)
             && servers(now).filter(has).count() >= needed(now, who)
     }),
     (text::EMPTY_ENTRY, |now| now.notes().any(|(_, it)| matches!(it, Note::Logged { .. }))),
@@ -75,20 +75,22 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         index.is_some_and(|index| now.world.history().committed().len() >= index as usize)
     }),
     (text::ALL_SAFE, |now| {
-        let who = crashed(now).expect("somebody crashes");
+        let who = crashed(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound
             && (server.disk.term, server.disk.vote) == (server.term, server.vote)
             && is_saved(server)
     }),
     (text::LOG_SAFE, |now| {
-        let who = crashed(now).expect("somebody crashes");
+        let who = crashed(now).expect("a node crashes");
         let server = now.world.node(who).server().expect("a node with a log");
         server.disk.health == Health::Sound && is_saved(server)
     }),
     (text::CONFIRMED, |now| {
         let raft = now.protocol;
-        raft.replication == Replication::Raft && raft.keeps(Line::AskBeforeRead) && raft.nodes > 1
+        raft.replication == Replication::Raft
+            && raft.is_enabled(Line::AskBeforeRead)
+            && raft.nodes > 1
     }),
     (text::NEVER_COMMITTED, |now| {
         let cut = now.notes().find_map(|(_, note)| match note {
@@ -99,8 +101,8 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         let kept = now.world.history().committed().iter().skip(from as usize - 1);
         entries.iter().zip(kept).all(|(cut, kept)| cut != kept)
     }),
-    (text::APPLIED_ALREADY, |now| !now.protocol.keeps(Line::CommittedOnly)),
-    (text::WITH_PREVOTE, |now| !now.protocol.keeps(Line::AskFirst)),
+    (text::APPLIED_ALREADY, |now| !now.protocol.is_enabled(Line::CommittedOnly)),
+    (text::WITH_PREVOTE, |now| !now.protocol.is_enabled(Line::AskFirst)),
     (text::SAME_STATE, |now| {
         let up: Vec<_> = up(now).collect();
         up.iter().all(|server| server.machine == up[0].machine)
@@ -111,30 +113,31 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         up.iter().all(|server| server.machine.view.status == up[0].machine.view.status)
     }),
     (text::DOES_NOT_KNOW, |now| {
-        now.protocol.replication == Replication::Raft && now.protocol.keeps(Line::CommittedOnly)
+        now.protocol.replication == Replication::Raft
+            && now.protocol.is_enabled(Line::CommittedOnly)
     }),
     (text::NOTHING_LOST, |now| {
         let leader = now.notes().find_map(|(who, note)| match note {
             Note::Leads { .. } => now.world.node(who).server(),
             _ => None,
         });
-        let log = &leader.expect("somebody leads").log;
+        let log = &leader.expect("a node leads").log;
         let mut committed = (1..).zip(now.world.history().committed());
         committed.all(|(index, it)| log.base().index >= index || log.get(index) == Some(it))
     }),
-    (text::REPEATS, |now| now.protocol.keeps(Line::ApplyOnce)),
-    (text::WITH_SESSIONS, |now| now.protocol.keeps(Line::ApplyOnce)),
+    (text::REPEATS, |now| now.protocol.is_enabled(Line::ApplyOnce)),
+    (text::WITH_SESSIONS, |now| now.protocol.is_enabled(Line::ApplyOnce)),
     (text::RULE_IS_OFF, |now| !now.protocol.algorithm().off.is_empty()),
     ("the leader.", |now| now.protocol.replication == Replication::Raft),
     ("majority", |now| now.protocol.replication == Replication::Raft),
     ("term ", |now| now.protocol.replication == Replication::Raft),
 ];
 
-/// What is promised for the rest of the run: no leader may come that lacks what is committed.
+/// Clauses that promise, for the rest of the run, that no leader will lack a committed entry.
 const PROMISES: &[&str] = &[text::STAYS, text::KEEPS_COMMITTED];
 
-/// What nobody writes.
-pub(super) const UGLY: &[&str] = &[
+/// Grammar and punctuation errors that must never appear.
+pub(super) const GRAMMAR_ERRORS: &[&str] = &[
     " 1 nodes",
     " 1 entries",
     " 1 disks",
@@ -149,16 +152,16 @@ pub(super) const UGLY: &[&str] = &[
     "..",
 ];
 
-/// Who has just been elected, and for which term.
+/// Returns the node that has just been elected, and its term.
 fn elected(now: &Now<'_>) -> (NodeId, u32) {
     let mut leads = now.notes().filter_map(|(who, note)| match note {
         Note::Leads { term } => Some((who, *term)),
         _ => None,
     });
-    leads.next().expect("somebody leads")
+    leads.next().expect("a node leads")
 }
 
-/// Size of a majority of the voters that `who` counts.
+/// Returns the majority size in the configuration of `who`.
 fn needed(now: &Now<'_>, who: NodeId) -> usize {
     now.protocol.voters(now.world.node(who).server().expect("a node with a log")).majority()
 }
@@ -180,27 +183,27 @@ fn up<'n>(now: &Now<'n>) -> impl Iterator<Item = &'n Server> + use<'n> {
     ids.filter_map(move |id| world.node(id).server())
 }
 
-/// Sentences of a run that are not true when they are said; how many there were in all.
-fn told_truly(query: &str, wrong: &mut Vec<String>) -> u32 {
+/// Adds the run's false sentences to `wrong`, and returns the number of sentences checked.
+fn check_sentences(query: &str, wrong: &mut Vec<String>) -> u32 {
     let script = Script::new(query);
-    let beats = script.raft.beats();
+    let parts = script.raft.beats();
     let mut live = script.play();
-    let (mut said, mut promise) = (0, None);
+    let (mut checked, mut promise) = (0, None);
     while let Ok(step) = live.simulation.step() {
         let (world, flights) = (live.simulation.world(), live.simulation.flights());
         let now = Now { protocol: &script.raft, world, step: &step, flights };
-        for beat in &beats {
-            let Some(text) = (beat.when)(&now) else { continue };
-            said += 1;
-            let all = format!("{}. {text}", said_of(beat.title, PARTS).title);
+        for part in &parts {
+            let Some(text) = (part.when)(&now) else { continue };
+            checked += 1;
+            let all = format!("{}. {text}", said_of(part.title, PARTS).title);
             for (phrase, premise) in PREMISES.iter().filter(|(phrase, _)| all.contains(phrase)) {
                 if !premise(&now) {
                     wrong.push(format!("“{phrase}” is not so: {all} ({query})"));
                 }
             }
-            for ugly in UGLY {
-                if all.contains(ugly) {
-                    wrong.push(format!("“{ugly}”: {all} ({query})"));
+            for error in GRAMMAR_ERRORS {
+                if all.contains(error) {
+                    wrong.push(format!("“{error}”: {all} ({query})"));
                 }
             }
             if PROMISES.iter().any(|phrase| text.contains(phrase)) {
@@ -215,12 +218,12 @@ fn told_truly(query: &str, wrong: &mut Vec<String>) -> u32 {
             }
         }
     }
-    said
+    checked
 }
 
-/// The settings under which every trouble is played.
+/// Returns the settings under which every scenario is played.
 fn settings() -> Vec<String> {
-    // With PreVote and CheckQuorum off in some of them.
+    // Each rule is also combined with PreVote and CheckQuorum off.
     let rules = [
         "none",
         "vote-on-disk",
@@ -247,56 +250,56 @@ fn settings() -> Vec<String> {
 }
 
 #[test]
-fn every_sentence_is_true_when_it_is_said() {
-    let (mut said, mut wrong) = (0, Vec::new());
+fn every_sentence_is_true_when_it_is_shown() {
+    let (mut checked, mut wrong) = (0, Vec::new());
     for setting in settings() {
         for (nodes, last) in [(1, "A"), (2, "B"), (3, "C"), (5, "E")] {
-            for trouble in TROUBLE {
-                // Alone there is nobody to be cut off from.
-                if nodes == 1 && trouble.contains("cut") {
+            for scenario in SCENARIOS {
+                // A single node has no links to cut.
+                if nodes == 1 && scenario.contains("cut") {
                     continue;
                 }
-                let acts = trouble.replace('X', last);
-                said += told_truly(
-                    &format!("workload=idle&nodes={nodes}&{setting}&do={acts}"),
+                let interventions = scenario.replace('X', last);
+                checked += check_sentences(
+                    &format!("workload=idle&nodes={nodes}&{setting}&do={interventions}"),
                     &mut wrong,
                 );
             }
         }
     }
-    assert!(wrong.is_empty(), "{} of {said}:\n{}", wrong.len(), few(&wrong));
-    assert!(said > 10_000, "{said}");
+    assert!(wrong.is_empty(), "{} of {checked}:\n{}", wrong.len(), one_of_each_kind(&wrong));
+    assert!(checked > 10_000, "{checked}");
 }
 
-/// The same of the what-ifs, and of each with the rules of every other.
+/// Runs the same check on every experiment, also combined with each of the `settings`.
 #[test]
-fn every_sentence_of_a_what_if_is_true() {
+fn every_sentence_of_an_experiment_is_true() {
     let mut wrong = Vec::new();
     for preset in Raft::presets() {
-        told_truly(preset.link, &mut wrong);
+        check_sentences(preset.link, &mut wrong);
         if !preset.link.contains("mistake") && !preset.link.contains("replication") {
             for setting in settings() {
-                told_truly(&format!("{setting}&{}", preset.link), &mut wrong);
+                check_sentences(&format!("{setting}&{}", preset.link), &mut wrong);
             }
         }
     }
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), few(&wrong));
+    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), one_of_each_kind(&wrong));
 }
 
-/// One of each kind.
-pub(super) fn few(wrong: &[String]) -> String {
+/// Formats one failure of each kind.
+pub(super) fn one_of_each_kind(wrong: &[String]) -> String {
     let kind = |text: &String| text.split(": ").next().map(str::to_string);
-    let mut few: Vec<String> = wrong.to_vec();
-    few.sort();
-    few.dedup_by_key(|text| kind(text));
-    few.join("\n")
+    let mut samples: Vec<String> = wrong.to_vec();
+    samples.sort();
+    samples.dedup_by_key(|text| kind(text));
+    samples.join("\n")
 }
 
-/// Parts of rules that are switched off are not waited for.
+/// A run lists only the parts that its settings make possible.
 #[test]
-fn only_what_can_come_is_waited_for() {
+fn only_reachable_parts_are_listed() {
     let ids = |query: &str| -> Vec<&str> {
-        super::raft(query).beats().iter().map(|beat| beat.title).collect()
+        super::raft(query).beats().iter().map(|part| part.title).collect()
     };
     for id in ids("replication=none") {
         let title = said_of(id, PARTS).title;

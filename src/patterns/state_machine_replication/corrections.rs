@@ -1,4 +1,5 @@
-//! Steps that released versions handled differently, so that their digests are reported as earlier.
+//! Detects steps that released versions handled differently, so that a shared digest can be
+//! attributed to an earlier version.
 
 use super::Raft;
 use super::message::{Message, Note};

@@ -47,8 +47,9 @@ impl Raft {
         Span(self.usual_wait().0 * LONGEST_WAIT)
     }
 
-    /// How long after the last intervention the run ends; `None` while work can still finish. A
-    /// converged cluster runs for one election timeout, to show that no node misses the leader.
+    /// Returns the time from the last intervention to the end of the run, or `None` while work can
+    /// still finish. A converged cluster runs for one election timeout, to show that no follower
+    /// times out.
     pub(super) fn wait_to_end(&self, world: &World<Raft>) -> Option<Span> {
         if self.has_unfinished_work(world) {
             return None;

@@ -11,7 +11,7 @@ use crate::sim::simulation::End;
 use crate::sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
 
-/// How often the runs reached the situations that the nemesis aims at.
+/// Counts of the situations that the nemesis aims to produce.
 #[derive(Debug, Default)]
 struct Coverage {
     reads: u32,

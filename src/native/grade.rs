@@ -1,4 +1,4 @@
-//! `--grade LINK FILE`: marks a list of hand-ins and prints the marks as CSV.
+//! `--grade LINK FILE`: grades a list of hand-ins and prints the results as CSV.
 
 use crate::encoding::text_of;
 use crate::exercise::hand_in::{LINES_MAX, Marker, csv};
@@ -7,10 +7,10 @@ use crate::link::Link;
 use std::fs;
 use std::io::{self, Read, Write};
 
-/// So large a file is read.
+/// Maximum size of the input file.
 const BYTES_MAX: u64 = 64 * 1_024 * 1_024;
 
-/// Marks the hand-ins in `file`, or those that are typed when it is `-`.
+/// Grades the hand-ins in `file`, or on standard input if `file` is `-`.
 pub fn grade(
     catalog: &Catalog,
     exercise: Option<&str>,

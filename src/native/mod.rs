@@ -1,4 +1,4 @@
-//! The native command: prints the run of a link as text, as JSON, or once per seed.
+//! The command-line tool: prints a link's run as text, as JSON, or once per seed.
 
 mod grade;
 mod prove;
@@ -70,13 +70,14 @@ patternscope --pages FOLDER [URL]
 What a link asks for and cannot be is complained about, and a default is used instead: the
 complaints are part of the text and of the document; with --seeds they go to standard error.";
 
-/// How drawings look: what the page uses, too.
+/// The style sheet for drawings, shared with the page.
 const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
 
-/// So many seeds go to a core at once: handing over a short run takes about as long as making it.
-const SEEDS: usize = 16;
+/// Number of seeds per batch. Dispatching one short run to a thread takes about as long as
+/// simulating it.
+const SEEDS_PER_BATCH: usize = 16;
 
-enum Form {
+enum OutputFormat {
     Text,
     Json,
     Algorithm,
@@ -104,7 +105,7 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
 }
 
 fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(), String> {
-    let (mut form, mut link, mut args) = (Form::Text, None, args);
+    let (mut form, mut link, mut args) = (OutputFormat::Text, None, args);
     let mut chosen_room = None;
     while let Some(arg) = args.next() {
         match arg.as_str() {
@@ -115,17 +116,17 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
                 return grade::grade(&catalog(), exercise.as_deref(), file.as_deref(), out);
             }
             "--serve" => return serve::serve(args.next().as_deref(), out),
-            "--json" => form = Form::Json,
-            "--algorithm" => form = Form::Algorithm,
-            "--mermaid" => form = Form::Mermaid,
-            "--shiviz" => form = Form::Shiviz,
-            "--svg" => form = Form::Svg,
-            "--scene" => form = Form::Scene(Room::Wide),
+            "--json" => form = OutputFormat::Json,
+            "--algorithm" => form = OutputFormat::Algorithm,
+            "--mermaid" => form = OutputFormat::Mermaid,
+            "--shiviz" => form = OutputFormat::Shiviz,
+            "--svg" => form = OutputFormat::Svg,
+            "--scene" => form = OutputFormat::Scene(Room::Wide),
             "--room" => chosen_room = Some(room(args.next())?),
-            "--seeds" => form = Form::Seeds(seeds(args.next())?),
-            "--variants" => form = Form::Variants(args.next().unwrap_or_default()),
-            "--sweep" => form = Form::Sweep(args.next().unwrap_or_default()),
-            "--check" => form = Form::Check(args.next().unwrap_or_default()),
+            "--seeds" => form = OutputFormat::Seeds(seeds(args.next())?),
+            "--variants" => form = OutputFormat::Variants(args.next().unwrap_or_default()),
+            "--sweep" => form = OutputFormat::Sweep(args.next().unwrap_or_default()),
+            "--check" => form = OutputFormat::Check(args.next().unwrap_or_default()),
             _ if arg.starts_with("--") => {
                 return Err(format!("{arg} is not understood\n\n{USAGE}"));
             }
@@ -138,11 +139,13 @@ fn command(args: impl Iterator<Item = String>, out: &mut impl Write) -> Result<(
         }
     }
     if let Some(chosen) = chosen_room {
-        let Form::Scene(room) = &mut form else { return Err("--room needs --scene".to_string()) };
+        let OutputFormat::Scene(room) = &mut form else {
+            return Err("--room needs --scene".to_string());
+        };
         *room = chosen;
     }
     let catalog = catalog();
-    if link.is_none() && matches!(&form, Form::Check(name) if name == prove::ALL) {
+    if link.is_none() && matches!(&form, OutputFormat::Check(name) if name == prove::ALL) {
         let lessons: Vec<&dyn AnyLesson> = catalog.iter().collect();
         return prove::prove_all(&lessons, out).map_err(|e| e.to_string());
     }
@@ -179,13 +182,18 @@ fn seeds(text: Option<String>) -> Result<Range<u64>, String> {
         .ok_or_else(|| format!("--seeds needs a range such as 1..1000, not “{text}”"))
 }
 
-fn print(lesson: &dyn AnyLesson, link: &Link, form: Form, out: &mut impl Write) -> io::Result<()> {
+fn print(
+    lesson: &dyn AnyLesson,
+    link: &Link,
+    form: OutputFormat,
+    out: &mut impl Write,
+) -> io::Result<()> {
     match form {
-        Form::Text => {
+        OutputFormat::Text => {
             let trace = lesson.run(link);
-            write!(out, "{}", lecture(&written(lesson, link, &trace), &trace))
+            write!(out, "{}", lecture(&canonical_link(lesson, link, &trace), &trace))
         }
-        Form::Algorithm => {
+        OutputFormat::Algorithm => {
             let params = lesson.params();
             let (values, complaints) = params.resolve(&link.params);
             for complaint in complaints {
@@ -198,43 +206,43 @@ fn print(lesson: &dyn AnyLesson, link: &Link, form: Form, out: &mut impl Write) 
             }
             write!(out, "{}", listing.text(&params, &values))
         }
-        Form::Json => {
+        OutputFormat::Json => {
             let trace = lesson.run(link);
-            let link = written(lesson, link, &trace);
+            let link = canonical_link(lesson, link, &trace);
             serde_json::to_writer(&mut *out, &Document::new(&link, &trace))?;
             writeln!(out)
         }
-        Form::Mermaid => {
+        OutputFormat::Mermaid => {
             let trace = lesson.run(link);
-            let text = mermaid(&written(lesson, link, &trace), &trace);
+            let text = mermaid(&canonical_link(lesson, link, &trace), &trace);
             if let Some(caution) = caution(&text) {
                 eprintln!("patternscope: {caution}");
             }
             write!(out, "{text}")
         }
-        Form::Shiviz => write!(out, "{}", shiviz(&lesson.run(link))),
-        Form::Svg => {
+        OutputFormat::Shiviz => write!(out, "{}", shiviz(&lesson.run(link))),
+        OutputFormat::Svg => {
             let trace = lesson.run(link);
-            write!(out, "{}", picture(&written(lesson, link, &trace), &trace))
+            write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
-        Form::Scene(room) => {
+        OutputFormat::Scene(room) => {
             let session = Session::open(&catalog(), link.clone()).expect("the pattern was found");
             for complaint in session.complaints() {
                 eprintln!("patternscope: {complaint}");
             }
             write!(out, "{}", session.scene_svg(room, DRAWING_CSS))
         }
-        Form::Variants(name) => {
-            let link = &written(lesson, link, &lesson.run(link));
+        OutputFormat::Variants(name) => {
+            let link = &canonical_link(lesson, link, &lesson.run(link));
             let Some(mut variants) = Variants::new(lesson, link, &name) else {
-                return Err(io::Error::other(not_varied(lesson, link, &name)));
+                return Err(io::Error::other(unknown_parameter(lesson, link, &name)));
             };
             while variants.advance(lesson) {}
             write!(out, "{variants}")
         }
-        Form::Sweep(name) => {
+        OutputFormat::Sweep(name) => {
             let sweep = lesson.sweeps().iter().find(|sweep| sweep.name == name);
-            let sweep = sweep.ok_or_else(|| io::Error::other(not_swept(lesson, &name)))?;
+            let sweep = sweep.ok_or_else(|| io::Error::other(unknown_sweep(lesson, &name)))?;
             if !link.same_experiment(&Link::of(&link.pattern)) {
                 let why = "a sweep has settings of its own: give it the name of the pattern alone";
                 return Err(io::Error::other(why));
@@ -243,34 +251,35 @@ fn print(lesson: &dyn AnyLesson, link: &Link, form: Form, out: &mut impl Write) 
             threads::measure(lesson, &mut survey);
             write!(out, "{}", survey.table(sweep))
         }
-        Form::Check(name) => prove::prove(lesson, &name, out),
-        Form::Seeds(seeds) => {
+        OutputFormat::Check(name) => prove::prove(lesson, &name, out),
+        OutputFormat::Seeds(seeds) => {
             let trace = lesson.run(link);
             for complaint in &trace.complaints {
                 eprintln!("patternscope: {complaint}");
             }
-            let link = written(lesson, link, &trace);
+            let link = canonical_link(lesson, link, &trace);
             let line = |seed: u64| {
                 let trace = lesson.run(&link.clone().with_param("seed", Some(&seed.to_string())));
                 serde_json::to_string(&SeedLine::new(seed, &trace))
             };
             let end = seeds.end;
-            let lines = |first: u64| (first..end).take(SEEDS).map(line).collect::<Vec<_>>();
-            threads::in_order(seeds.step_by(SEEDS), lines, |lines| {
+            let lines =
+                |first: u64| (first..end).take(SEEDS_PER_BATCH).map(line).collect::<Vec<_>>();
+            threads::in_order(seeds.step_by(SEEDS_PER_BATCH), lines, |lines| {
                 lines.into_iter().try_for_each(|line| writeln!(out, "{}", line?))
             })
         }
     }
 }
 
-/// The link in exact words.
-fn written(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
+/// Returns the link in canonical form.
+fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
     let params = lesson.params();
     let commands = lesson.commands(&params.resolve(&link.params).0);
     exactly(&params, &commands, trace, link.clone())
 }
 
-fn not_varied(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
+fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
     let params = lesson.params();
     let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
     format!(
@@ -278,14 +287,15 @@ fn not_varied(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
     )
 }
 
-fn not_swept(lesson: &dyn AnyLesson, name: &str) -> String {
+fn unknown_sweep(lesson: &dyn AnyLesson, name: &str) -> String {
     let known: Vec<&str> = lesson.sweeps().iter().map(|sweep| sweep.name).collect();
     let known = if known.is_empty() { "none".to_string() } else { known.join(", ") };
     format!("--sweep needs the name of a sweep, not “{name}”; this pattern declares: {known}")
 }
 
-/// The space-time diagram of the whole run, the playhead where the link says, or at the end.
-fn picture(link: &Link, trace: &Trace) -> String {
+/// Renders the space-time diagram of the whole run, with the playhead at the link's event or at the
+/// end.
+fn diagram_svg(link: &Link, trace: &Trace) -> String {
     let cursor = link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(u32::MAX);
     let clocks = link.clocks.as_deref() == Some("1");
     let options = SpacetimeOptions { width: 1200.0, clocks, ..SpacetimeOptions::default() };

@@ -1,4 +1,4 @@
-//! `--check`: what is proved of a pattern, within bounds larger than a page tries.
+//! `--check`: bounded model checking of a pattern, with a higher state limit than the page uses.
 
 use super::threads::by_number;
 use crate::lesson::{AnyLesson, Check, Counterexample, Expected, Found, figure, sort_by_key};
@@ -6,32 +6,32 @@ use crate::patterns::kit::words::many;
 use std::cmp::Reverse;
 use std::io::{self, Write};
 
-/// Distinct states that are looked at at most; they take about 1 GB.
+/// Maximum number of distinct states to explore. They take about 1 GB.
 const STATES_MAX: u32 = 5_000_000;
-/// States between two looks at whether it is over.
-const STATES: u32 = 100_000;
+/// Number of states to explore per call to the checker.
+const STATES_PER_STEP: u32 = 100_000;
 
-/// What stands for every check that the pattern declares.
+/// The name that selects all of a pattern's checks.
 pub const ALL: &str = "all";
 
-/// Tries every order of the check that `name` means, or of every check that the pattern declares,
-/// and prints what comes of it.
+/// Runs the check called `name`, or all of the pattern's checks, and prints the result.
 pub fn prove(lesson: &dyn AnyLesson, name: &str, out: &mut impl Write) -> io::Result<()> {
     if name == ALL {
         return prove_all(&[lesson], out);
     }
     let check = find(lesson, name).ok_or_else(|| io::Error::other(unknown(lesson, name)))?;
-    write!(out, "{}", proved(lesson, &check))
+    write!(out, "{}", report(lesson, &check))
 }
 
-/// The same for every check of these patterns; where they are several, each says whose it is.
+/// Runs all checks of these patterns. If there are several patterns, each result is prefixed with
+/// its pattern's name.
 pub fn prove_all(lessons: &[&dyn AnyLesson], out: &mut impl Write) -> io::Result<()> {
     let all = lessons.iter().flat_map(|it| it.checks().iter().map(|check| (*it, check)));
     let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();
-    sort_by_key(&mut checks, |(_, (_, check))| length(check));
+    sort_by_key(&mut checks, |(_, (_, check))| longest_first(check));
     let work = |(lesson, check): (&dyn AnyLesson, &Check)| match lessons {
-        [_] => proved(lesson, check),
-        _ => format!("{}: {}", lesson.about().name, proved(lesson, check)),
+        [_] => report(lesson, check),
+        _ => format!("{}: {}", lesson.about().name, report(lesson, check)),
     };
     let mut between = "";
     by_number(checks.into_iter(), work, |text| {
@@ -39,21 +39,21 @@ pub fn prove_all(lessons: &[&dyn AnyLesson], out: &mut impl Write) -> io::Result
     })
 }
 
-/// What takes long comes first, so that no core waits for it in the end: how many states there are
-/// before something breaks is not known, but there are more the later it does.
-fn length(check: &Check) -> Reverse<(bool, u64)> {
+/// Sort key that schedules the longest checks first, so that no core is idle at the end. The number
+/// of states before a violation is unknown, but it grows with the length of the counterexample.
+fn longest_first(check: &Check) -> Reverse<(bool, u64)> {
     Reverse(match check.expected {
         Expected::Breaks(moves) => (true, moves as u64),
         Expected::Holds(states) => (false, states.into()),
     })
 }
 
-/// What comes of `check`, in some lines.
-fn proved(lesson: &dyn AnyLesson, check: &Check) -> String {
+/// Runs `check` and returns a multi-line report.
+fn report(lesson: &dyn AnyLesson, check: &Check) -> String {
     let mut checking = lesson.check(check);
     checking.allow(STATES_MAX);
     let (checked, found) = loop {
-        let mut checked = checking.go(STATES);
+        let mut checked = checking.go(STATES_PER_STEP);
         if let Some(found) = checked.found.take() {
             break (checked, found);
         }
@@ -85,7 +85,7 @@ fn proved(lesson: &dyn AnyLesson, check: &Check) -> String {
     lines.join("\n")
 }
 
-/// A check that the pattern declares, by its number, or that of a rule, by the name of its line.
+/// Finds a declared check by its number, or a rule's check by the name of its line.
 fn find(lesson: &dyn AnyLesson, name: &str) -> Option<Check> {
     let declared = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
     let declared = declared.and_then(|at| lesson.checks().get(at)).copied();

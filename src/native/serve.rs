@@ -10,15 +10,15 @@ use std::io::{self, Write};
 use std::net::SocketAddr;
 use tokio::net::TcpSocket;
 
-const HERE: &str = "127.0.0.1:8080";
+const DEFAULT_ADDRESS: &str = "127.0.0.1:8080";
 
 /// Length of the listen queue, where connections wait without using a file descriptor. The
 /// operating system may shorten it.
 const BACKLOG: u32 = 4_096;
 
-/// Where to listen: `8080`, `0.0.0.0:8080`, or nothing for this machine and the usual port.
+/// Parses the listen address, such as `8080` or `0.0.0.0:8080`. Defaults to port 8080 on loopback.
 fn address(text: Option<&str>) -> Result<SocketAddr, String> {
-    let text = text.unwrap_or(HERE);
+    let text = text.unwrap_or(DEFAULT_ADDRESS);
     let port = text.parse::<u16>().ok().map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
     port.or_else(|| text.parse().ok()).ok_or_else(|| {
         format!("--serve needs a port or an address such as 0.0.0.0:8080, not “{text}”")
@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_else_is_served_unless_told_so() {
+    fn listens_on_loopback_unless_given_an_address() {
         let at = |text| address(text).map(|address| address.to_string());
         assert_eq!(at(None).as_deref(), Ok("127.0.0.1:8080"));
         assert_eq!(at(Some("9000")).as_deref(), Ok("127.0.0.1:9000"));

@@ -1,9 +1,9 @@
-//! `--pages FOLDER [URL]`: what of a built page can be read without its engine.
+//! `--pages FOLDER [URL]`: generates the static pages, which can be read without the engine.
 //!
 //! ```text
-//! FOLDER/index.html      gets the home page, painted before any program has come
-//! FOLDER/quorum.html     a document for every pattern and page, with a title and a description of
-//! FOLDER/glossary.html   its own: for search engines, previews, and browsers without WebAssembly
+//! FOLDER/index.html      gains the home page, which renders before any script has loaded
+//! FOLDER/quorum.html     one document per pattern and guide page, each with its own title and
+//! FOLDER/glossary.html   description, for search engines, previews and browsers without Wasm
 //! FOLDER/sitemap.xml     lists them, if the URL of the site is given
 //! ```
 
@@ -22,13 +22,13 @@ use metadata::{SiteUrl, open_graph, without_open_graph};
 use std::fs;
 use std::path::Path;
 
-/// Where the home page goes in `index.html`: before what is shown while the engine arrives.
-const ARRIVAL: &str = "<main class=\"arrival\"";
+/// Opening tag of the loading screen in `index.html`. The home page is inserted before it.
+const LOADING_SCREEN: &str = "<main class=\"arrival\"";
 /// Opening tag of the home page in `index.html`.
 const HOME: &str = "<main class=\"home\" id=\"home\">";
 /// The link preview of the home page and of the guide.
 const PREVIEW: &str = "preview.png";
-/// What a page may do that has no program.
+/// The Content Security Policy of pages without scripts.
 const POLICY: &str = "default-src 'none'; style-src 'self'; style-src-attr 'unsafe-inline'; \
     img-src 'self' data:; frame-src 'self'; base-uri 'none'; form-action 'none'";
 
@@ -50,8 +50,8 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
     let path = folder.join("index.html");
     let index = fs::read_to_string(&path).map_err(|why| format!("{}: {why}", path.display()))?;
     let (before, rest) = index
-        .split_once(ARRIVAL)
-        .ok_or_else(|| format!("{} has no `{ARRIVAL}`", path.display()))?;
+        .split_once(LOADING_SCREEN)
+        .ok_or_else(|| format!("{} has no `{LOADING_SCREEN}`", path.display()))?;
     let before = before.split_once(HOME).map_or(before, |(before, _old_home)| before);
     let drawn = |name: &str| {
         let picture = match name {
@@ -63,7 +63,10 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
     let documents = documents(&catalog);
     let home = html! { (home(&catalog, |_| Standing::New, drawn)) (links(&documents)) };
     let before = with_open_graph(before, site.as_ref());
-    save(&path, &format!("{before}{HOME}{}</main>\n    {ARRIVAL}{rest}", home.into_string()))?;
+    save(
+        &path,
+        &format!("{before}{HOME}{}</main>\n    {LOADING_SCREEN}{rest}", home.into_string()),
+    )?;
     let styles = styles(&index);
     for document in &documents {
         save(&folder.join(&document.file), &render(document, &styles, site.as_ref()))?;
@@ -125,14 +128,14 @@ fn attribute<'t>(tag: &'t str, name: &str) -> Option<&'t str> {
     Some(rest.split_once('"')?.0)
 }
 
-/// The addresses of the style sheets of a page.
+/// Returns the URLs of a page's style sheets.
 fn styles(index: &str) -> Vec<&str> {
     let links =
         index.split('<').filter(|tag| tag.starts_with("link") && tag.contains("stylesheet"));
     links.filter_map(|tag| Some(attribute(tag, "href")?.trim_start_matches("./"))).collect()
 }
 
-/// What a pattern is, what is seen in its story, and what to say of it.
+/// Renders a pattern's static page: its idea, a recap of its story and the closing sections.
 fn pattern(catalog: &Catalog, about: &About) -> Markup {
     html! {
         article.guide data-page=(about.name) {

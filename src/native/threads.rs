@@ -1,4 +1,4 @@
-//! Work on every core, told in order.
+//! Ordered parallel map over all cores.
 
 use crate::lesson::{AnyLesson, SortedMap};
 use crate::session::survey::{Parcel, Survey, Tally};
@@ -7,31 +7,30 @@ use std::num::NonZero;
 use std::sync::{Mutex, mpsc};
 use std::thread;
 
-/// How many parcels there are for each core, so that the last one to finish is not waited for long;
-/// and how many results may wait to be told.
-const PARCELS: usize = 8;
+/// Number of batches per core, so that the wait for the last one is short. Also the number of
+/// results per core that the channel buffers.
+const BATCHES_PER_CORE: usize = 8;
 
-/// Works on every item, as many at a time as there are cores, and tells of each in order. Stops
-/// when nobody listens any more.
+/// Applies `work` to every item, using one thread per core, and passes the results to `emit` in
+/// input order. Stops at the first error from `emit`.
 pub fn in_order<Item: Send, Done: Send>(
     items: impl Iterator<Item = Item> + Send,
     work: impl Fn(Item) -> Done + Sync,
-    tell: impl FnMut(Done) -> io::Result<()>,
+    emit: impl FnMut(Done) -> io::Result<()>,
 ) -> io::Result<()> {
-    by_number(items.enumerate(), work, tell)
+    by_number(items.enumerate(), work, emit)
 }
 
-/// The same for items that come in another order than they are told in: that of their numbers,
-/// which are 0, 1 and so on.
+/// Like `in_order`, but emits the results in the order of the items' numbers, which count from 0.
 pub fn by_number<Item: Send, Done: Send>(
     items: impl Iterator<Item = (usize, Item)> + Send,
     work: impl Fn(Item) -> Done + Sync,
-    mut tell: impl FnMut(Done) -> io::Result<()>,
+    mut emit: impl FnMut(Done) -> io::Result<()>,
 ) -> io::Result<()> {
     let items = Mutex::new(items);
     let next = || items.lock().ok()?.next();
     thread::scope(|scope| {
-        let (done, all) = mpsc::sync_channel(PARCELS * cores());
+        let (done, all) = mpsc::sync_channel(BATCHES_PER_CORE * cores());
         for _ in 0..cores() {
             let done = done.clone();
             let (next, work) = (&next, &work);
@@ -44,12 +43,12 @@ pub fn by_number<Item: Send, Done: Send>(
             });
         }
         drop(done);
-        let mut early = SortedMap::new();
+        let mut out_of_order = SortedMap::new();
         let mut number = 0;
         for (at, one) in all {
-            early.insert(at, one);
-            while let Some(one) = early.remove(&number) {
-                tell(one)?;
+            out_of_order.insert(at, one);
+            while let Some(one) = out_of_order.remove(&number) {
+                emit(one)?;
                 number += 1;
             }
         }
@@ -57,15 +56,15 @@ pub fn by_number<Item: Send, Done: Send>(
     })
 }
 
-/// Makes the runs that a survey lacks.
+/// Simulates the survey's remaining runs in parallel.
 pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
-    let parcels = survey.parcels(PARCELS * cores());
+    let parcels = survey.parcels(BATCHES_PER_CORE * cores());
     let work = |(row, link, seeds): Parcel| (row, Tally::of(lesson, &link, seeds, || true));
-    let told = |(row, tally): (usize, Tally)| {
+    let merge = |(row, tally): (usize, Tally)| {
         survey.take(row, tally);
         Ok(())
     };
-    in_order(parcels.into_iter(), work, told).expect("a survey takes everything");
+    in_order(parcels.into_iter(), work, merge).expect("a survey takes everything");
 }
 
 fn cores() -> usize {
@@ -83,37 +82,37 @@ mod tests {
     use std::time::Duration;
 
     #[test]
-    fn what_is_done_early_waits_for_its_turn() {
-        let mut told = Vec::new();
+    fn results_are_emitted_in_input_order() {
+        let mut emitted = Vec::new();
         let work = |number: u64| {
             sleep(Duration::from_micros(number % 7 * 100));
             number * number
         };
-        let tell = |square| {
-            told.push(square);
+        let emit = |square| {
+            emitted.push(square);
             Ok(())
         };
-        in_order(0..50, work, tell).expect("all of them");
-        assert_eq!(told, (0..50).map(|number| number * number).collect::<Vec<u64>>());
+        in_order(0..50, work, emit).expect("all of them");
+        assert_eq!(emitted, (0..50).map(|number| number * number).collect::<Vec<u64>>());
     }
 
     #[test]
-    fn nothing_goes_on_when_nobody_listens() {
-        let mut told = 0;
+    fn an_output_error_stops_the_work() {
+        let mut emitted = 0;
         let closed = in_order(
             0..,
             |number: u64| number,
             |number| {
-                told = number;
+                emitted = number;
                 if number < 9 { Ok(()) } else { Err(io::ErrorKind::BrokenPipe.into()) }
             },
         );
         assert_eq!(closed.expect_err("closed").kind(), io::ErrorKind::BrokenPipe);
-        assert_eq!(told, 9);
+        assert_eq!(emitted, 9);
     }
 
     #[test]
-    fn a_survey_is_the_same_on_every_core() {
+    fn a_parallel_survey_equals_a_sequential_one() {
         let (catalog, link) = (catalog(), Link::parse("quorum?workload=probe&latency=uniform"));
         let lesson = catalog.get("quorum").expect("a pattern");
         let mut one = Survey::new(lesson, &link, Some("w"), 20);

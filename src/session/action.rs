@@ -1,4 +1,4 @@
-//! What a person, or the player, wants done.
+//! Actions that the user or the player applies to a session.
 
 use super::notes::Note;
 use crate::link::Link;
@@ -6,111 +6,111 @@ use crate::run::cut::Cut;
 use crate::sim::time::{NodeId, Time};
 use crate::view::Target;
 
-/// What can be gone through one after the other.
+/// A kind of item that the selection can cycle through.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The messages on their way.
+    /// The messages in flight.
     Letter,
     /// The nodes.
     Node,
 }
 
-/// What the learner answered to a question of the story.
+/// The learner's answer to a question in the story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Guess {
-    /// This option.
+    /// The option with this index.
     Chose(usize),
-    /// Nothing; the run goes on.
+    /// No answer; the run continues.
     Skipped,
 }
 
 /// The speeds of the player, in percent.
 pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];
 
-/// What a person, or the player, wants done.
+/// A change to a session, requested by the user or the player.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Look at this event, or at the last when there are fewer.
+    /// Go to this event, or to the last one if the run is shorter.
     Go(u32),
-    /// So many events on, or back.
+    /// Move this many events forward, or back if negative.
     Step(i32),
-    /// To the next beat of the story (1) or the one before (−1).
+    /// Go to the next story part (1) or the previous one (−1).
     Beat(i32),
-    /// To the start.
+    /// Go to the start.
     Home,
-    /// To the end.
+    /// Go to the end.
     End,
     /// Play, or stop playing.
     TogglePlay,
-    /// Play until the story tells something; when it plays already, go there at once.
+    /// Play until the next story part. If already playing, jump there.
     Onward,
     /// The player has reached the next event.
     Tick,
     /// Play at this speed, in percent.
     Speed(u16),
-    /// Select a thing, or nothing.
+    /// Set or clear the selection.
     Select(Option<Target>),
-    /// Point at a thing, or at nothing.
+    /// Set or clear the hovered target.
     Hover(Option<Target>),
-    /// Compare the selected event with this one, or with none. Without a selected event, the
-    /// one that is looked at is selected.
+    /// Compare the selected event with this one, or stop comparing. If no event is selected, the
+    /// current event is selected first.
     Compare(Option<u32>),
-    /// Select a node, and compare it with another or with none.
+    /// Select a node, and set or clear the node to compare it with.
     Beside(NodeId, Option<NodeId>),
-    /// Select the event in which a cell of a node got what it says: node, row, cell.
+    /// Select the event that gave a cell its current value. The fields are node, row and cell.
     Origin(NodeId, String, String),
-    /// Write every event's logical clock beside it, or no longer.
+    /// Show or hide the logical clock beside each event.
     ToggleClocks,
-    /// Select the event that is looked at.
+    /// Select the current event.
     SelectHere,
-    /// Compare the selected event with the one that is looked at.
+    /// Compare the selected event with the current event.
     CompareHere,
-    /// Select nothing; when nothing is selected, take the cut away.
+    /// Clear the selection or, if nothing is selected, remove the cut.
     Escape,
-    /// Select the next of the messages on their way, or of the nodes.
+    /// Select the next message in flight, or the next node.
     Next(Kind),
-    /// Put a cut through the lanes, or take it away.
+    /// Set or remove the cut through the lanes.
     Cut(Option<Cut>),
-    /// Put a cut right after the event that is looked at, or take it away.
+    /// Place a cut right after the current event, or remove the cut.
     ToggleCut,
-    /// Show the run before the last change behind this one, or no longer.
+    /// Show or hide the previous run behind the current one.
     Ghost(bool),
     /// Leave the story and play freely.
     Explore,
-    /// Go back to where the story was left, to the experiment it told of.
+    /// Return to the story's run, at the point where the user left it.
     BackToStory,
-    /// Leave free play, and be told the story of the run as it is now.
+    /// Leave free play and narrate the current run.
     Tell,
-    /// Answer the question of this beat.
+    /// Answer the question of the story part with this name.
     Guess(&'static str, Guess),
-    /// Set a parameter, or give it back its default.
+    /// Set a parameter, or reset it to its default.
     SetParam(&'static str, Option<String>),
-    /// Switch the line of this name in the algorithm on or off.
+    /// Switch the algorithm line with this name on or off.
     Switch(&'static str, bool),
-    /// Intervene now; the text lacks its time: `crash.E`.
+    /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
     AddAct(String),
-    /// Set the clock of a node now: offset in microseconds, rate in parts per million. Set again at
-    /// the same moment, it is changed.
+    /// Set a node's clock at the current time: offset in microseconds, rate in parts per million.
+    /// Setting it again at the same moment replaces the earlier setting.
     SetClock(NodeId, i64, u32),
-    /// Intervene at the time that the text says: `12ms.crash.E`.
+    /// Add an intervention at the time given in the text: `12ms.crash.E`.
     Insert(String),
-    /// Let a message (an index into the trace's letters) arrive at this time.
+    /// Deliver a message (an index into the trace's `letters`) at this time.
     Arrive(u32, Time),
     /// Replace an intervention of the link, time included.
     EditAct(u32, String),
-    /// Take an intervention of the link back.
+    /// Remove an intervention from the link.
     RemoveAct(u32),
     /// Leave out a line of the script.
     Skip(u32),
-    /// Put a line of the script back.
+    /// Restore a skipped line of the script.
     Unskip(u32),
     /// Leave the whole script out.
     SkipScript,
-    /// Write these notes beside the run, in place of those there are.
+    /// Replace the run's notes with these.
     Notes(Vec<Note>),
-    /// Every parameter and intervention back to the default, or to what the exercise says.
+    /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
     Reset,
-    /// Forget which run was there before, so that nothing is compared any more.
+    /// Discard the previous run, which ends the comparison with it.
     Settle,
     /// Open another link of this pattern.
     Open(Box<Link>),

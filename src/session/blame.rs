@@ -10,14 +10,14 @@ use crate::lesson::{AnyLesson, Tone};
 use crate::link::Link;
 use crate::run::trace::{Standing, Verdict};
 
-/// The part that a rule which is off plays in a broken guarantee.
+/// The role of a disabled rule in a broken guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// The guarantee holds with this rule on.
     ThisRule,
-    /// It breaks with this rule on, too, and holds with every rule on.
+    /// The guarantee still breaks with this rule on, but holds with every rule on.
     OtherRules,
-    /// It breaks with every rule on, too.
+    /// The guarantee breaks even with every rule on.
     NoRule,
     /// A run is not finished, or cannot judge the guarantee.
     Unknown,
@@ -58,7 +58,7 @@ impl Blame {
         let trial = |lines: Vec<&'static str>| {
             let on = |link: Link, id: &&str| session.switched_in(link, id, true);
             let link = lines.iter().fold(session.link.clone(), on).experiment();
-            // A setting that the link spells in another way may keep the line off.
+            // The line may stay off if the link disables it through a differently spelled setting.
             let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
             let is_on =
                 |id: &&str| algorithm.line(id).is_none_or(|it| !algorithm.off.meets(it.line));
@@ -68,7 +68,7 @@ impl Blame {
         Blame { trials: singles.chain(all).filter_map(trial).collect(), rules: off.len() }
     }
 
-    /// Returns the runs that are still to be made, each with its index.
+    /// Returns the pending runs, each with its index.
     pub fn open(&self) -> Vec<(usize, Link)> {
         let open = self.trials.iter().enumerate().filter(|(_, trial)| trial.outcome.is_none());
         open.map(|(at, trial)| (at, trial.link.clone())).collect()
@@ -81,7 +81,7 @@ impl Blame {
         }
     }
 
-    /// Returns the part that `line` plays in the broken guarantee of `verdict`.
+    /// Returns the role of `line` in the broken guarantee of `verdict`.
     pub fn cause(&self, line: &Line, verdict: &Verdict) -> Cause {
         let tone = |trial: Option<&Trial>| Some(trial?.outcome.as_ref()?.guarantee(verdict)?.tone);
         let alone = self.trials.iter().find(|trial| trial.lines == [line.id]);
@@ -94,7 +94,7 @@ impl Blame {
         }
     }
 
-    /// Returns the id of a line with which the run keeps the guarantee of `verdict`.
+    /// Returns the id of a line that, when switched on, restores the guarantee of `verdict`.
     pub(super) fn culprit(&self, verdict: &Verdict) -> Option<&'static str> {
         let mut singles = self.trials.iter().filter(|trial| trial.lines.len() == 1);
         singles.find(|trial| trial.cures(verdict)).map(|trial| trial.lines[0])
@@ -132,7 +132,7 @@ mod tests {
     use crate::lesson::algorithm::Rule;
     use crate::patterns::catalog;
 
-    /// Makes every run, and returns what is shown for each of `lines`: a guarantee and its cause.
+    /// Simulates all trials and returns the guarantee and cause that are shown for each of `lines`.
     fn blamed(text: &str, lines: &[&str]) -> Vec<Option<(&'static str, Cause)>> {
         let catalog = catalog();
         let session = Session::open(&catalog, Link::parse(text)).expect("a known pattern");

@@ -1,5 +1,5 @@
-//! How two events are related by happened-before (Lamport 1978), in a sentence with its proof; and
-//! what their logical clocks say of it (Fidge 1988, Mattern 1989).
+//! Explains the happened-before relation (Lamport 1978) between two events, with the causal chain
+//! as proof, and compares their vector clocks (Fidge 1988, Mattern 1989).
 
 use super::Session;
 use super::columns::{Column, by_entries, order};
@@ -10,49 +10,49 @@ use crate::sim::time::NodeId;
 use crate::view::Target;
 use std::cmp::Ordering;
 
-/// How the selected event and the one it is compared with are related.
+/// The causal relation between the selected event and the compared event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Related {
-    /// The selected event to the other one.
+    /// The relation of the selected event to the compared one.
     pub relation: Relation,
-    /// The two, the earlier number first.
+    /// The two event numbers, in ascending order.
     pub events: (u32, u32),
-    /// The whole thing as a sentence.
+    /// The relation as a sentence.
     pub words: String,
-    /// The events that lead from the one to the other, both included; empty when none do.
+    /// The causal chain between the two events, including both. Empty if there is none.
     pub chain: Vec<u32>,
-    /// What their clocks say; `None` in a run without clocks.
+    /// The comparison of their clocks, or `None` in a run without clocks.
     pub clocks: Option<Clocks>,
 }
 
-/// What the clocks of two events say, and whether the run's own record says the same.
+/// A comparison of two events' vector clocks, checked against the causality recorded in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clocks {
-    /// The two clocks entry by entry; empty when an event has none.
+    /// The two clocks, entry by entry. Empty if an event has no clock.
     pub columns: Vec<Column>,
-    /// What the clocks say, in words.
+    /// The conclusion from the clocks, as a sentence.
     pub verdict: String,
-    /// What the record says to that, in words.
+    /// A sentence that confirms or corrects that conclusion from the trace.
     pub record: String,
-    /// How the two agree.
+    /// Whether the clocks and the trace agree.
     pub accord: Accord,
 }
 
-/// How clocks and record agree.
+/// Agreement between the vector clocks and the causality recorded in the trace.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Accord {
-    /// They say the same.
+    /// They agree.
     Agrees,
-    /// The one event led to the other by a way that no clock carries.
+    /// One event caused the other through a hidden channel that carries no clock.
     Unseen,
     /// An event has no clock.
     Missing,
-    /// They contradict each other: the clocks are kept wrongly.
+    /// They contradict each other, so the clocks are maintained incorrectly.
     Differs,
 }
 
 impl Session {
-    /// How the selected event and the one it is compared with are related.
+    /// Returns the relation between the selected event and the compared event.
     pub fn related(&self) -> Option<Related> {
         match (self.selected, self.compared) {
             (Some(Target::Event(a)), Some(b)) => Some(related(&self.trace, a, b)),
@@ -61,7 +61,7 @@ impl Session {
     }
 }
 
-/// How `a` and `b` are related.
+/// Returns the causal relation between events `a` and `b`.
 pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     let relation = trace.relation(a, b);
     let (first, second) = (a.min(b), a.max(b));
@@ -74,7 +74,7 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
         Relation::Before | Relation::After => {
             format!(
                 "Event {first} happened before event {second}, {}: it may have influenced it.",
-                how(trace, &chain)
+                describe_chain(trace, &chain)
             )
         }
     };
@@ -83,8 +83,8 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     Related { relation, events: (first, second), words, chain, clocks }
 }
 
-/// What carries the influence along `chain`: messages, people, or only the order at one node.
-fn how(trace: &Trace, chain: &[u32]) -> String {
+/// Describes the links in `chain`: messages, user actions, or only program order at one node.
+fn describe_chain(trace: &Trace, chain: &[u32]) -> String {
     let (mut messages, mut people) = (0, 0);
     for pair in chain.windows(2) {
         let after = trace.record(pair[1]);
@@ -104,14 +104,14 @@ fn how(trace: &Trace, chain: &[u32]) -> String {
     }
 }
 
-/// Whether the later event follows from the earlier one although it is at another node.
+/// Whether `before` directly causes `after` at a different node.
 fn crosses(trace: &Trace, before: u32, after: u32) -> bool {
     let (earlier, later) = (trace.record(before), trace.record(after));
     let follows = later.cause == Some(before) || trace.merged(after).contains(&(after, before));
     follows && earlier.node != later.node
 }
 
-/// Whether a person saw the one event and asked for the other.
+/// Whether `after` is an intervention that a person made after observing `before` at another node.
 fn by_a_person(trace: &Trace, before: u32, after: u32) -> bool {
     let asked = matches!(
         trace.record(after).kind,
@@ -120,8 +120,9 @@ fn by_a_person(trace: &Trace, before: u32, after: u32) -> bool {
     asked && crosses(trace, before, after)
 }
 
-/// What the clocks of two events say; `led`: whether the first happened before the second.
-fn clocks(trace: &Trace, first: u32, second: u32, led: bool) -> Clocks {
+/// Compares the clocks of two events. `happened_before` is the actual relation of `first` to
+/// `second`.
+fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Clocks {
     let (Some(one), Some(other)) = (trace.counts(first), trace.counts(second)) else {
         return missing(trace, first, second);
     };
@@ -133,14 +134,14 @@ fn clocks(trace: &Trace, first: u32, second: u32, led: bool) -> Clocks {
     };
     let columns: Vec<Column> = entries.map(column).collect();
     let order = order(&columns);
-    let (accord, record) = match (order, led) {
+    let (accord, record) = match (order, happened_before) {
         (Some(Ordering::Less), true) | (None, false) => {
             (Accord::Agrees, "The clocks say the same as the run's own record.".to_string())
         }
         (Some(Ordering::Less), false) => {
             (Accord::Differs, format!("But nothing led from event {first} to event {second}."))
         }
-        (_, true) => match unseen(trace, first, second) {
+        (_, true) => match hidden_channel(trace, first, second) {
             Some(way) => (Accord::Unseen, way),
             None => (
                 Accord::Differs,
@@ -159,23 +160,24 @@ fn clocks(trace: &Trace, first: u32, second: u32, led: bool) -> Clocks {
             (Accord::Differs, format!("But event {second} came later and led to nothing earlier."))
         }
     };
-    let says = match order {
+    let conclusion = match order {
         Some(Ordering::Less) => format!(": event {first} happened before event {second}."),
         Some(Ordering::Greater) => format!(": event {second} happened before event {first}."),
         Some(Ordering::Equal) => ": equal, as if they were one event.".to_string(),
         None => ": concurrent.".to_string(),
     };
-    let verdict = capital(&(by_entries(&columns) + &says));
+    let verdict = capital(&(by_entries(&columns) + &conclusion));
     Clocks { columns, verdict, record, accord }
 }
 
-/// The way from `first` to `second` when there is none that the clocks could have gone: a sentence.
-fn unseen(trace: &Trace, first: u32, second: u32) -> Option<String> {
+/// Describes the causal path from `first` to `second` if it is a hidden channel. Returns `None` if
+/// some path carries clocks all the way.
+fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
     let keeps = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
-    if leads(trace, first, second, |a, b| !by_a_person(trace, a, b) && keeps(a) && keeps(b)) {
+    if has_path(trace, first, second, |a, b| !by_a_person(trace, a, b) && keeps(a) && keeps(b)) {
         return None;
     }
-    if !leads(trace, first, second, |a, b| !by_a_person(trace, a, b)) {
+    if !has_path(trace, first, second, |a, b| !by_a_person(trace, a, b)) {
         return Some(
             "But a person saw the one and asked for the other, which no clock in the system \
              carries."
@@ -189,8 +191,8 @@ fn unseen(trace: &Trace, first: u32, second: u32) -> Option<String> {
     Some(format!("But the way leads through {through}, where no clock is kept."))
 }
 
-/// Whether a chain of reasons leads from `first` to `second` that has only links like `carries`.
-fn leads(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -> bool) -> bool {
+/// Whether there is a causal path from `first` to `second` whose edges all satisfy `carries`.
+fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -> bool) -> bool {
     let mut reached = vec![false; (second - first) as usize + 1];
     reached[(second - first) as usize] = true;
     for at in (first + 1..=second).rev() {

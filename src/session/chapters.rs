@@ -1,4 +1,4 @@
-//! Chapters: which one a session tells, its current part, and the way to the next one.
+//! Chapter navigation: a session's chapter, its current part, and the link to the next chapter.
 
 use super::{END, Guess, Session};
 use crate::lesson::Direction;
@@ -17,41 +17,42 @@ impl Session {
         Some((index, &self.storyboard?.chapters[index]))
     }
 
-    /// Returns the chapter whose run the reader has changed into this one, with its index.
+    /// Returns the chapter that the reader edited to get this run, with its index.
     pub fn left_chapter(&self) -> Option<(usize, &'static Chapter)> {
         let index = self.left_chapter?;
         Some((index, &self.storyboard?.chapters[index]))
     }
 
-    /// Returns the link to the last part of the previous chapter, while the first part is told.
+    /// Returns the link to the last part of the previous chapter, if the first part is showing.
     pub fn before_chapter(&self) -> Option<Link> {
-        let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_told() == 1)?;
+        let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_shown() == 1)?;
         let previous = self.storyboard?.chapters[index.checked_sub(1)?];
         let at = Some(previous.parts.last()?.event.to_string());
         Some(Link { at, embed: self.link.embed.clone(), ..previous.link(&self.link.pattern) })
     }
 
-    /// Returns the chapter's part that is being told.
+    /// Returns the chapter's current part.
     pub fn part(&self) -> Option<&'static Part> {
         let (_, chapter) = self.chapter().filter(|_| self.follows())?;
-        chapter.parts.get(self.parts_told().checked_sub(1)?)
+        chapter.parts.get(self.parts_shown().checked_sub(1)?)
     }
 
-    /// Returns the chapter that "Next" leads to, once this one has been told to its end.
+    /// Returns the chapter that "Next" leads to, once the current chapter has reached its last
+    /// part.
     pub fn next_chapter(&self) -> Option<&'static Chapter> {
         let (index, _) = self.chapter().filter(|_| self.ends_chapter())?;
         self.storyboard?.chapters.get(index + 1)
     }
 
-    /// Returns whether the last part of a chapter is being told.
+    /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
-        let is_last = |(_, chapter): (usize, &Chapter)| self.parts_told() == chapter.parts.len();
+        let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
         self.follows() && self.chapter().is_some_and(is_last)
     }
 
-    /// Returns whether another part is told at the current event before the run goes on.
+    /// Returns whether another part follows at the current event before the run continues.
     pub fn has_another_part_here(&self) -> bool {
-        self.untold > 0
+        self.pending_parts > 0
     }
 
     /// Returns the link to the chapter's part with this id, if a later part shares its event.
@@ -69,7 +70,7 @@ impl Session {
         self.direction_at(self.cursor, self.part().map_or("", |part| part.id))
     }
 
-    /// Returns the directions at any event. If several parts are told there, `part` chooses one by
+    /// Returns the directions at any event. If that event has several parts, `part` chooses one by
     /// its id; otherwise the first one applies.
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
         let Some((_, chapter)) = self.chapter().filter(|_| self.follows()) else {
@@ -78,8 +79,8 @@ impl Session {
         let earlier = chapter.parts.iter().rfind(|other| other.event < event);
         let losses_after = Some(earlier.map_or(0, |earlier| earlier.event));
         let mut here = chapter.parts.iter().filter(|other| other.event == event);
-        let told = here.clone().find(|other| other.id == part).or_else(|| here.next());
-        let (cues, focus) = told.map_or((&[][..], &[][..]), |told| (told.cues, told.focus));
+        let chosen = here.clone().find(|other| other.id == part).or_else(|| here.next());
+        let (cues, focus) = chosen.map_or((&[][..], &[][..]), |chosen| (chosen.cues, chosen.focus));
         Direction { cues: [chapter.cues, cues].concat(), focus, losses_after }
     }
 
@@ -88,7 +89,7 @@ impl Session {
     pub fn place_in_story(&self) -> Option<(usize, usize)> {
         let (index, _) = self.chapter().filter(|_| self.follows())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
-        Some((counts.clone().take(index).sum::<usize>() + self.parts_told(), counts.sum()))
+        Some((counts.clone().take(index).sum::<usize>() + self.parts_shown(), counts.sum()))
     }
 
     /// Returns, for each question of the chapters that the reader has answered, whether the answer
@@ -127,17 +128,17 @@ impl Session {
 
     /// Shows the first of the parts at the current event.
     pub(super) fn at_first_part(self) -> Session {
-        let untold = self.parts_at(self.cursor).saturating_sub(1);
-        self.leaving_untold(untold)
+        let pending_parts = self.parts_at(self.cursor).saturating_sub(1);
+        self.with_pending_parts(pending_parts)
     }
 
-    /// Shows the part at the current event that this many more follow. In a link, `at=4.1` is the
-    /// first part at event 4, and `at=4` is the last.
-    pub(super) fn leaving_untold(self, untold: usize) -> Session {
+    /// Shows the part at the current event that is followed by `pending_parts` more. In a link,
+    /// `at=4.1` is the first part at event 4, and `at=4` is the last.
+    pub(super) fn with_pending_parts(self, pending_parts: usize) -> Session {
         let (cursor, from) = (self.cursor, self.from);
-        let mut next = Session { untold, from, ..self.at(cursor) };
-        if untold > 0 {
-            next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - untold));
+        let mut next = Session { pending_parts, from, ..self.at(cursor) };
+        if pending_parts > 0 {
+            next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - pending_parts));
         }
         next
     }
@@ -150,9 +151,9 @@ impl Session {
         is_there.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
 
-    fn parts_told(&self) -> usize {
+    fn parts_shown(&self) -> usize {
         let parts = self.chapter().map_or(&[][..], |(_, chapter)| chapter.parts);
-        parts.iter().filter(|part| part.event <= self.cursor).count() - self.untold
+        parts.iter().filter(|part| part.event <= self.cursor).count() - self.pending_parts
     }
 }
 

@@ -1,4 +1,4 @@
-//! Two rows of counts, cell by cell: which is behind, or neither.
+//! Element-wise comparison of two vectors of counters, such as version vectors.
 //!
 //! ```text
 //!             S1  S2
@@ -13,19 +13,19 @@ use crate::lesson::text::capital;
 use crate::sim::time::NodeId;
 use std::cmp::Ordering;
 
-/// One entry of both rows.
+/// One entry of both vectors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Whose entry it is.
+    /// The entry's label, such as a node's code.
     pub label: String,
-    /// What the first row says.
+    /// The value in the first vector.
     pub first: u64,
-    /// What the second row says.
+    /// The value in the second vector.
     pub second: u64,
 }
 
 impl Column {
-    /// `<`, `=` or `>`: the first to the second.
+    /// Returns `<`, `=` or `>`, comparing the first value with the second.
     pub fn sign(&self) -> &'static str {
         match self.first.cmp(&self.second) {
             Ordering::Less => "<",
@@ -35,7 +35,7 @@ impl Column {
     }
 }
 
-/// How the first row stands to the second as a whole; `None` when neither is ahead.
+/// Returns the partial order of the two vectors, or `None` if they are concurrent.
 pub fn order(columns: &[Column]) -> Option<Ordering> {
     let behind = columns.iter().any(|column| column.first < column.second);
     let ahead = columns.iter().any(|column| column.first > column.second);
@@ -47,7 +47,7 @@ pub fn order(columns: &[Column]) -> Option<Ordering> {
     }
 }
 
-/// The same by the entries: "every entry ≤, one <".
+/// Describes the order in terms of the entries: "every entry ≤, one <".
 pub fn by_entries(columns: &[Column]) -> String {
     let count = |order: Ordering| {
         columns.iter().filter(|column| column.first.cmp(&column.second) == order).count()
@@ -66,19 +66,19 @@ pub fn by_entries(columns: &[Column]) -> String {
     }
 }
 
-/// Two nodes' rows of cells, cell by cell.
+/// An element-wise comparison of two nodes' counters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pair {
     /// The two nodes.
     pub nodes: (NodeId, NodeId),
-    /// Every entry of the two; what one does not have is 0.
+    /// The entries of both nodes. A missing entry counts as 0.
     pub columns: Vec<Column>,
-    /// What follows, as a sentence.
+    /// The conclusion, as a sentence.
     pub words: String,
 }
 
 impl Session {
-    /// Who can be compared with `node` now: whose cells count the same things.
+    /// Returns the nodes whose counters can currently be compared with those of `node`.
     pub fn comparable(&self, node: NodeId) -> Vec<NodeId> {
         let cards = self.trace.stage().glances(self.cursor);
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
@@ -91,14 +91,15 @@ impl Session {
             let (Some(mine), Some(others)) = (&mine, counts(&cards[other.index()].cells)) else {
                 return false;
             };
-            // [S1 1] and [S2 1] count the same things, if nodes of one kind keep them.
+            // [S1 1] and [S2 1] share no label, but are comparable if their nodes are of the same
+            // kind.
             let shared = mine.iter().any(|(label, _)| others.iter().any(|(it, _)| it == label));
             shared || kind(node) == kind(*other)
         };
         others.filter(alike).collect()
     }
 
-    /// `node` beside the one it is compared with, or beside the one that is pointed at.
+    /// Compares `node` with the node chosen for comparison, or else with the hovered node.
     pub fn pair(&self, node: NodeId) -> Option<Pair> {
         let other = self.other(node)?;
         let cards = self.trace.stage().glances(self.cursor);
@@ -128,15 +129,15 @@ impl Session {
     }
 }
 
-/// The counts of a row of cells; `None` when there are none or one is no whole number. What is of a
-/// group is an entry of a log, and counts nothing.
+/// Parses a row of cells as counters. Returns `None` if the row is empty or a cell is not an
+/// integer. A cell with a group is a log entry, not a counter.
 fn counts(cells: &[Cell]) -> Option<Vec<(&str, u64)>> {
     let count = |cell: &'_ Cell| cell.value.parse().ok().filter(|_| cell.group.is_none());
     let all = cells.iter().map(|cell| Some((cell.label.as_str(), count(cell)?)));
     all.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())
 }
 
-/// Every label of either row, those of the first row first.
+/// Returns a column for each label in either row, starting with those of the first row.
 fn columns(first: &[(&str, u64)], second: &[(&str, u64)]) -> Vec<Column> {
     let of = |row: &[(&str, u64)], label: &str| {
         row.iter().find(|(it, _)| *it == label).map_or(0, |(_, count)| *count)

@@ -6,7 +6,7 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, RecordKind, Source, Standing};
 
-/// The value of `at` that stands for the moment at which an experiment's own part begins.
+/// The value of `at` that stands for the moment when an experiment starts to differ from the story.
 pub(super) const SETUP: &str = "setup";
 
 impl Preset {
@@ -37,16 +37,16 @@ fn first_break(trace: &Trace) -> Option<u32> {
     (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
 }
 
-/// Removes the parts of `trace` that come before its own interventions, and those that `story`
-/// tells in the same words and with the same answer.
+/// Removes the story parts of `trace` that precede its own interventions, and those that `story`
+/// has with the same text and answer.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
     let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
     let is_repeat = |part: &NarratedPart| {
-        story.beats.iter().filter(|told| told.at.is_some()).any(|told| {
+        story.beats.iter().filter(|original| original.at.is_some()).any(|original| {
             let right = |part| answer(part).map(|(option, _)| option);
-            (told.name, &told.text, right(told)) == (part.name, &part.text, right(part))
+            (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
     };
     // A part at the event that answers a question gives the reason for that answer.

@@ -1,12 +1,12 @@
-//! One line that tells what can be done with what is pointed at, selected, or there at all.
+//! The one-line usage hint for the hovered or selected item, or for the lab as a whole.
 
 use super::Session;
 use crate::run::trace::Ending;
 use crate::view::Target;
 
 impl Session {
-    /// What a hand can do next: first of all answer. Nothing in another page's frame, or while
-    /// the answer is played.
+    /// Returns a hint about the user's next action. An open question takes priority. The hint is
+    /// empty in an embedded page and while an answer is being played.
     pub fn hint(&self) -> &'static str {
         if self.question().is_some() {
             return "The story asks what comes next: choose an answer, skip it, or play on.";
@@ -58,7 +58,7 @@ mod tests {
     use crate::session::Action;
 
     #[test]
-    fn the_hint_fits_what_is_pointed_at_or_selected() {
+    fn the_hint_depends_on_hover_and_selection() {
         let catalog = catalog();
         let event = |at| Action::Hover(Some(Target::Event(at)));
         for (query, action, says) in [

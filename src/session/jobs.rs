@@ -1,8 +1,9 @@
-//! What takes long, as plain data: a worker beside the page takes an order as text and answers in
-//! text. Where there is none, the page does the same between two frames.
+//! Long-running jobs as serializable data. A web worker receives a request (`Order`) and sends
+//! progress reports (`News`), both as text. Without a worker, the page runs the same scheduler
+//! (`Desk`) between frames.
 //!
 //! ```text
-//! Order ─▶ Desk ── turn ── turn ─▶ News, news, the last news
+//! Order ─▶ Desk ── turn ── turn ─▶ News (progress), …, News (result)
 //! ```
 
 use super::alternatives;
@@ -16,60 +17,60 @@ use crate::run::{Deriving, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// States between two looks at the clock.
-const STATES: u32 = 50;
+/// Number of states to explore between deadline checks.
+const STATES_PER_STEP: u32 = 50;
 
-/// What is to be worked out.
+/// A request for a job.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub enum Order {
-    /// A check that the pattern declares, by its place.
+    /// Run the pattern's declared check with this index.
     Check(String, usize),
-    /// The shortest run that breaks what this line of the algorithm is for.
+    /// Find the shortest run that breaks the guarantee protected by this algorithm line.
     Shortest(Link, String),
-    /// Whether an exercise can be solved with so many interventions.
+    /// Check whether an exercise can be solved with this many interventions.
     Fewer(Link, u32),
-    /// A solution of an exercise.
+    /// Search for a solution to an exercise.
     Solve(Link),
-    /// Runs with the seeds from one to another.
+    /// Measure the runs for an inclusive range of seeds.
     Measure(Link, (u32, u32)),
-    /// What a run says where settings are compared.
+    /// Compute a run's outcome for Compare settings.
     Compare(Link),
-    /// What a run costs where trees are compared.
+    /// Compute a run's cost, to compare alternative plans.
     Cost(Link),
 }
 
-/// What has been worked out.
+/// A job's progress report or result.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub enum News {
-    /// Nothing yet, but this share of it is done, from 0 to 1.
+    /// No result yet. The value is the completed fraction, from 0 to 1.
     Underway(f64),
-    /// How far a check is.
+    /// The progress or result of a check.
     Checked(Checked),
-    /// Whether an exercise can be solved.
+    /// The result of a search for a solution.
     Sought(Sought),
-    /// Some more runs.
+    /// The tally of the latest batch of runs.
     Measured(Tally),
-    /// What a run says.
+    /// A run's outcome.
     Compared(Outcome),
-    /// What a run costs.
+    /// A run's cost metrics.
     Costs(Vec<String>),
-    /// What was ordered does not exist.
+    /// The request names something that does not exist.
     Unknown,
 }
 
-/// Whether a solution of an exercise was found.
+/// The result of searching for a solution to an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub enum Sought {
-    /// It is solved before anybody does anything.
+    /// The exercise is solved without any intervention.
     Already,
-    /// It can be solved with so many interventions.
+    /// The exercise can be solved with this many interventions.
     With(u32),
     /// No solution was found, which proves nothing.
     Nothing,
 }
 
 impl Order {
-    /// The pattern that it is about.
+    /// Returns the name of the request's pattern.
     pub fn pattern(&self) -> &str {
         match self {
             Order::Check(pattern, _) => pattern,
@@ -82,18 +83,18 @@ impl Order {
         }
     }
 
-    /// Leaves of it what is still to be done after this was told.
+    /// Reduces the request to the work that remains after `news`.
     pub fn go_on_after(&mut self, news: &News) {
         if let (Order::Measure(_, seeds), News::Measured(tally)) = (self, news) {
             seeds.0 = tally.seeds.1 + 1;
         }
     }
 
-    /// Begins to work it out; nothing when what it names does not exist.
+    /// Creates the job, or returns `None` if the request names something that does not exist.
     fn begin(self, catalog: &Catalog) -> Option<Box<dyn Job>> {
         let lesson = catalog.get(self.pattern())?;
-        let read_off = |link: Link, read: fn(&Link, &Trace) -> News| -> Box<dyn Job> {
-            Box::new(Reading { run: lesson.derive(&link), link, read })
+        let run_job = |link: Link, read: fn(&Link, &Trace) -> News| -> Box<dyn Job> {
+            Box::new(RunJob { run: lesson.derive(&link), link, read })
         };
         Some(match self {
             Order::Check(_, at) => Box::new(lesson.check(lesson.checks().get(at)?)),
@@ -109,52 +110,53 @@ impl Order {
             }
             Order::Solve(link) => {
                 let solver = Solver::new(lesson, catalog.exercise(&catalog.meant(link))?);
-                Box::new(Solving { lesson, solver, has_begun: false })
+                Box::new(SolveJob { lesson, solver, has_begun: false })
             }
-            Order::Measure(link, seeds) => Box::new(Measuring { lesson, link, seeds }),
+            Order::Measure(link, seeds) => Box::new(MeasureJob { lesson, link, seeds }),
             Order::Compare(link) => {
-                read_off(link, |link, trace| News::Compared(Outcome::of(link, trace)))
+                run_job(link, |link, trace| News::Compared(Outcome::of(link, trace)))
             }
             Order::Cost(link) => {
-                read_off(link, |_, trace| News::Costs(alternatives::measured(trace)))
+                run_job(link, |_, trace| News::Costs(alternatives::measured(trace)))
             }
         })
     }
 }
 
-/// Something that is being worked out.
+/// A resumable computation.
 trait Job {
-    /// Goes on as long as there is time; what is new, and whether that is all.
-    fn go(&mut self, is_time: &dyn Fn() -> bool) -> (News, bool);
+    /// Runs while `has_time` returns true. Returns a progress report and whether the job has
+    /// finished.
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool);
 }
 
 impl Job for Box<dyn Checking> {
-    fn go(&mut self, is_time: &dyn Fn() -> bool) -> (News, bool) {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
         loop {
-            let checked = self.as_mut().go(STATES);
+            let checked = self.as_mut().go(STATES_PER_STEP);
             let is_over = checked.found.is_some();
-            if is_over || !is_time() {
+            if is_over || !has_time() {
                 return (News::Checked(checked), is_over);
             }
         }
     }
 }
 
-struct Solving {
+struct SolveJob {
     lesson: &'static dyn AnyLesson,
     solver: Solver,
     has_begun: bool,
 }
 
-impl Job for Solving {
-    fn go(&mut self, is_time: &dyn Fn() -> bool) -> (News, bool) {
+impl Job for SolveJob {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
         if !std::mem::replace(&mut self.has_begun, true)
             && self.solver.is_solved_already(self.lesson)
         {
             return (News::Sought(Sought::Already), true);
         }
         while self.solver.advance(self.lesson) {
-            if !is_time() {
+            if !has_time() {
                 return (News::Underway(self.solver.share()), false);
             }
         }
@@ -163,65 +165,65 @@ impl Job for Solving {
     }
 }
 
-struct Measuring {
+struct MeasureJob {
     lesson: &'static dyn AnyLesson,
     link: Link,
     seeds: (u32, u32),
 }
 
-impl Job for Measuring {
-    fn go(&mut self, is_time: &dyn Fn() -> bool) -> (News, bool) {
-        let tally = Tally::of(self.lesson, &self.link, self.seeds, is_time);
+impl Job for MeasureJob {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+        let tally = Tally::of(self.lesson, &self.link, self.seeds, has_time);
         self.seeds.0 = tally.seeds.1 + 1;
         (News::Measured(tally), self.seeds.0 > self.seeds.1)
     }
 }
 
-/// A run of which something is read off at its end.
-struct Reading {
+/// A job that simulates one run and extracts a result from its trace.
+struct RunJob {
     run: Deriving,
     link: Link,
     read: fn(&Link, &Trace) -> News,
 }
 
-impl Job for Reading {
-    fn go(&mut self, is_time: &dyn Fn() -> bool) -> (News, bool) {
-        match self.run.advance(is_time) {
+impl Job for RunJob {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+        match self.run.advance(has_time) {
             Some(trace) => ((self.read)(&self.link, &trace), true),
             None => (News::Underway(self.run.share()), false),
         }
     }
 }
 
-/// Jobs under way, side by side: each gets its turn, and none is given up because another begins.
+/// A round-robin scheduler for jobs. Starting a job does not cancel the others.
 #[derive(Default)]
 pub struct Desk {
-    /// By their numbers; whose turn it is first.
+    /// The run queue, with each job's number. The front job runs next.
     jobs: VecDeque<(u32, Option<Box<dyn Job>>)>,
 }
 
 impl Desk {
-    /// Whether nothing is under way.
+    /// Whether no job is running.
     pub fn is_empty(&self) -> bool {
         self.jobs.is_empty()
     }
 
-    /// Begins what is ordered, beside what is under way.
+    /// Starts a job alongside those already running.
     pub fn begin(&mut self, number: u32, order: Order, catalog: &Catalog) {
         self.jobs.push_back((number, order.begin(catalog)));
     }
 
-    /// Gives up the job of this number.
+    /// Cancels the job with this number.
     pub fn stop(&mut self, number: u32) {
         self.jobs.retain(|(own, _)| *own != number);
     }
 
-    /// Goes on with whose turn it is, as long as there is time: its number, what is new, and
-    /// whether that is all. Then it leaves.
-    pub fn turn(&mut self, is_time: &dyn Fn() -> bool) -> Option<(u32, News, bool)> {
+    /// Runs the next job while `has_time` returns true. Returns its number, its progress report and
+    /// whether it has finished. A finished job leaves the queue.
+    pub fn turn(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, News, bool)> {
         let (number, job) = self.jobs.pop_front()?;
         let Some(mut job) = job else { return Some((number, News::Unknown, true)) };
-        let (news, is_over) = job.go(is_time);
+        let (news, is_over) = job.go(has_time);
         if !is_over {
             self.jobs.push_back((number, Some(job)));
         }
@@ -237,7 +239,7 @@ mod tests {
     use crate::session::survey::Survey;
     use crate::session::variants::Variants;
 
-    /// Holds after so many states.
+    /// A fake check that holds after a given number of states.
     struct Holds(u32, u32);
 
     impl Checking for Holds {
@@ -253,15 +255,15 @@ mod tests {
         Some(Box::new(check))
     }
 
-    fn states(desk: &mut Desk, is_time: bool) -> (u32, u32, bool) {
-        match desk.turn(&|| is_time) {
+    fn states(desk: &mut Desk, has_time: bool) -> (u32, u32, bool) {
+        match desk.turn(&|| has_time) {
             Some((number, News::Checked(checked), is_over)) => (number, checked.states, is_over),
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn a_job_goes_on_when_another_begins() {
+    fn jobs_run_round_robin() {
         let mut desk = Desk::default();
         desk.jobs.push_back((0, check(150)));
         assert_eq!(states(&mut desk, false), (0, 50, false));
@@ -272,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_one_that_is_stopped_stops() {
+    fn stopping_one_leaves_the_others_running() {
         let mut desk = Desk::default();
         desk.jobs.extend([(1, check(1_000)), (2, check(1_000))]);
         desk.stop(1);
@@ -280,13 +282,13 @@ mod tests {
         assert!(desk.is_empty());
     }
 
-    /// What comes of an order that went to a worker and back as text.
-    fn sent(order: &Order, is_time: bool) -> Vec<News> {
+    /// Runs `order` and returns its reports, serializing both ways as for a worker.
+    fn round_trip(order: &Order, has_time: bool) -> Vec<News> {
         let (catalog, mut desk) = (catalog(), Desk::default());
         let text = serde_json::to_string(order).expect("text");
         desk.begin(7, serde_json::from_str(&text).expect("an order"), &catalog);
         let mut all = Vec::new();
-        while let Some((7, news, is_over)) = desk.turn(&|| is_time) {
+        while let Some((7, news, is_over)) = desk.turn(&|| has_time) {
             let text = serde_json::to_string(&news).expect("text");
             all.push(serde_json::from_str(&text).expect("news"));
             assert_eq!(is_over, desk.is_empty());
@@ -295,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn a_survey_is_the_same_whoever_measures_it() {
+    fn a_survey_from_a_worker_equals_a_local_one() {
         let (catalog, link) = (catalog(), Link::parse("quorum?workload=probe&latency=uniform"));
         let lesson = catalog.get("quorum").expect("a pattern");
         let begun = || {
@@ -308,7 +310,7 @@ mod tests {
         let parcels = others.parcels(12);
         assert!(parcels.len() >= 12, "{parcels:?}");
         for (row, link, seeds) in parcels.into_iter().rev() {
-            for news in sent(&Order::Measure(link, seeds), false) {
+            for news in round_trip(&Order::Measure(link, seeds), false) {
                 let News::Measured(tally) = news else { panic!("{news:?}") };
                 others.take(row, tally.clone());
                 others.take(row, tally);
@@ -318,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_comparison_is_the_same_whoever_makes_it() {
+    fn a_comparison_from_a_worker_equals_a_local_one() {
         let (catalog, link) = (catalog(), Link::of("quorum"));
         let lesson = catalog.get("quorum").expect("a pattern");
         let mut own = Variants::new(lesson, &link, "w").expect("a choice");
@@ -326,7 +328,8 @@ mod tests {
         assert!(own.all[others.open()[0].0].here);
         while own.advance(lesson) {}
         for (at, link) in others.open() {
-            let Some(News::Compared(outcome)) = sent(&Order::Compare(link), false).pop() else {
+            let Some(News::Compared(outcome)) = round_trip(&Order::Compare(link), false).pop()
+            else {
                 panic!("a run that is over")
             };
             others.take(at, outcome);
@@ -335,9 +338,9 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_order_is_worked_out() {
+    fn every_kind_of_request_gets_a_result() {
         let link = Link::parse;
-        let last = |order: Order| sent(&order, true).pop().expect("news");
+        let last = |order: Order| round_trip(&order, true).pop().expect("news");
         let checked = |order: Order| match last(order) {
             News::Checked(Checked { found: Some(Found::Broken(shown)), .. }) => shown.run.is_some(),
             News::Checked(Checked { found: Some(Found::Holds), .. }) => false,

@@ -1,28 +1,28 @@
-//! The algorithm beside the run: which lines have run, and the experiment without one of them.
+//! The pseudocode beside the run: which lines have executed, and switching a line on or off.
 
 use super::Session;
 use crate::lesson::algorithm::{Line, Lit, Row};
 use crate::link::Link;
 use crate::sim::lines::Lines;
 
-/// What stands between the names of rules in `off=`.
-const BETWEEN: char = '~';
+/// Separator between rule names in `off=`.
+const SEPARATOR: char = '~';
 
 impl Session {
-    /// The lines that have run so far.
+    /// Returns the lines that have executed so far.
     pub fn ran(&self) -> Lines {
         let past = self.trace.records.iter().take(self.cursor as usize + 1);
-        let came = past.fold(Lines::NONE, |all, record| all.with(record.lines));
-        came.without(self.trace.algorithm.off)
+        let executed = past.fold(Lines::NONE, |all, record| all.with(record.lines));
+        executed.without(self.trace.algorithm.off)
     }
 
-    /// Returns the same as [`Session::ran`], but also for lines without an id.
+    /// Like [`Session::ran`], but includes lines without an id.
     pub fn lit_so_far(&self) -> Lit {
         let past = self.trace.records.iter().take(self.cursor as usize + 1);
         self.trace.algorithm.lit(past.map(|record| record.lines))
     }
 
-    /// The line to look at: of those that run now the one that says most.
+    /// Returns the line to highlight: the most informative one that the current event executes.
     pub fn line_now(&self) -> Option<&Line> {
         self.trace.algorithm.current(self.trace.record(self.cursor).lines)
     }
@@ -68,22 +68,22 @@ impl Session {
         params.get(name).is_some_and(|param| param.default_for(values) == values.get(name))
     }
 
-    /// The experiment with the line of this name switched on or off, and no other line changed.
+    /// Returns the link with line `id` switched on or off, and no other line changed.
     ///
-    /// A parameter may say the same as a rule that is off (`read_repair=off`), or switch several
-    /// optional lines on at once (`write_back=on`); whichever way it was said, a line that is
-    /// switched back leaves the link as it was.
+    /// A parameter may be an alias for a disabled rule (`read_repair=off`), or enable several
+    /// optional lines at once (`write_back=on`). In either form, switching a line twice restores
+    /// the original link.
     pub(super) fn switched(&self, id: &str, on: bool) -> Link {
         self.switched_in(self.link.clone(), id, on)
     }
 
-    /// The same for `link`, which is this experiment with other lines switched already.
+    /// Like `switched`, but starts from `link`: this experiment with other lines already switched.
     pub(super) fn switched_in(&self, mut link: Link, id: &str, on: bool) -> Link {
         let algorithm = &self.trace.algorithm;
         let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
         let typed = link.param("off").unwrap_or_default().to_string();
-        let is_named = typed.split(BETWEEN).any(|name| name == id);
-        let typed = typed.split(BETWEEN).filter(|name| !name.is_empty() && *name != "none");
+        let is_named = typed.split(SEPARATOR).any(|name| name == id);
+        let typed = typed.split(SEPARATOR).filter(|name| !name.is_empty() && *name != "none");
         let mut off: Vec<&str> = typed.filter(|name| *name != id).collect();
         // The lines that are switched on by the same parameter.
         let together = || {
@@ -93,7 +93,7 @@ impl Session {
             all.map(|line| line.id)
         };
         if on {
-            // Where the link does not name the line, the parameter has switched it off, by whatever
+            // If `off=` does not name the line, the parameter has switched it off, whatever its
             // value: `prune=2`, `prune=3`.
             if let Some((name, value)) = rule.off
                 && (link.param(name) == Some(value) || !is_named && link.param(name).is_some())
@@ -117,9 +117,9 @@ impl Session {
                 off.retain(|name| together().all(|line| line != *name));
             }
         }
-        // In a fixed order, so that the same experiment is the same link.
+        // Use a fixed order, so that equal experiments have equal links.
         let listed = algorithm.lines().map(|line| line.id).filter(|id| off.contains(id));
-        let text = listed.collect::<Vec<&str>>().join(&BETWEEN.to_string());
+        let text = listed.collect::<Vec<&str>>().join(&SEPARATOR.to_string());
         link.with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))
     }
 }

@@ -1,8 +1,8 @@
-//! What the learner is doing: one value, and the actions that turn it into the next one.
+//! The lab's UI state: one immutable value, and a reducer that applies actions to it.
 //!
 //! ```text
-//! Session ── update(Action) ─▶ Session        a value in, a value out; nothing else happens
-//!    └── link ─▶ trace                        only the experiment half of the link runs anything
+//! Session ── update(Action) ─▶ Session        a pure function
+//!    └── link ─▶ trace                        only the experiment half of the link affects the run
 //! ```
 
 mod action;
@@ -11,12 +11,11 @@ pub mod blame;
 mod causality;
 mod chapters;
 pub mod columns;
-mod exercising;
+mod exercise;
 mod experiments;
 mod hint;
 pub mod jobs;
 mod lines;
-mod look;
 mod moments;
 pub mod notes;
 mod pace;
@@ -34,6 +33,7 @@ pub mod time_left;
 pub mod tour;
 pub mod variants;
 pub mod verdict;
+mod view_state;
 
 use crate::exercise::Exercise;
 use crate::guide;
@@ -47,7 +47,7 @@ use crate::run::trace::{NarratedPart, Question};
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
 use crate::view::Target;
-use exercising::Authorship;
+use exercise::Authorship;
 use notes::Note;
 use pace::Pace;
 use std::rc::Rc;
@@ -59,105 +59,106 @@ pub use crate::sim::world::Status;
 pub use action::{Action, Guess, Kind, SPEEDS};
 pub use causality::{Accord, Clocks, Related};
 pub use columns::{Column, Pair};
-pub use look::{Embed, Lit, exactly};
 pub use moments::CrashPoint;
 pub use rerun::first_difference;
+pub use view_state::{Embed, Lit, exactly};
 
-/// What a link says in place of an event for the end of the story: `at=end`.
+/// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";
 
-/// What the page shows for a link.
+/// The route that a link resolves to.
 #[derive(Clone)]
 pub enum Place {
-    /// The catalog, and what was wrong with the link that led here.
+    /// The catalog, with the link that led here and its error, if any.
     Home(Box<Link>, Option<Complaint>),
     /// A pattern.
     Lesson(Rc<Session>),
 }
 
-/// What a pattern declares, as far as forms and panels need it.
+/// The declarations of a pattern that forms and panels need.
 pub struct Declared {
-    /// What it says of itself.
+    /// Its title, description and other metadata.
     pub about: About,
     /// Its parameters.
     pub params: Params,
-    /// Its what-ifs.
+    /// Its experiments.
     pub presets: &'static [Preset],
-    /// What is worth comparing and measuring.
+    /// Its suggestions for what to compare and measure.
     pub study: Study,
     /// Its commands under these values.
     pub commands: Vec<CommandSpec>,
-    /// The values in force.
+    /// The effective parameter values.
     pub values: Values,
 }
 
-/// What the learner is doing.
+/// The state of the lab: a run, the position in it, the selection and the learner's answers.
 #[derive(Clone)]
 pub struct Session {
-    /// The whole input: as typed where that is exact or cannot be used, else in exact words.
+    /// The complete input, in canonical form except for invalid parts, which stay as typed.
     pub link: Link,
-    /// What the pattern declares.
+    /// The pattern's declarations.
     pub declared: Rc<Declared>,
     /// The run.
     pub trace: Rc<Trace>,
-    /// The event that is looked at.
+    /// The current event.
     pub cursor: u32,
-    /// The one that was looked at before.
+    /// The previous position of the cursor.
     from: u32,
-    /// How far the reader has seen the run.
+    /// The furthest event that the reader has seen.
     seen: u32,
-    /// Whether the player runs.
+    /// Whether the player is running.
     pub playing: bool,
-    /// Its speed in percent.
+    /// The playback speed, in percent.
     pub speed: u16,
-    /// What is selected.
+    /// The selected item.
     pub selected: Option<Target>,
-    /// What is pointed at.
+    /// The hovered item.
     pub hovered: Option<Target>,
-    /// Answers to questions of the story, by the title of the beat.
+    /// The answers to the story's questions, by the name of the story part.
     pub guesses: SortedMap<&'static str, Guess>,
-    /// What the digest of a shared link says.
+    /// The result of comparing the run with the digest in a shared link.
     pub shared: Option<Reproduced>,
-    /// The run before the last change, and the first event at which this one differs from it.
+    /// The run before the last change, and the first event at which the current run differs from
+    /// it.
     pub previous: Option<(Rc<Trace>, Option<u32>)>,
-    /// Whether that run is shown behind this one.
+    /// Whether the previous run is drawn behind the current one.
     pub ghost: bool,
-    /// The event that the selected one is compared with.
+    /// The event that the selected event is compared with.
     pub compared: Option<u32>,
-    /// The node that the selected one is compared with.
+    /// The node that the selected node is compared with.
     pub beside: Option<NodeId>,
     /// The cut through the lanes.
     pub cut: Option<Cut>,
-    /// Where the story was left for free play.
+    /// The link at which the user left the story for free play.
     pub story: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
-    /// What was just asked for, and what the exercise does not allow.
+    /// The reason why the exercise rejected the last action, if it did.
     pub refused: Option<String>,
     authorship: Authorship,
     notes: Vec<Note>,
-    /// What was answered in earlier runs, by their digests.
+    /// The answers given in earlier runs, keyed by run digest.
     answered: Vec<(u64, SortedMap<&'static str, Guess>)>,
     complaints: Vec<Complaint>,
     pace: Pace,
     storyboard: Option<&'static Storyboard>,
     /// The index of the chapter that this run belongs to.
     chapter: Option<usize>,
-    /// The index of the chapter whose run the reader has changed into this one.
+    /// The index of the chapter that the reader edited to get this run.
     left_chapter: Option<usize>,
     /// The experiment that this run belongs to.
     experiment: Option<&'static Preset>,
-    /// The number of the chapter's parts at the current event that are still to be told.
-    untold: usize,
+    /// The number of the chapter's parts at the current event that have not been shown yet.
+    pending_parts: usize,
 }
 
-/// Two sessions are equal when everything that can be seen is. A trace is never changed, so that
-/// the same place in memory means the same run.
+/// Two sessions are equal if all their visible state is. Traces are immutable, so they are compared
+/// by pointer.
 impl PartialEq for Session {
     fn eq(&self, other: &Session) -> bool {
         Rc::ptr_eq(&self.trace, &other.trace)
             && self.cursor == other.cursor
-            && self.untold == other.untold
+            && self.pending_parts == other.pending_parts
             && self.from == other.from
             && self.seen == other.seen
             && self.playing == other.playing
@@ -178,7 +179,7 @@ impl PartialEq for Session {
 }
 
 impl Place {
-    /// The page for `link`. An unknown pattern leads home, with a complaint.
+    /// Resolves `link`. An unknown pattern leads to the home page, with a complaint.
     pub fn open(catalog: &Catalog, link: Link) -> Place {
         if link.pattern.is_empty() || guide::Page::named(&link.pattern).is_some() {
             return Place::Home(Box::new(link), None);
@@ -194,7 +195,7 @@ impl Place {
 }
 
 impl Session {
-    /// Runs `link`; `None` when the catalog does not know its pattern.
+    /// Runs `link`. Returns `None` if its pattern is not in the catalog.
     pub fn open(catalog: &Catalog, link: Link) -> Option<Session> {
         let link = catalog.meant(link);
         let lesson = catalog.get(&link.pattern)?;
@@ -251,32 +252,32 @@ impl Session {
             chapter,
             left_chapter: None,
             experiment,
-            untold: 0,
+            pending_parts: 0,
             trace: Rc::new(trace),
             link,
         };
-        Some(session.looked())
+        Some(session.with_view_state())
     }
 
-    /// The session after `action`.
+    /// Returns the session that results from `action`.
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
         if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
             return Session { refused: None, ..self.clone() }.update(catalog, action);
         }
         match action {
-            Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.untold > 0 => {
-                self.clone().leaving_untold(self.untold - 1)
+            Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.pending_parts > 0 => {
+                self.clone().with_pending_parts(self.pending_parts - 1)
             }
-            Action::Beat(..=-1) if self.untold + 1 < self.parts_at(self.cursor) => {
-                self.clone().leaving_untold(self.untold + 1)
+            Action::Beat(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
+                self.clone().with_pending_parts(self.pending_parts + 1)
             }
             Action::Onward if self.after_chapter().is_some() => {
                 self.after_chapter().map_or_else(|| self.clone(), |link| self.opened(catalog, link))
             }
             Action::Go(at) => self.clone().moved(at),
             Action::Step(by) => self.clone().moved(self.cursor.saturating_add_signed(by)),
-            Action::Beat(by @ 1..) => self.clone().moved(self.beat(by)).at_first_part(),
-            Action::Beat(by) => self.clone().moved(self.beat(by)),
+            Action::Beat(by @ 1..) => self.clone().moved(self.adjacent_part(by)).at_first_part(),
+            Action::Beat(by) => self.clone().moved(self.adjacent_part(by)),
             Action::Home => self.clone().moved(0),
             Action::End => self.clone().moved(self.trace.last()),
             Action::TogglePlay => self.clone().toggled(),
@@ -293,12 +294,12 @@ impl Session {
                 self.clone().selecting(Some(here)).comparing(None)
             }
             Action::CompareHere => self.clone().comparing(Some(self.cursor)),
-            Action::Beside(node, other) => self.clone().putting_beside(node, other),
+            Action::Beside(node, other) => self.clone().comparing_nodes(node, other),
             Action::Origin(node, row, cell) => match self.origin(node, &row, &cell) {
                 Some(event) => self.clone().selecting(Some(Target::Event(event))),
                 None => self.clone(),
             },
-            Action::ToggleClocks => self.clone().writing_clocks(!self.clocks()),
+            Action::ToggleClocks => self.clone().showing_clocks(!self.clocks()),
             Action::Escape if self.selected.is_some() => self.clone().selecting(None),
             Action::Escape => self.clone().cutting(None),
             Action::ToggleCut => {
@@ -311,10 +312,10 @@ impl Session {
             Action::Explore if self.story.is_some() => self.clone(),
             Action::Explore => {
                 let free = match &self.exercise {
-                    Some(_) => self.opened(catalog, self.set_free()),
+                    Some(_) => self.opened(catalog, self.without_exercise()),
                     None => self.clone(),
                 };
-                Session { story: Some(Rc::new(self.link.clone())), untold: 0, ..free }
+                Session { story: Some(Rc::new(self.link.clone())), pending_parts: 0, ..free }
             }
             Action::BackToStory => match self.leads_to(&action) {
                 Some(link) => Session { story: None, ..self.opened(catalog, link) },
@@ -327,9 +328,9 @@ impl Session {
                 next.guesses.insert(beat, guess);
                 next
             }
-            Action::AddAct(text) => self.done(catalog, self.intervention(&text)),
+            Action::AddAct(text) => self.intervened(catalog, self.intervention(&text)),
             Action::SetClock(node, offset_us, rate_ppm) => {
-                self.done(catalog, self.clock_set(node, offset_us, rate_ppm))
+                self.intervened(catalog, self.clock_set(node, offset_us, rate_ppm))
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SetParam(..)
@@ -356,7 +357,7 @@ impl Session {
     }
 
     fn at(mut self, cursor: u32) -> Session {
-        (self.from, self.untold) = (self.cursor, 0);
+        (self.from, self.pending_parts) = (self.cursor, 0);
         self.cursor = cursor.min(self.trace.last());
         self.seen = self.seen.max(self.cursor);
         self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
@@ -364,7 +365,7 @@ impl Session {
         self
     }
 
-    /// The end of the story, beyond its last event: what was seen, and what comes next.
+    /// Moves past the last event to the story's closing page, with its recap and next steps.
     fn closed(self) -> Session {
         let last = self.trace.last();
         let mut closed = self.moved(last);
@@ -374,7 +375,7 @@ impl Session {
         closed
     }
 
-    /// Whether the end of the story is looked at, and not an event.
+    /// Whether the story's closing page is shown instead of an event.
     pub fn is_closed(&self) -> bool {
         self.story.is_none() && self.link.at.as_deref() == Some(END)
     }
@@ -382,7 +383,7 @@ impl Session {
     fn toggled(mut self) -> Session {
         self.playing = !self.playing;
         if self.playing {
-            // Playing on past an open question means: show me.
+            // Resuming playback skips an open question.
             if let Some((beat, _)) = self.question() {
                 let beat = beat.name;
                 self.guesses.insert(beat, Guess::Skipped);
@@ -401,7 +402,7 @@ impl Session {
         let next = self.cursor + 1;
         self = self.at(next).at_first_part();
         if self.cursor == self.trace.last()
-            || self.follows() && self.halts(self.cursor)
+            || self.follows() && self.stops_at(self.cursor)
             || self.has_note(self.cursor)
         {
             self.playing = false;
@@ -409,9 +410,9 @@ impl Session {
         self
     }
 
-    /// Where the next beat (`by` 1) or the one before (−1) is.
-    fn beat(&self, by: i32) -> u32 {
-        let mut places = self.trace.beats.iter().filter_map(|told| told.at);
+    /// Returns the event of the next story part (`by` is 1) or the previous one (−1).
+    fn adjacent_part(&self, by: i32) -> u32 {
+        let mut places = self.trace.beats.iter().filter_map(|part| part.at);
         if by > 0 {
             places.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
         } else {
@@ -419,52 +420,53 @@ impl Session {
         }
     }
 
-    /// Everything that could not be used of the link.
+    /// Returns the complaints about all invalid parts of the link.
     pub fn complaints(&self) -> impl Iterator<Item = &Complaint> {
         self.trace.complaints.iter().chain(&self.complaints)
     }
 
-    /// The link to this moment of this run, with its digest. It survives mail and chats.
+    /// Returns a link to this moment of the run, with its digest. It can safely be pasted into
+    /// email and chat.
     pub fn share(&self) -> Link {
         Link { run: Some(digest::digest(&self.trace)), ..self.address() }
     }
 
-    /// The beat that the story has come to.
+    /// Returns the current story part.
     pub fn beat_now(&self) -> Option<&NarratedPart> {
-        let past = |told: &&NarratedPart| told.at.is_some_and(|at| at <= self.cursor);
-        self.trace.beats.iter().rev().filter(past).nth(self.untold)
+        let past = |part: &&NarratedPart| part.at.is_some_and(|at| at <= self.cursor);
+        self.trace.beats.iter().rev().filter(past).nth(self.pending_parts)
     }
 
-    /// The beats as far as the reader may know: what has come, in order of events, the others in
-    /// the order of telling, and last what does not come, as soon as that gives nothing away.
+    /// Returns the story parts in an order that reveals nothing ahead: past parts in event order,
+    /// then the others in declared order, then the parts that are already known not to occur.
     pub fn beats_now(&self) -> Vec<&NarratedPart> {
         let mut beats: Vec<&NarratedPart> = self.trace.beats.iter().collect();
-        sort_by_key(&mut beats, |told| match told.at {
-            Some(at) if at <= self.cursor => (0, at, told.place),
-            _ if self.missed(told) => (2, 0, told.place),
-            _ => (1, 0, told.place),
+        sort_by_key(&mut beats, |part| match part.at {
+            Some(at) if at <= self.cursor => (0, at, part.place),
+            _ if self.missed(part) => (2, 0, part.place),
+            _ => (1, 0, part.place),
         });
         beats
     }
 
-    /// Whether a beat does not come and the reader may know: the run is over, or the story has
-    /// gone on to a later part and no question is open.
-    pub fn missed(&self, told: &NarratedPart) -> bool {
+    /// Whether a story part does not occur in this run and the reader may know that: the run is
+    /// over, or the story has reached a later part and no question is open.
+    pub fn missed(&self, part: &NarratedPart) -> bool {
         let over = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {
-            other.place > told.place && other.at.is_some_and(|at| at <= self.cursor)
+            other.place > part.place && other.at.is_some_and(|at| at <= self.cursor)
         };
-        told.at.is_none() && (over || !self.asked() && self.trace.beats.iter().any(past))
+        part.at.is_none() && (over || !self.asked() && self.trace.beats.iter().any(past))
     }
 
-    /// The question that waits for the reader: neither they nor the run have answered it, and the
-    /// story has not gone on.
+    /// Returns the open question: one that neither the reader nor the run has answered, and that
+    /// the story has not moved past.
     pub fn question(&self) -> Option<(&NarratedPart, &Question)> {
         let now = self.predictions().now.filter(|_| self.follows())?;
         (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
     }
 
-    /// Whether a question is open that the rest of the run answers.
+    /// Whether a question is open and the run has events left to answer it.
     pub fn asked(&self) -> bool {
         self.cursor < self.trace.last() && self.question().is_some()
     }

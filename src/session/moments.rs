@@ -1,22 +1,21 @@
-//! Moments inside a run at which something can be done: where a cell got what it says, and where in
-//! an event a crash can be put.
+//! Points of interest in a run: the event that wrote a cell, and the crash points within an event.
 
 use super::Session;
 use crate::lesson::Cell;
 use crate::sim::time::{NodeId, Time};
 
-/// A moment of an event at which its node can crash.
+/// A point within an event at which its node can crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CrashPoint {
-    /// Which moment: "after 1 of 3 messages".
+    /// A description, such as "after 1 of 3 messages".
     pub words: String,
     /// The intervention, with its time.
     pub act: String,
 }
 
 impl Session {
-    /// The event in which a cell of a row of `node` got what it says now: the latest of those up to
-    /// the cursor that changed it.
+    /// Returns the event that gave a cell of `node` its current value: the last one up to the
+    /// cursor that changed it.
     pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         let stage = self.trace.stage();
         let find = |at: u32| -> Option<Cell> {
@@ -25,7 +24,7 @@ impl Session {
             row.cells.iter().find(|one| one.label == cell).cloned()
         };
         let now = find(self.cursor)?;
-        // Only what happens at the node changes its card, as far as its own state goes.
+        // A node's own state changes only in its own events.
         let mine = |at: &u32| {
             let record = self.trace.record(*at);
             record.node == Some(node) || *at == 0
@@ -40,8 +39,8 @@ impl Session {
         origin
     }
 
-    /// Where in an event its node can crash: before it, between any two of the messages that it
-    /// sends, after it. None when no node makes a step in it.
+    /// Returns the crash points of an event: before it, before each message that it sends, and
+    /// after it. Empty if the event is not a node's step.
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
@@ -53,7 +52,8 @@ impl Session {
             let letters = trace.record(at).sent.iter().map(|id| &trace.letters[*id as usize]);
             letters.filter(|letter| letter.copy_of.is_none()).count()
         };
-        // A fuse that is lit right before this moment burns by what the node sends at it earlier.
+        // The crash is armed just before this instant and counts sends, so include the messages
+        // that the node sends in earlier events at the same time.
         let same = |at: &u32| {
             let other = trace.record(*at);
             other.time == record.time && other.node == Some(node) && other.kind.is_a_step()
@@ -98,7 +98,7 @@ mod tests {
     fn a_cell_leads_to_the_event_that_wrote_it() {
         let session = open("vector-clock?at=11");
         let node = NodeId(1);
-        // The second server's like is event 2; what the first one counted reaches it in event 4.
+        // The second server's like is event 2. The first server's count reaches it in event 4.
         for (cell, event) in [("S2", 2), ("S1", 4)] {
             assert_eq!(session.origin(node, "version vector", cell), Some(event), "{cell}");
         }
@@ -109,9 +109,9 @@ mod tests {
         assert_eq!(session.selected, Some(crate::view::Target::Event(4)));
     }
 
-    /// Every crash point of every event does what it says: so many messages leave, no more.
+    /// At every crash point of every event, exactly the stated number of messages is sent.
     #[test]
-    fn a_crash_strikes_where_it_was_put() {
+    fn a_crash_happens_at_its_crash_point() {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let session = open(lesson.about().name);
@@ -122,23 +122,23 @@ mod tests {
                 let sent = points.len().saturating_sub(2);
                 for (at, point) in points.iter().enumerate() {
                     let after = session.update(&catalog, Action::Insert(point.act.clone()));
-                    let told = format!("{}: event {event}, {}", after.link, point.words);
+                    let context = format!("{}: event {event}, {}", after.link, point.words);
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.stretches.iter().find(|stretch| {
                         stretch.kind == StretchKind::Down(node)
                             && after.trace.record(stretch.from).time.0 + 1 >= record.time.0
                     });
-                    let down = down.unwrap_or_else(|| panic!("{told}: no crash"));
+                    let down = down.unwrap_or_else(|| panic!("{context}: no crash"));
                     let crashed = after.trace.record(down.from);
                     let left = crashed.sent.len();
                     match at {
-                        0 => assert!(crashed.time < record.time, "{told}"),
+                        0 => assert!(crashed.time < record.time, "{context}"),
                         at if at == points.len() - 1 => {
-                            assert_eq!(crashed.kind, RecordKind::Fault, "{told}");
+                            assert_eq!(crashed.kind, RecordKind::Fault, "{context}");
                         }
                         at => {
-                            assert_eq!((crashed.time, left), (record.time, at - 1), "{told}");
-                            assert!(left < sent, "{told}");
+                            assert_eq!((crashed.time, left), (record.time, at - 1), "{context}");
+                            assert!(left < sent, "{context}");
                         }
                     }
                 }

@@ -1,28 +1,28 @@
-//! What somebody wrote beside a run, for those who get the link: `note=17.Why+does+D+wait%3F`.
+//! Annotations that are shared with a run's link: `note=17.Why+does+D+wait%3F`.
 //!
-//! A note stands at an event, and playing stops there; `note=17-.…` lets the run go on.
+//! A note is attached to an event, and playback stops there. With `note=17-.…`, playback continues.
 
 use super::Session;
 use crate::link::Complaint;
 
-/// So many notes are shown of a link.
+/// Maximum number of notes in a link.
 pub const NOTES_MAX: usize = 20;
-/// So many characters are shown of a note.
+/// Maximum number of characters in a note.
 pub const LETTERS_MAX: usize = 280;
 
-/// A note.
+/// An annotation on an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// The event at which it stands.
+    /// The event that it is attached to.
     pub at: u32,
-    /// What it says.
+    /// Its text.
     pub text: String,
-    /// Whether playing stops there.
+    /// Whether playback stops at its event.
     pub stops: bool,
 }
 
 impl Note {
-    /// Reads what a link says; `None` when that names no event or says nothing.
+    /// Parses a note from a link. Returns `None` if the event or the text is missing.
     fn read(typed: &str) -> Option<Note> {
         let (event, text) = typed.split_once('.')?;
         let (event, stops) = match event.strip_suffix('-') {
@@ -33,14 +33,14 @@ impl Note {
         (!text.is_empty()).then(|| Note { at, text: text.to_string(), stops })
     }
 
-    /// The same as a link says it; of a text that is too long the beginning.
+    /// Formats the note for a link, truncating a text that is too long.
     pub fn typed(&self) -> String {
         let text: String = self.text.chars().take(LETTERS_MAX).collect();
         format!("{}{}.{}", self.at, if self.stops { "" } else { "-" }, text.trim())
     }
 }
 
-/// What `typed` can be used of, and what is wrong with the rest.
+/// Parses the notes of a link. Returns the usable ones, and complaints about the rest.
 pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
     for (place, text) in typed.iter().enumerate() {
@@ -64,30 +64,30 @@ pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
 }
 
 impl Session {
-    /// What is written beside the run, in order of events.
+    /// Returns the run's notes, in event order.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }
 
-    /// Whether playing stops at this event because of a note.
+    /// Whether a note stops playback at this event.
     pub(super) fn has_note(&self, at: u32) -> bool {
         self.notes.iter().any(|note| note.at == at && note.stops)
     }
 
-    /// What is written at the moment that is looked at: the latest notes, until the story tells
-    /// something after them.
+    /// Returns the notes to show now: the most recent ones, unless a later story part has replaced
+    /// them.
     pub fn notes_now(&self) -> &[Note] {
         let come = self.notes.partition_point(|note| note.at <= self.cursor);
         let Some(last) = self.notes[..come].last() else { return &[] };
-        let told = self.beat_now().and_then(|part| part.at).filter(|_| self.follows());
-        if told.is_some_and(|at| at > last.at) {
+        let part_event = self.beat_now().and_then(|part| part.at).filter(|_| self.follows());
+        if part_event.is_some_and(|at| at > last.at) {
             return &[];
         }
         let first = self.notes.partition_point(|note| note.at < last.at);
         &self.notes[first..come]
     }
 
-    /// With these notes in place of those there are.
+    /// Replaces the session's notes.
     pub(super) fn noted(mut self, notes: &[Note]) -> Session {
         self.link.notes = notes.iter().take(NOTES_MAX).map(Note::typed).collect();
         self.notes = read(&self.link.notes, self.trace.last()).0;

@@ -1,45 +1,44 @@
-//! How fast a run is played: slowly enough to be seen, and to its end within a few minutes.
+//! Playback pacing: slow enough to follow, and fast enough to finish within a few minutes.
 
 use super::{SPEEDS, Session};
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 
-/// From one event to the next at 1×, where the gap is the usual one.
+/// Screen time at 1× for the median gap between two events.
 const TYPICAL_MS: f64 = 400.0;
-/// From an event to another at the same time.
+/// Screen time at 1× between two simultaneous events.
 const SAME_TIME_MS: f64 = 250.0;
-/// So long nobody watches: a run that would take longer begins at a higher speed.
-const PATIENCE_MS: f64 = 240_000.0;
-/// Nobody reads faster than at this speed, in percent.
-const READING: u16 = 200;
-/// Words that are read in a minute at 1×.
-const WORDS: f64 = 200.0;
-/// Time to read one sentence under the stage, and all of a run, at most.
+/// Target for the longest playback. A run that would take longer starts at a higher speed.
+const PLAYBACK_MAX_MS: f64 = 240_000.0;
+/// Highest speed, in percent, that still shortens the reading time.
+const READING_SPEED_MAX: u16 = 200;
+/// Reading speed at 1×, in words per minute.
+const WORDS_PER_MINUTE: f64 = 200.0;
+/// Maximum reading time for one caption and, below, for all captions of a run.
 const SENTENCE_MS: f64 = 3_000.0;
 const SENTENCES_MS: f64 = 40_000.0;
 
-/// What the player must know of a run as a whole.
+/// Pacing statistics of a whole run.
 #[derive(Copy, Clone, Debug)]
 pub(super) struct Pace {
     /// The median of the gaps between events that are not simultaneous.
     typical_us: u64,
-    /// Which share of the time to read there is: in a long run less than all.
-    patience: f64,
+    /// The fraction of the full reading time that is granted. It is below 1 in a long run.
+    reading_fraction: f64,
 }
 
 impl Pace {
-    /// The pace of `trace`.
     pub(super) fn of(trace: &Trace) -> Pace {
         let pairs = trace.records.windows(2);
         let gaps = pairs.map(|pair| pair[1].time.since(pair[0].time).0);
         let mut gaps: Vec<u64> = gaps.filter(|gap| *gap > 0).collect();
         sort_by_key(&mut gaps, |gap| *gap);
         let whole: f64 = (0..=trace.last()).map(|at| sentence_ms(trace, at)).sum();
-        let patience = (SENTENCES_MS / whole.max(1.0)).min(1.0);
-        Pace { typical_us: gaps.get(gaps.len() / 2).copied().unwrap_or(1_000), patience }
+        let reading_fraction = (SENTENCES_MS / whole.max(1.0)).min(1.0);
+        Pace { typical_us: gaps.get(gaps.len() / 2).copied().unwrap_or(1_000), reading_fraction }
     }
 
-    /// How long event `at` is looked at, at 1×.
+    /// Returns the screen time of event `at` at 1×.
     fn gap_ms(self, trace: &Trace, at: u32) -> f64 {
         match trace.record(at + 1).time.since(trace.record(at).time).0 {
             0 => SAME_TIME_MS,
@@ -47,16 +46,16 @@ impl Pace {
         }
     }
 
-    /// The speed at which a run begins, in percent: as it is, unless that takes too long.
+    /// Returns the initial speed in percent: 100, unless the run would take too long.
     pub(super) fn speed(self, trace: &Trace) -> u16 {
         let whole: f64 = (0..trace.last()).map(|at| self.gap_ms(trace, at)).sum();
         let mut speeds = SPEEDS.into_iter().filter(|speed| *speed >= 100);
-        let soon = speeds.find(|speed| whole * 100.0 / f64::from(*speed) <= PATIENCE_MS);
+        let soon = speeds.find(|speed| whole * 100.0 / f64::from(*speed) <= PLAYBACK_MAX_MS);
         soon.unwrap_or(SPEEDS[SPEEDS.len() - 1])
     }
 }
 
-/// Time to read what happened at an event, when that was more than a message on its way.
+/// Returns the time to read an event's caption, or 0 if the event has no announcements.
 fn sentence_ms(trace: &Trace, at: u32) -> f64 {
     let record = trace.record(at);
     let notes = record.notes.iter().map(|note| note.text.as_str());
@@ -64,23 +63,23 @@ fn sentence_ms(trace: &Trace, at: u32) -> f64 {
     match notes.clone().next() {
         Some(_) => {
             let all = words(&record.text) + notes.map(words).sum::<usize>();
-            (all as f64 * 60_000.0 / WORDS).min(SENTENCE_MS)
+            (all as f64 * 60_000.0 / WORDS_PER_MINUTE).min(SENTENCE_MS)
         }
         None => 0.0,
     }
 }
 
 impl Session {
-    /// How long the player takes from this event to the next, in milliseconds on the screen: longer
-    /// where there is something to read. Where the story tells something, it stops.
+    /// Returns the screen time from the current event to the next, in milliseconds, including
+    /// reading time. Story parts get no reading time, because playback stops there.
     pub fn gap_ms(&self) -> f64 {
         let at = |ms: f64, speed: u16| ms * 100.0 / f64::from(speed.max(1));
         at(self.pace.gap_ms(&self.trace, self.cursor), self.speed)
-            + at(self.reading_ms(), self.speed.min(READING))
+            + at(self.reading_ms(), self.speed.min(READING_SPEED_MAX))
     }
 
-    /// How many minutes it takes to play the story and to read all of it, with a moment for every
-    /// part and every question.
+    /// Estimates the minutes needed to play and read the story, with a pause for each part and each
+    /// question.
     pub fn minutes(&self) -> u32 {
         const MOMENT_MS: f64 = 3_000.0;
         const QUESTION_MS: f64 = 10_000.0;
@@ -90,21 +89,22 @@ impl Session {
         let read = parts.map(|part| {
             let words = part.text.split_whitespace().count() as f64;
             let asked = if part.predict.is_some() { QUESTION_MS } else { 0.0 };
-            words * 60_000.0 / WORDS + MOMENT_MS + asked
+            words * 60_000.0 / WORDS_PER_MINUTE + MOMENT_MS + asked
         });
         ((played + read.sum::<f64>()) / 60_000.0).round().max(1.0) as u32
     }
 
-    /// The speed for another run: the one that was chosen, or the one that fits that run.
+    /// Returns the speed for the run `next`: the user's choice if there is one, or else that run's
+    /// default.
     pub(super) fn speed_for(&self, next: &Session) -> u16 {
         let chosen = self.speed != self.pace.speed(&self.trace);
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Time to read what happened at this event, on top of what is seen; none in free play.
+    /// Returns the extra time for reading the current event's caption. It is 0 in free play.
     fn reading_ms(&self) -> f64 {
-        match self.follows() && !self.halts(self.cursor) {
-            true => sentence_ms(&self.trace, self.cursor) * self.pace.patience,
+        match self.follows() && !self.stops_at(self.cursor) {
+            true => sentence_ms(&self.trace, self.cursor) * self.pace.reading_fraction,
             false => 0.0,
         }
     }
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_speed_that_was_chosen_stays() {
+    fn a_chosen_speed_survives_a_new_run() {
         let catalog = catalog();
         let swim = Action::SetParam("detector", Some("swim".to_string()));
         let session = open("failure-detector");

@@ -1,10 +1,11 @@
-//! A selected thing ⇄ text in a link: `B`, `event.12`, `A-B.3`, `A-B.3.2` (its second copy).
+//! Converts between a selection and its text in a link: `B`, `event.12`, `A-B.3`, `A-B.3.2` (the
+//! message's second copy).
 
 use crate::run::Trace;
 use crate::run::trace::Message;
 use crate::view::Target;
 
-/// How a link says `target`.
+/// Formats `target` for a link.
 pub fn text(trace: &Trace, target: Target) -> String {
     match target {
         Target::Node(node) => trace.cast[node.index()].code.clone(),
@@ -22,14 +23,14 @@ pub fn text(trace: &Trace, target: Target) -> String {
     }
 }
 
-/// How interventions call a message: `A-B.3`.
+/// Returns a message's name as used in interventions: `A-B.3`.
 pub fn message_name(trace: &Trace, letter: &Message) -> String {
     let code = |node: crate::sim::time::NodeId| trace.cast[node.index()].code.as_str();
     let name = &letter.name;
     format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
 }
 
-/// What `text` means in this run, if anything.
+/// Parses `text` as a node, event or message of this run.
 pub fn read(trace: &Trace, text: &str) -> Option<Target> {
     if let Some(node) = trace.node(text) {
         return Some(Target::Node(node));

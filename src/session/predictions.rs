@@ -1,31 +1,31 @@
-//! The questions that the story has come to, and what came of the reader's answers.
+//! The story's prediction questions so far, and the grading of the reader's answers.
 //!
 //! ```text
-//! asked ──▶ answered ──▶ the run shows it ──▶ verdict, from then on
+//! asked ──▶ answered ──▶ decided by the run ──▶ verdict, shown from then on
 //! ```
 //!
-//! A verdict depends on the answer and on the event that is looked at, on nothing between them: it
-//! is told whether another question has opened, or the event that showed it was jumped over.
+//! A verdict depends only on the answer and the current event, not on the navigation in between. It
+//! is shown even if another question has opened, or the reader jumped over the deciding event.
 
 use super::{Guess, Session};
 use crate::run::trace::{self, NarratedPart};
 use crate::sim::sorted::sort_by_key;
 
-/// A question that the story has come to.
+/// A question that the story has reached.
 #[derive(Copy, Clone, Debug)]
 pub struct Question<'s> {
-    /// The part of the story that asks.
+    /// The story part that asks the question.
     pub told: &'s NarratedPart,
-    /// What it asks.
+    /// The question's text and options.
     pub puzzle: &'s trace::Question,
-    /// What the reader said.
+    /// The reader's answer.
     pub guess: Option<Guess>,
-    /// What was right, and the event that showed it, as soon as that is seen.
+    /// The correct option and the event that decides it, once the cursor has reached that event.
     pub answer: Option<(usize, u32)>,
 }
 
 impl Question<'_> {
-    /// Whether the reader was right; `None` without an answer of both, the reader and the run.
+    /// Whether the reader was right, or `None` until both the reader and the run have answered.
     pub fn verdict(&self) -> Option<bool> {
         match (self.guess?, self.answer?) {
             (Guess::Chose(said), (right, _)) => Some(said == right),
@@ -34,39 +34,40 @@ impl Question<'_> {
     }
 }
 
-/// What is shown of questions and answers.
+/// The questions and answers to display.
 #[derive(Clone, Debug, Default)]
 pub struct Predictions<'s> {
     /// The question that is shown with its options.
     pub now: Option<Question<'s>>,
-    /// The others that have a verdict, the latest last.
+    /// The other questions that have a verdict, oldest first.
     pub judged: Vec<Question<'s>>,
 }
 
 impl Session {
-    /// What is shown of questions and answers at this event.
+    /// Returns the questions and answers to display at the current event.
     pub fn predictions(&self) -> Predictions<'_> {
-        let mut met: Vec<Question> = self.met().collect();
-        // Of those that wait for the reader the one that is asked here, then the latest; then what
-        // waits for the run; then what it showed last, until the story goes on.
+        let mut reached: Vec<Question> = self.reached().collect();
+        // Priority: an open question at this event, the latest open question, one that waits for
+        // the run, and finally the last one decided, until the story moves on.
         let here = |one: &Question| one.told.at == Some(self.cursor);
-        // Who went on without an answer has skipped the question.
-        let open =
-            |one: &Question| one.answer.is_none() && one.guess.is_none() && self.tells(one.told);
+        // Moving on without an answer skips the question.
+        let open = |one: &Question| {
+            one.answer.is_none() && one.guess.is_none() && self.is_current_part(one.told)
+        };
         let waits = |one: &Question| one.answer.is_none() && one.guess.is_some();
-        let now = met.iter().position(|one| open(one) && here(one));
-        let now = now.or_else(|| met.iter().rposition(open));
-        let now = now.or_else(|| met.iter().rposition(waits));
+        let now = reached.iter().position(|one| open(one) && here(one));
+        let now = now.or_else(|| reached.iter().rposition(open));
+        let now = now.or_else(|| reached.iter().rposition(waits));
         let now = now.or_else(|| {
             let shown = |one: &Question| one.answer.map(|(_, event)| event);
-            let last = (0..met.len()).max_by_key(|at| shown(&met[*at]))?;
-            let until = self.beat_now().and_then(|told| told.at);
-            (until <= shown(&met[last])).then_some(last)
+            let last = (0..reached.len()).max_by_key(|at| shown(&reached[*at]))?;
+            let until = self.beat_now().and_then(|part| part.at);
+            (until <= shown(&reached[last])).then_some(last)
         });
-        let now = now.map(|at| met.remove(at));
-        met.retain(|one| one.verdict().is_some());
-        sort_by_key(&mut met, |one| one.answer.map(|(_, event)| event));
-        Predictions { now, judged: met }
+        let now = now.map(|at| reached.remove(at));
+        reached.retain(|one| one.verdict().is_some());
+        sort_by_key(&mut reached, |one| one.answer.map(|(_, event)| event));
+        Predictions { now, judged: reached }
     }
 
     /// Returns the indexes of a question's options in the order in which they are shown.
@@ -80,20 +81,20 @@ impl Session {
         (0..count).map(|place| (place + shift) % count).collect()
     }
 
-    /// How many answers have their verdict.
+    /// Returns the number of answers that have a verdict.
     pub fn verdicts(&self) -> usize {
-        self.met().filter(|one| one.verdict().is_some()).count()
+        self.reached().filter(|one| one.verdict().is_some()).count()
     }
 
-    /// The questions that have come, in the order in which they came.
-    fn met(&self) -> impl Iterator<Item = Question<'_>> {
+    /// Returns the questions reached so far, in order.
+    fn reached(&self) -> impl Iterator<Item = Question<'_>> {
         let seen = |event: u32| event <= self.cursor;
-        let come = self.trace.beats.iter().filter(move |told| told.at.is_some_and(seen));
-        come.filter_map(move |told| {
-            let puzzle = told.predict.as_ref()?;
-            let guess = self.guesses.get(told.name).copied();
+        let come = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
+        come.filter_map(move |part| {
+            let puzzle = part.predict.as_ref()?;
+            let guess = self.guesses.get(part.name).copied();
             let answer = puzzle.answer.filter(|(_, event)| seen(*event));
-            Some(Question { told, puzzle, guess, answer })
+            Some(Question { told: part, puzzle, guess, answer })
         })
     }
 }
@@ -106,7 +107,7 @@ mod tests {
     use crate::patterns::catalog;
     use crate::session::Action;
 
-    /// The default story of every pattern and its what-ifs.
+    /// Calls `each` with the default story and the experiments of every pattern.
     fn stories(each: impl Fn(&Catalog, &str)) {
         let catalog = catalog();
         for lesson in catalog.iter() {
@@ -123,26 +124,26 @@ mod tests {
         Session::open(catalog, Link::parse(link)).expect("a known pattern")
     }
 
-    /// Answers whatever is asked here, now rightly and now wrongly.
+    /// Answers every open question, varying the option so that some answers are wrong.
     fn answered(catalog: &Catalog, mut session: Session) -> Session {
-        while let Some((told, puzzle)) = session.question() {
+        while let Some((part, puzzle)) = session.question() {
             let shown = session.predictions().now.expect("what is asked is shown").told.name;
-            assert_eq!(shown, told.name, "{}: another question is shown", session.link);
+            assert_eq!(shown, part.name, "{}: another question is shown", session.link);
             let said = session.guesses.iter().count() % puzzle.options.len();
-            let guess = Action::Guess(told.name, Guess::Chose(said));
+            let guess = Action::Guess(part.name, Guess::Chose(said));
             session = session.update(catalog, guess);
         }
         session
     }
 
-    /// A way through a run, and the action that goes on with it.
-    type Way = (&'static str, fn(&Session) -> Action);
+    /// A navigation method: its name, and a function that picks the next action.
+    type Navigation = (&'static str, fn(&Session) -> Action);
 
-    /// Who answers every question has been told at every event what came of each answer that the
-    /// run has shown until then, whatever led there.
+    /// At every event, each answer that the run has decided so far has a verdict, however the
+    /// reader navigated there.
     #[test]
     fn every_answer_gets_its_verdict() {
-        let ways: [Way; 4] = [
+        let ways: [Navigation; 4] = [
             ("by steps", |_| Action::Step(1)),
             ("playing", |session| match session.playing {
                 true => Action::Tick,
@@ -161,19 +162,19 @@ mod tests {
                 while session.cursor < session.trace.last() {
                     session = answered(catalog, session.update(catalog, next(&session)));
                     let shown = session.predictions();
-                    let told = shown.judged.iter().chain(&shown.now);
-                    let told = told.filter(|one| one.verdict().is_some()).count();
-                    let due = session.trace.beats.iter().filter(|told| {
-                        let answer = told.predict.as_ref().and_then(|puzzle| puzzle.answer);
-                        session.guesses.contains_key(told.name)
+                    let graded = shown.judged.iter().chain(&shown.now);
+                    let graded = graded.filter(|one| one.verdict().is_some()).count();
+                    let due = session.trace.beats.iter().filter(|part| {
+                        let answer = part.predict.as_ref().and_then(|puzzle| puzzle.answer);
+                        session.guesses.contains_key(part.name)
                             && answer.is_some_and(|(_, event)| event <= session.cursor)
                     });
                     let due = due.count();
-                    assert_eq!(told, due, "{way}: {link} at {}", session.cursor);
+                    assert_eq!(graded, due, "{way}: {link} at {}", session.cursor);
                     assert_eq!(session.verdicts(), due, "{way}: {link}");
                 }
                 assert_eq!(session.verdicts(), asks(&session), "{way}: {link} at its end");
-                let asked = session.trace.beats.iter().filter(|told| told.predict.is_some());
+                let asked = session.trace.beats.iter().filter(|part| part.predict.is_some());
                 if way != "by jumps" {
                     assert_eq!(asks(&session), asked.count(), "{way}: {link}: all are asked");
                 }
@@ -181,18 +182,18 @@ mod tests {
         });
     }
 
-    /// The run shows an answer at the event that asks anew, or decides two at once.
+    /// Covers runs in which one event decides a question and asks the next, or decides two at once.
     #[test]
-    fn a_question_does_not_take_the_verdict_on_another_away() {
+    fn a_new_question_does_not_hide_an_earlier_verdict() {
         let catalog = catalog();
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
-            // With a setting in its link, the default run is no chapter.
+            // With a setting in its link, the default run is not a chapter.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);
             let title = *session.guesses.iter().next().expect("an answer").0;
-            let told = session.trace.beats.iter().find(|told| told.name == title);
-            let answer = told.and_then(|told| told.predict.as_ref()?.answer);
+            let part = session.trace.beats.iter().find(|part| part.name == title);
+            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();
@@ -205,7 +206,7 @@ mod tests {
             }
             assert!(verdict(&session), "{link}: at the end");
             let before = session.update(&catalog, Action::Go(event - 1));
-            assert!(!verdict(&before), "{link}: nothing is told before it is seen");
+            assert!(!verdict(&before), "{link}: nothing is shown before it is seen");
         }
     }
 }

@@ -1,15 +1,15 @@
-//! How far somebody has come: with stories, and with questions of interviews. It is kept in the
-//! browser as one text and never leaves it.
+//! The learner's progress in stories, exercises and interview questions. It is stored in the
+//! browser as one JSON string and never leaves it.
 //!
 //! ```text
 //! {"version":1,
-//!  "stories":[{"pattern":"quorum","part":7,"of":8,"done":false}],      the latest first
-//!  "answers":[{"question":"quorum.choose","well":true}],               the latest first
-//!  "exercises":[{"exercise":"quorum.lost-write","used":2}],            where any was solved
+//!  "stories":[{"pattern":"quorum","part":7,"of":8,"done":false}],      most recent first
+//!  "answers":[{"question":"quorum.choose","well":true}],               most recent first
+//!  "exercises":[{"exercise":"quorum.lost-write","used":2}],            omitted if empty
 //!  "bookmarks":[{"pattern":"quorum","part":7,"of":18,"link":"/quorum?at=10"}]}   in chapters
 //! ```
 //!
-//! A later version reads this one; fields are only added.
+//! Fields are only ever added, so later versions can read this format.
 
 use super::Session;
 use crate::link::Link;
@@ -17,17 +17,17 @@ use serde::{Deserialize, Serialize};
 
 /// The version of the format.
 const VERSION: u8 = 1;
-/// What went badly is asked again after so many other questions.
-const REST: usize = 2;
+/// Number of other questions to ask before repeating one that went badly.
+const RETRY_AFTER: usize = 2;
 
-/// How far somebody has come.
+/// The learner's saved progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
     version: u8,
-    /// Stories that were begun, the latest first.
+    /// The stories that were started, most recent first.
     #[serde(default)]
     pub stories: Vec<Story>,
-    /// Questions that were answered, the latest first.
+    /// The questions that were answered, most recent first.
     #[serde(default)]
     pub answers: Vec<Answer>,
     /// Exercises that were solved.
@@ -51,20 +51,20 @@ pub struct Bookmark {
     pub link: String,
 }
 
-/// A story that was begun.
+/// Progress in a story that was started.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Story {
     /// The pattern.
     pub pattern: String,
-    /// The furthest part that was told, from 1.
+    /// The furthest part reached, counted from 1.
     pub part: u32,
-    /// How many there are.
+    /// The total number of parts.
     pub of: u32,
-    /// Whether it was played to its end once.
+    /// Whether the story was ever played to its end.
     pub done: bool,
 }
 
-/// How a question went the last time.
+/// The latest result for an interview question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     /// The question: its pattern and its id.
@@ -95,24 +95,24 @@ impl Default for Progress {
 }
 
 impl Progress {
-    /// What `text` says. `None` when it is none of ours, or of a version that is not known yet:
-    /// then it is not to be written over.
+    /// Parses saved progress. Returns `None` if `text` has another format or a newer version, in
+    /// which case it must not be overwritten.
     pub fn read(text: &str) -> Option<Progress> {
         serde_json::from_str(text).ok().filter(|read: &Progress| read.version <= VERSION)
     }
 
-    /// The text that is kept.
+    /// Serializes the progress for storage.
     pub fn text(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// The story of `pattern`, if it was begun.
+    /// Returns the progress in the story of `pattern`, if it was started.
     pub fn story(&self, pattern: &str) -> Option<&Story> {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// The story of `pattern` has come to a part, or to its end. Who opens one in its middle, to
-    /// see one thing, has not come so far.
+    /// Records that the story of `pattern` has reached a part, or its end. Jumping into the middle
+    /// of a story does not count as progress.
     pub fn came(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
         let at = self.stories.iter().position(|story| story.pattern == pattern);
         let known = at.map_or(0, |at| self.stories[at].part);
@@ -131,7 +131,7 @@ impl Progress {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
     }
 
-    /// Records the part that `session` tells, if it tells a chapter or a pattern's default run.
+    /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn read_to(&mut self, session: &Session) {
         let (pattern, page) = (session.declared.about.name, session.page());
         let is_default = session.follows() && Link::of(pattern).same_experiment(&session.link);
@@ -150,19 +150,19 @@ impl Progress {
         }
     }
 
-    /// A question was answered, well or not.
+    /// Records the result for a question.
     pub fn answered(&mut self, question: &str, well: bool) {
         self.answers.retain(|answer| answer.question != question);
         self.answers.insert(0, Answer { question: question.to_string(), well });
     }
 
-    /// The fewest interventions with which an exercise was solved, if it was.
+    /// Returns the fewest interventions with which an exercise was solved, if it was.
     pub fn exercise(&self, name: &str) -> Option<u32> {
         let solved = self.exercises.iter().find(|solved| solved.exercise == name);
         solved.map(|solved| solved.used)
     }
 
-    /// An exercise was solved with so many interventions.
+    /// Records that an exercise was solved with `used` interventions.
     pub fn solved(&mut self, name: &str, used: u32) {
         match self.exercises.iter_mut().find(|solved| solved.exercise == name) {
             Some(solved) => solved.used = solved.used.min(used),
@@ -170,17 +170,17 @@ impl Progress {
         }
     }
 
-    /// Which of these questions to ask next: what went badly a while ago, then what was never
-    /// asked, then what went badly, then what was asked longest ago.
+    /// Picks the next question to ask, in this order of priority: one that went badly a while ago,
+    /// one never asked, one that went badly recently, and the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let place = |answer: &Answer| all.iter().position(|known| *known == answer.question);
-        // The places of those that were asked, the latest first.
+        // The indexes of the questions already asked, most recent first.
         let known: Vec<(usize, bool)> =
             self.answers.iter().filter_map(|it| Some((place(it)?, it.well))).collect();
         let badly = |latest: usize| known.iter().skip(latest).rfind(|(_, well)| !well);
         let fresh = || (0..all.len()).find(|at| known.iter().all(|(asked, _)| asked != at));
         let again = |found: Option<&(usize, bool)>| found.map(|(at, _)| *at);
-        again(badly(REST))
+        again(badly(RETRY_AFTER))
             .or_else(fresh)
             .or_else(|| again(badly(0)))
             .or_else(|| again(known.last()))
@@ -191,7 +191,7 @@ impl Progress {
 mod tests {
     use super::*;
 
-    /// What the first version with progress has left in browsers and in files.
+    /// Progress as the first release of this format saved it in browsers and files.
     const FIRST: &str = concat!(
         r#"{"version":1,"#,
         r#""stories":[{"pattern":"quorum","part":7,"of":8,"done":false}],"#,
@@ -199,7 +199,7 @@ mod tests {
     );
 
     #[test]
-    fn what_was_kept_is_read_and_written() {
+    fn saved_progress_round_trips() {
         let kept = Progress::read(FIRST).expect("version 1");
         assert_eq!(kept.text(), FIRST);
         assert_eq!(kept.story("quorum").map(|story| story.part), Some(7));
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_sent_back() {
+    fn progress_never_decreases() {
         let mut progress = Progress::default();
         for part in 1..=5 {
             progress.came("quorum", (part, 8), false);
@@ -249,15 +249,16 @@ mod tests {
         progress.came("lease", (1, 9), false);
         progress.came("lease", (4, 9), false);
         progress.came("quorum", (2, 8), false);
-        let told = |at: usize| (progress.stories[at].pattern.as_str(), progress.stories[at].part);
-        assert_eq!([told(0), told(1)], [("quorum", 5), ("lease", 1)], "the latest first");
+        let story_at =
+            |at: usize| (progress.stories[at].pattern.as_str(), progress.stories[at].part);
+        assert_eq!([story_at(0), story_at(1)], [("quorum", 5), ("lease", 1)], "the latest first");
         progress.came("quorum", (8, 8), true);
         progress.came("quorum", (1, 8), false);
         assert!(progress.stories[0].done, "once played to its end");
     }
 
     #[test]
-    fn what_went_badly_comes_again() {
+    fn a_failed_question_is_asked_again() {
         let all: Vec<String> = ["a", "b", "c", "d"].map(str::to_string).into();
         let mut progress = Progress::default();
         let mut asked = String::new();

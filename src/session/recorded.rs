@@ -1,4 +1,4 @@
-//! Looking at a run that was read from a log: everything that only looks works as with any other.
+//! Sessions for runs imported from a log. All read-only actions work as for a simulated run.
 
 use super::pace::Pace;
 use super::{Action, Declared, Session};
@@ -9,7 +9,7 @@ use crate::run::imported::NAME;
 use crate::sim::sorted::SortedMap;
 use std::rc::Rc;
 
-/// What is said where a pattern speaks of itself.
+/// Placeholder metadata, since an imported log has no pattern.
 const ABOUT: About = About {
     name: NAME,
     title: "Your own log",
@@ -21,7 +21,7 @@ const ABOUT: About = About {
 };
 
 impl Session {
-    /// The whole of a run that was read from a log, at its first event: nothing is yet to come.
+    /// Opens an imported run at its first event, with the whole run revealed.
     pub fn of_log(trace: Rc<Trace>) -> Session {
         let link = Link::of(NAME);
         let declared = Declared {
@@ -37,7 +37,7 @@ impl Session {
             chapter: None,
             left_chapter: None,
             experiment: None,
-            untold: 0,
+            pending_parts: 0,
             declared: Rc::new(declared),
             cursor: trace.last().min(1),
             from: trace.last(),
@@ -69,7 +69,7 @@ impl Session {
 }
 
 impl Action {
-    /// Whether it changes only what is looked at, and neither plays nor changes the run.
+    /// Whether the action only changes the view, and neither plays nor changes the run.
     pub fn only_looks(&self) -> bool {
         use Action::{
             Compare, CompareHere, Cut, End, Escape, Go, Home, Hover, Next, Select, SelectHere,

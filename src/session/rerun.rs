@@ -1,4 +1,5 @@
-//! Another experiment, seen at the same moment: interventions, parameters, Back and Forward.
+//! Re-running with a changed link while keeping the current moment: interventions, parameters, Back
+//! and Forward.
 
 use super::{Action, Authorship, Guess, Session, pointer};
 use crate::lesson::Catalog;
@@ -9,7 +10,7 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
 
-/// Answers are remembered of so many earlier runs.
+/// Number of earlier runs whose answers are kept.
 const RUNS_REMEMBERED: usize = 20;
 
 impl Session {
@@ -41,14 +42,14 @@ impl Session {
         link
     }
 
-    /// The experiment that this action asks for, if it asks for one: what will be run.
+    /// Returns the link that `action` would run, or `None` if the action needs no new run.
     pub fn leads_to(&self, action: &Action) -> Option<Link> {
         Some(match action {
             Action::SetParam(name, text) => self.with_setting(name, text.as_deref()),
             Action::Switch(line, on) => self.switched(line, *on),
-            Action::AddAct(text) => self.with_done(self.intervention(text)),
+            Action::AddAct(text) => self.with_intervention(self.intervention(text)),
             Action::SetClock(node, offset_us, rate_ppm) => {
-                self.with_done(self.clock_set(*node, *offset_us, *rate_ppm))
+                self.with_intervention(self.clock_set(*node, *offset_us, *rate_ppm))
             }
             Action::Insert(text) => self.inserted(text.clone()),
             Action::Arrive(letter, time) => self.arriving(*letter, *time),
@@ -57,7 +58,7 @@ impl Session {
             Action::Skip(line) => self.with_skip(*line, true),
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.with_skip(*line, false),
-            Action::Reset if self.exercise.is_some() => self.begun_again()?,
+            Action::Reset if self.exercise.is_some() => self.starting_link()?,
             Action::Reset => {
                 let (clocks, embed) = (self.link.clocks.clone(), self.link.embed.clone());
                 Link { clocks, embed, ..Link::of(&self.link.pattern) }
@@ -73,29 +74,30 @@ impl Session {
         })
     }
 
-    /// An intervention at the moment that is looked at, and its place in the link.
+    /// Returns the index in the link and the text of a new intervention at the current time.
     pub(super) fn intervention(&self, act: &str) -> (usize, String) {
         (self.link.acts.len(), format!("{}.{act}", self.act_time().exact()))
     }
 
-    /// A clock is set at the moment that is looked at, or otherwise if it was set there.
+    /// Returns the index and text of an intervention that sets a clock at the current time. If the
+    /// link already sets that clock at that time, the index is that of the existing intervention.
     pub(super) fn clock_set(&self, node: NodeId, offset_us: i64, rate_ppm: u32) -> (usize, String) {
         let time = self.act_time();
-        let order = format!("clock.{}.", self.trace.cast[node.index()].code);
+        let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
         let sign = if offset_us < 0 { "-" } else { "" };
         let offset = Span(offset_us.unsigned_abs()).exact();
         let rate = f64::from(rate_ppm) / 10_000.0;
-        let act = format!("{}.{order}{sign}{offset},{rate}%", time.exact());
+        let act = format!("{}.{prefix}{sign}{offset},{rate}%", time.exact());
         let earlier = |text: &String| {
             intervention::split_time(text)
-                .is_some_and(|(at, rest)| at == time && rest.starts_with(&order))
+                .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
         };
         let place = self.link.acts.iter().position(earlier);
         (place.unwrap_or(self.link.acts.len()), act)
     }
 
-    /// The link with this as the intervention at this place.
-    fn with_done(&self, (place, act): (usize, String)) -> Link {
+    /// Returns the link with the intervention at this index replaced or appended.
+    fn with_intervention(&self, (place, act): (usize, String)) -> Link {
         let mut link = self.link.clone();
         match link.acts.get_mut(place) {
             Some(old) => *old = act,
@@ -104,11 +106,11 @@ impl Session {
         link
     }
 
-    /// With an intervention at a place of the link, looking at what it brought about: the
-    /// intervention itself, or the arrival of a message that was let go.
-    pub(super) fn done(&self, catalog: &Catalog, act: (usize, String)) -> Session {
+    /// Applies an intervention and moves to its effect: the intervention's own event, or the
+    /// arrival of a message that it released.
+    pub(super) fn intervened(&self, catalog: &Catalog, act: (usize, String)) -> Session {
         let place = act.0 as u32;
-        let next = self.rerun(catalog, self.with_done(act));
+        let next = self.rerun(catalog, self.with_intervention(act));
         let planned = &next.trace.acts;
         let own = planned.iter().find(|act| act.source == Source::Link(place));
         let Some(event) = own.and_then(|act| act.event) else {
@@ -121,31 +123,31 @@ impl Session {
         next.at(event + u32::from(arrives))
     }
 
-    /// The time of an intervention made now.
+    /// Returns the time that a new intervention would get.
     pub fn act_time(&self) -> Time {
         self.trace.record(self.cursor).time
     }
 
-    /// The link with an intervention whose time is written in it.
+    /// Returns the link with `act` appended. The text already includes its time.
     pub(super) fn inserted(&self, act: String) -> Link {
         let mut link = self.link.clone();
         link.acts.push(act);
         link
     }
 
-    /// The link in which message `letter` arrives at `time`: one order about it, replaced when
-    /// it is given again. A message cannot arrive before it is sent.
+    /// Returns the link in which message `letter` arrives at `time`, replacing any earlier delay of
+    /// that message. A message cannot arrive before it is sent.
     pub(super) fn arriving(&self, letter: u32, time: Time) -> Link {
         let Some(letter) = self.trace.letters.get(letter as usize) else {
             return self.link.clone();
         };
         let name = pointer::message_name(&self.trace, letter);
         let span = Span(time.since(letter.sent).0.max(1)).exact();
-        let order = format!("delay.{name}.");
-        let act = format!("{}.{order}{span}", letter.sent.exact());
+        let prefix = format!("delay.{name}.");
+        let act = format!("{}.{prefix}{span}", letter.sent.exact());
         let mut link = self.link.clone();
         let earlier = |act: &&mut String| {
-            intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&order))
+            intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&prefix))
         };
         match link.acts.iter_mut().find(earlier) {
             Some(place) => *place = act,
@@ -154,7 +156,7 @@ impl Session {
         link
     }
 
-    /// Another experiment, seen at the same moment.
+    /// Runs `link`, keeping the current moment and selection.
     pub(super) fn rerun(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
         let select = self.link.select.clone();
@@ -177,24 +179,24 @@ impl Session {
         };
         let selected = select.and_then(|text| pointer::read(&next.trace, &text));
         let cut = next.cut.clone();
-        // Who has changed something wants to see what comes of it.
+        // After a change by the user, reveal the whole run.
         let next = Session { seen: next.trace.last(), ..next };
         next.at(cursor).selecting(selected).cutting(cut)
     }
 
-    /// `fresh`, with what is to be remembered of this session.
+    /// Returns `fresh` with the state that carries over from this session.
     pub(super) fn followed_by(&self, fresh: Session) -> Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
         let known = self.seen.min(until.saturating_sub(1)).min(fresh.trace.last());
         let same = |title: &str| {
-            let told = fresh.trace.beats.iter().find(|told| told.name == title);
-            told.and_then(|told| told.at).is_some_and(|at| at < until)
+            let part = fresh.trace.beats.iter().find(|part| part.name == title);
+            part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
-        // What was answered of another run is not judged by this one.
+        // An answer that the old run has decided is not graded against the new run.
         let judged = |title: &str| {
-            let told = self.trace.beats.iter().find(|told| told.name == title);
-            let answer = told.and_then(|told| told.predict.as_ref()?.answer);
+            let part = self.trace.beats.iter().find(|part| part.name == title);
+            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             answer.is_some_and(|(_, event)| event >= until && event <= self.seen)
         };
         let kept = self
@@ -204,7 +206,7 @@ impl Session {
             .map(|(title, guess)| (title, if judged(title) { &Guess::Skipped } else { guess }));
         let mut guesses: SortedMap<&'static str, Guess> =
             kept.map(|(title, guess)| (*title, *guess)).collect();
-        // Who takes a change back finds the answers that were given before it.
+        // Undoing a change restores the answers given before it.
         let mut answered = self.answered.clone();
         answered.retain(|(run, _)| *run != self.trace.digest());
         let before = answered.iter().find(|(run, _)| *run == fresh.trace.digest());
@@ -224,20 +226,21 @@ impl Session {
         }
     }
 
-    /// Another link of this pattern: the address was edited, or Back was pressed.
+    /// Opens another link of this pattern, after the address was edited or Back was pressed.
     pub(super) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
         if link.same_experiment(&self.link) && link.run == self.link.run {
             let exercise = catalog.exercise(&link).map(Rc::new);
             let is_same = exercise == self.exercise;
             let authorship = if is_same { self.authorship } else { Authorship::Opened };
             let next = Session { link, exercise, authorship, playing: false, ..self.clone() };
-            return next.looked();
+            return next.with_view_state();
         }
         let fresh = Session::open(catalog, link);
         fresh.map_or_else(
             || self.clone(),
             |fresh| {
-                // Another exercise or chapter is no change of this run.
+                // Switching to another exercise or chapter is not an edit, so there is no previous
+                // run to compare with.
                 if self.chapter.is_some()
                     && fresh.chapter.is_some_and(|it| Some(it) != self.chapter)
                 {
@@ -252,7 +255,7 @@ impl Session {
     }
 }
 
-/// The first event at which two runs differ; `None` when they are the same.
+/// Returns the first event at which two runs differ, or `None` if they are identical.
 pub fn first_difference(a: &Trace, b: &Trace) -> Option<u32> {
     let pairs = a.records.iter().zip(&b.records);
     let same = pairs.take_while(|(a, b)| a.chain == b.chain).count();

@@ -1,10 +1,10 @@
-//! Checks under way, side by side: each gets its turn, and none is given up because another begins.
+//! A deprecated round-robin scheduler for checks. Starting a check does not cancel the others.
 #![allow(deprecated, reason = "what is deprecated is here")]
 
 use crate::lesson::{Checked, Checking};
 use std::collections::VecDeque;
 
-/// The checks under way, by their place in the list; whose turn it is first.
+/// The queue of running checks, each identified by its index in the list. The front one runs next.
 #[derive(Default)]
 #[deprecated(note = "now `jobs::Desk`")]
 pub struct Rounds {
@@ -12,29 +12,29 @@ pub struct Rounds {
 }
 
 impl Rounds {
-    /// Whether the check at this place is under way.
+    /// Whether the check with this index is running.
     pub fn has(&self, place: usize) -> bool {
         self.all.iter().any(|(at, _)| *at == place)
     }
 
-    /// Whether nothing is under way.
+    /// Whether no check is running.
     pub fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 
-    /// Begins a check, beside those that are under way.
+    /// Starts a check alongside those already running.
     pub fn begin(&mut self, place: usize, check: Box<dyn Checking>) {
         self.stop(place);
         self.all.push_back((place, check));
     }
 
-    /// Gives up the check at this place.
+    /// Cancels the check with this index.
     pub fn stop(&mut self, place: usize) {
         self.all.retain(|(at, _)| *at != place);
     }
 
-    /// Goes on with whose turn it is, until about so many more states are known, as long as
-    /// `more` says so; which it was, and how far it has come. What is over leaves.
+    /// Advances the next check in steps of about `states` states, while `more` returns true.
+    /// Returns its index and progress. A finished check leaves the queue.
     pub fn turn(&mut self, states: u32, more: impl Fn() -> bool) -> Option<(usize, Checked)> {
         let (place, mut check) = self.all.pop_front()?;
         let checked = loop {
@@ -55,7 +55,7 @@ mod tests {
     use super::*;
     use crate::lesson::Found;
 
-    /// Holds after so many states.
+    /// A fake check that holds after a given number of states.
     struct Holds(u32, u32);
 
     impl Checking for Holds {
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn a_check_goes_on_when_another_begins() {
+    fn checks_run_round_robin() {
         let mut rounds = Rounds::default();
         rounds.begin(0, Box::new(Holds(0, 30)));
         let one = |rounds: &mut Rounds| {
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_one_that_is_stopped_stops() {
+    fn stopping_one_leaves_the_others_running() {
         let mut rounds = Rounds::default();
         for place in [1, 2] {
             rounds.begin(place, Box::new(Holds(0, 1_000)));

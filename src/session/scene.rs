@@ -1,4 +1,4 @@
-//! The scene of a session's moment.
+//! The scene at a session's current event.
 
 use super::Session;
 use crate::draw::{Room, Scene};

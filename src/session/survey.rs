@@ -1,11 +1,11 @@
-//! Many runs with other luck: what is measured, beside what theory expects.
+//! Monte Carlo surveys: metrics measured over many seeds, beside their theoretical values.
 //!
 //! ```text
 //! survey ── a line for every setting ── a row for every value ── a run for every seed
 //! ```
 //!
-//! There is one mechanism for what a pattern declares ([`Sweep`]) and for what somebody asks of the
-//! experiment at hand (one line). Its runs are made in parcels, by whoever has time.
+//! One mechanism serves both a pattern's declared [`Sweep`] and an ad hoc survey of the current
+//! experiment, which has one line. Runs are split into batches that any worker can take.
 
 mod table;
 mod tally;
@@ -20,9 +20,9 @@ use crate::sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
 
-/// The most runs a row may have.
+/// Maximum number of runs per row.
 pub const RUNS_MAX: u32 = 10_000;
-/// The most rows of a line whose values nobody declared.
+/// Maximum number of rows when the values are chosen automatically.
 const ROWS_MAX: i64 = 9;
 
 /// Many runs of a link, or of several links that differ in a parameter or two.
@@ -30,11 +30,11 @@ const ROWS_MAX: i64 = 9;
 pub struct Survey {
     /// The experiment.
     pub link: Link,
-    /// What is varied; `None` when nothing is.
+    /// The varied parameter, if any.
     pub over: Option<Over>,
-    /// Runs asked for, for each row.
+    /// The requested number of runs per row.
     pub runs: u32,
-    /// What was measured, at least one line.
+    /// The results. There is at least one line.
     pub lines: Vec<SurveyLine>,
 }
 
@@ -43,20 +43,20 @@ pub struct Survey {
 pub struct Over {
     /// Its name in links.
     pub name: &'static str,
-    /// How the form calls it.
+    /// Its label in the form.
     pub label: &'static str,
-    /// How its values are spaced.
+    /// The spacing of its values.
     pub spacing: Spacing,
 }
 
 /// The runs under one setting.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SurveyLine {
-    /// What it is called; empty when there is only one.
+    /// The line's name. Empty if the survey has only one line.
     pub name: &'static str,
     /// Its link, before the parameter is varied.
     pub link: Link,
-    /// What was measured, at least one row.
+    /// The results. There is at least one row.
     pub rows: Vec<SurveyRow>,
 }
 
@@ -65,19 +65,19 @@ pub struct SurveyLine {
 pub struct SurveyRow {
     /// The value, as text; empty when nothing is varied.
     pub value: String,
-    /// The value as an amount, microseconds for a length of time; `None` where it is none.
+    /// The value as a number, in microseconds for a duration. `None` if it is not numeric.
     pub amount: Option<i64>,
-    /// Runs made so far.
+    /// Number of completed runs.
     pub done: u32,
-    /// Every figure measured, by metric.
+    /// All measured values, by metric.
     pub samples: SortedMap<&'static str, Sample>,
-    /// How often a property was found broken, and the first seed with which it was.
+    /// For each broken property, the number of runs that broke it and the lowest such seed.
     pub broken: SortedMap<&'static str, (u32, u32)>,
-    /// What theory expects; nothing before the first run.
+    /// The theoretical predictions. Empty before the first run.
     pub theory: Vec<Theory>,
     link: Link,
-    /// The seeds that were run, from one to another.
-    made: Vec<(u32, u32)>,
+    /// The inclusive ranges of seeds that have been run.
+    finished_seeds: Vec<(u32, u32)>,
 }
 
 /// A guarantee that is broken in some runs of a survey.
@@ -92,22 +92,22 @@ pub struct Finding {
     pub example: Link,
 }
 
-/// Runs to be made: of which row, of what, and with which seeds.
+/// A batch of pending runs: the row's index, its link and an inclusive range of seeds.
 pub type Parcel = (usize, Link, (u32, u32));
 
-/// What was measured of a metric.
+/// The measured values of one metric.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sample {
-    /// How people call the metric.
+    /// The metric's display label.
     pub label: &'static str,
-    /// The figures, in order of seeds.
+    /// The values, in order of seed.
     pub figures: Vec<f64>,
-    /// The seed of each.
+    /// The seed of each value.
     pub seeds: Vec<u32>,
 }
 
 impl Survey {
-    /// A survey of `link` with seeds 1 to `runs`, for up to nine values of `vary`.
+    /// Creates a survey of `link` with seeds 1 to `runs`, for up to nine values of `vary`.
     pub fn new(lesson: &dyn AnyLesson, link: &Link, vary: Option<&str>, runs: u32) -> Survey {
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
@@ -129,10 +129,12 @@ impl Survey {
         Survey { link, over, runs: runs.clamp(1, RUNS_MAX), lines }
     }
 
-    /// The survey that `lesson` declares.
+    /// Creates the survey for a sweep that `lesson` declares.
     ///
     /// # Panics
-    /// When the parameter that it varies does not exist: a mistake in a pattern, found by a test.
+    ///
+    /// Panics if the varied parameter does not exist. That is a bug in the pattern, which a test
+    /// catches.
     pub fn declared(lesson: &dyn AnyLesson, sweep: &Sweep) -> Survey {
         let (params, pattern) = (lesson.params(), lesson.about().name);
         let param = params.get(sweep.over).expect("a sweep over a parameter of the pattern");
@@ -148,9 +150,9 @@ impl Survey {
         Survey { link, over, runs: sweep.seeds.clamp(1, RUNS_MAX), lines }
     }
 
-    /// The link under which `measure` measures the pattern and not the script of its story: the
-    /// same parameters, and nothing done by script or by hand. `None` when there is nothing to
-    /// measure so, or the link is like that already.
+    /// Returns a link that measures the pattern rather than its story's script: `link` with the
+    /// settings in `measure`, and without interventions or skips. Returns `None` if `measure`
+    /// changes no setting.
     pub fn bare(link: &Link, measure: &str) -> Option<Link> {
         let asked = Link::parse(&format!("{}?{measure}", link.pattern)).params;
         let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
@@ -158,25 +160,25 @@ impl Survey {
         (bare.params != link.params).then(|| Link { acts: Vec::new(), skips: Vec::new(), ..bare })
     }
 
-    /// Makes one more run; false when all have been made. Rows take turns, so that an early look
-    /// shows all of them.
+    /// Simulates one more run, or returns false if none is left. Rows advance round-robin, so that
+    /// partial results cover all of them.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let rows = self.rows().enumerate();
-        let open = rows.filter_map(|(at, row)| Some((at, row, row.open(self.runs).next()?.0)));
+        let open =
+            rows.filter_map(|(at, row)| Some((at, row, row.pending_seeds(self.runs).next()?.0)));
         let Some((at, row, seed)) = open.min_by_key(|(_, row, _)| row.done) else { return false };
         let tally = Tally::of(lesson, &row.link, (seed, seed), || false);
         self.take(at, tally);
         true
     }
 
-    /// The runs that are still to be made, in parcels for about so many hands.
-    pub fn parcels(&self, hands: usize) -> Vec<Parcel> {
-        let open = self
-            .rows()
-            .enumerate()
-            .flat_map(|(at, row)| row.open(self.runs).map(move |(from, to)| (at, row, from, to)));
+    /// Splits the pending runs into batches for about `workers` workers.
+    pub fn parcels(&self, workers: usize) -> Vec<Parcel> {
+        let open = self.rows().enumerate().flat_map(|(at, row)| {
+            row.pending_seeds(self.runs).map(move |(from, to)| (at, row, from, to))
+        });
         let open: Vec<_> = open.collect();
-        let parts = hands.div_ceil(open.len().max(1)) as u32;
+        let parts = workers.div_ceil(open.len().max(1)) as u32;
         let parcel = |(at, row, from, to): (usize, &SurveyRow, u32, u32)| {
             let size = (to - from + 1).div_ceil(parts).max(1);
             let first = (from..=to).step_by(size as usize);
@@ -186,14 +188,14 @@ impl Survey {
         open.into_iter().flat_map(parcel).collect()
     }
 
-    /// Adds what was measured of the row at this place.
+    /// Merges a tally into the row with this index.
     pub fn take(&mut self, at: usize, tally: Tally) {
         if let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
             row.take(tally);
         }
     }
 
-    /// Every row of every line.
+    /// Returns the rows of all lines.
     pub fn rows(&self) -> impl Iterator<Item = &SurveyRow> {
         self.lines.iter().flat_map(|line| &line.rows)
     }
@@ -214,19 +216,19 @@ impl Survey {
         all
     }
 
-    /// The share of runs made, from 0 to 1.
+    /// Returns the fraction of runs completed, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let done: u32 = self.rows().map(|row| row.done).sum();
         f64::from(done) / (f64::from(self.runs) * self.rows().count().max(1) as f64)
     }
 
-    /// How people call a metric; empty before it was first measured.
+    /// Returns a metric's display label, which is empty until the metric is first measured.
     pub fn label(&self, metric: &str) -> &'static str {
         let labels = self.rows().filter_map(|row| Some(row.samples.get(metric)?.label));
         labels.into_iter().next().unwrap_or_default()
     }
 
-    /// Where what theory expects of a metric comes from, each source once.
+    /// Returns the distinct sources of a metric's theoretical predictions.
     pub fn sources(&self, metric: &str) -> Vec<&'static str> {
         let mut all: Vec<&str> = Vec::new();
         for theory in self.rows().filter_map(|row| row.expected(metric)) {
@@ -237,14 +239,14 @@ impl Survey {
         all
     }
 
-    /// Whether a run of `link` is one of its runs.
+    /// Whether `link` is one of the survey's runs, ignoring the seed.
     pub fn has(&self, link: &Link) -> bool {
         let plain = |link: &Link| link.experiment().with_param("seed", None);
         let wanted = plain(link);
         self.rows().any(|row| plain(&row.link) == wanted)
     }
 
-    /// Parameters that can be varied, beside `values`.
+    /// Returns the parameters that can be varied, given `values`.
     pub fn varying(params: &Params, values: &Values) -> Vec<&'static str> {
         let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
         let names = params.applying(values).filter(chosen).map(|param| param.name);
@@ -265,16 +267,16 @@ impl SurveyRow {
             _ => None,
         });
         let (samples, broken) = (SortedMap::new(), SortedMap::new());
-        let (theory, made) = (Vec::new(), Vec::new());
-        SurveyRow { value, amount, done: 0, samples, broken, theory, link, made }
+        let (theory, finished_seeds) = (Vec::new(), Vec::new());
+        SurveyRow { value, amount, done: 0, samples, broken, theory, link, finished_seeds }
     }
 
-    /// The run with this seed.
+    /// Returns the link to the run with this seed.
     pub fn link(&self, seed: u32) -> Link {
         seeded(&self.link, seed)
     }
 
-    /// What was measured for this chart; `None` when no run had it.
+    /// Returns the summary statistics for `plot`, or `None` if no run had its metric.
     pub fn summary(&self, plot: &Plot) -> Option<Summary> {
         let figures = &self.samples.get(plot.metric)?.figures;
         match plot.figures {
@@ -283,12 +285,12 @@ impl SurveyRow {
         }
     }
 
-    /// The run whose figure is nearest to the mean of all.
+    /// Returns the run whose value is closest to the mean.
     pub fn typical(&self, plot: &Plot) -> Option<Link> {
         self.nearest(plot, self.summary(plot)?.mean)
     }
 
-    /// The run whose figure is nearest to this one.
+    /// Returns the run whose value is closest to `figure`.
     pub fn nearest(&self, plot: &Plot, figure: f64) -> Option<Link> {
         let sample = self.samples.get(plot.metric)?;
         let all = sample.figures.iter().zip(&sample.seeds);
@@ -297,13 +299,13 @@ impl SurveyRow {
         nearest.map(|(_, seed)| self.link(*seed))
     }
 
-    /// What theory expects of the mean of `metric`.
+    /// Returns the theoretical prediction for the mean of `metric`.
     pub fn expected(&self, metric: &str) -> Option<&Theory> {
         self.theory.iter().find(|theory| theory.metric == metric)
     }
 }
 
-/// Up to nine values of a parameter, as text: every word, or numbers spread over its range.
+/// Returns up to nine values of a parameter as text: all choices, or numbers spread over its range.
 fn spread(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);
@@ -323,7 +325,7 @@ fn spread(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
             let steps = (most - least).clamp(1, ROWS_MAX - 1);
             (0..=steps).map(|step| least + (most - least) * step / steps).collect()
         }
-        // Lengths of time differ by orders of magnitude: double from a sixteenth of the default.
+        // Durations span orders of magnitude, so keep doubling from a sixteenth of the default.
         Kind::Span => {
             let default = values.span_or_off(name).map_or(least.max(1_000), |span| span.0 as i64);
             (-4..=4)

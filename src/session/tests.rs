@@ -1,7 +1,7 @@
-//! What a learner does, told as a list of actions over the quorum pattern.
+//! Tests of sessions, written as sequences of actions on the quorum pattern.
 
 mod exercises;
-mod hands;
+mod interaction;
 mod verdicts;
 
 use super::*;
@@ -30,7 +30,7 @@ fn an_unknown_pattern_leads_home_with_a_complaint() {
 }
 
 #[test]
-fn the_view_half_is_read_or_complained_about() {
+fn the_view_half_is_parsed_and_errors_are_reported() {
     for (text, cursor, selected, complaints) in [
         ("quorum", 0, None, 0),
         ("quorum?at=4", 4, None, 0),
@@ -53,7 +53,7 @@ fn the_view_half_is_read_or_complained_about() {
 }
 
 #[test]
-fn looking_around_runs_nothing_and_is_written_into_the_link() {
+fn view_changes_update_the_link_without_a_rerun() {
     let first = open("quorum?n=4");
     let catalog = catalog();
     for (action, link) in [
@@ -75,7 +75,7 @@ fn looking_around_runs_nothing_and_is_written_into_the_link() {
 }
 
 #[test]
-fn a_message_is_called_by_its_name() {
+fn message_names_round_trip() {
     let session = open("quorum?dup=50%");
     for at in 0..session.trace.letters.len() as u32 {
         let text = pointer::text(&session.trace, Target::Letter(at));
@@ -85,7 +85,7 @@ fn a_message_is_called_by_its_name() {
 }
 
 #[test]
-fn a_change_keeps_the_moment_and_knows_where_the_runs_part() {
+fn a_change_keeps_the_moment_and_finds_the_first_difference() {
     let before = after("quorum", &[Action::Go(9)]);
     let now = before.trace.record(9).time;
     let changed = before.update(&catalog(), Action::SetParam("w", Some("5".to_string())));
@@ -99,7 +99,7 @@ fn a_change_keeps_the_moment_and_knows_where_the_runs_part() {
 }
 
 #[test]
-fn who_takes_a_change_back_finds_the_answers_given_before() {
+fn undoing_a_change_restores_earlier_answers() {
     let catalog = catalog();
     let asked = open("quorum?seed=1&at=2");
     let (part, _) = asked.question().expect("a question");
@@ -131,7 +131,7 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
 }
 
 #[test]
-fn standing_on_a_line_of_the_script_the_intervention_comes_after_it() {
+fn an_intervention_at_a_script_line_comes_after_it() {
     let catalog = catalog();
     let first = open("quorum");
     for at in 0..=first.trace.last() {
@@ -156,28 +156,28 @@ fn script_lines_are_left_out_and_put_back() {
 }
 
 #[test]
-fn the_player_stops_where_something_is_told_and_at_the_end() {
+fn the_player_stops_at_story_parts_and_at_the_end() {
     let catalog = catalog();
     let mut session = after("quorum?seed=1", &[Action::TogglePlay]);
     let last = session.trace.last();
-    let told = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
+    let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
     let mut stops = 0;
     for _ in 0..2 * session.trace.last() {
         session = session.update(&catalog, Action::Tick);
         if !session.playing && session.cursor < session.trace.last() {
-            assert!(session.trace.beats.iter().any(|told| told.at == Some(session.cursor)));
+            assert!(session.trace.beats.iter().any(|part| part.at == Some(session.cursor)));
             stops += 1;
             session = session.update(&catalog, Action::TogglePlay);
         }
     }
-    assert!(told >= 5 && stops == told, "{stops} stops where {told} are told");
+    assert!(expected >= 5 && stops == expected, "{stops} stops where {expected} are expected");
     assert_eq!((session.cursor, session.playing), (session.trace.last(), false));
     let again = session.update(&catalog, Action::TogglePlay);
     assert_eq!((again.cursor, again.playing), (0, true));
 }
 
 #[test]
-fn a_shared_link_says_whether_it_came_out_the_same() {
+fn a_shared_link_reports_whether_its_run_is_reproduced() {
     let session = after("quorum?seed=7", &[Action::Go(5)]);
     let shared = session.share();
     let opened = open(&shared.to_string());
@@ -201,7 +201,7 @@ fn back_and_forward_change_only_what_they_must() {
 }
 
 #[test]
-fn a_guarantee_does_not_tell_the_end_early() {
+fn a_guarantee_does_not_reveal_its_final_verdict_early() {
     use super::verdict::Sign;
     let catalog = catalog();
     let session = after(
@@ -223,8 +223,8 @@ fn gaps_on_the_screen_are_bounded() {
     let mut session = open("quorum?latency=yammer&workload=busy&timeout=2s");
     for at in 0..session.trace.last().min(300) {
         session = session.update(&catalog, Action::Go(at));
-        let told = session.trace.beats.iter().any(|told| told.at == Some(at));
-        let reads = !told && !session.trace.record(at).notes.is_empty();
+        let has_part = session.trace.beats.iter().any(|part| part.at == Some(at));
+        let reads = !has_part && !session.trace.record(at).notes.is_empty();
         let most = if reads { 4_200.0 } else { 1_200.0 };
         assert!((120.0..=most).contains(&session.gap_ms()), "event {at}");
         let free = session.update(&catalog, Action::Explore);

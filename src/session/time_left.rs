@@ -1,16 +1,16 @@
-//! How long something will still take, if it goes on as it has begun.
+//! Estimates a job's remaining time by linear extrapolation.
 
-/// Before so many seconds the pace is mostly that of starting.
-const SETTLED: f64 = 1.0;
+/// Seconds to wait before estimating, because startup costs dominate the rate until then.
+const WARM_UP_SECONDS: f64 = 1.0;
 
-/// The time left in words, when the share that is done (0 to 1) has gone from `first` to `now` in
-/// `seconds`. `None` while it is too early to say, and when nothing is left.
+/// Formats the remaining time, given that the completed fraction (0 to 1) went from `first` to
+/// `now` in `seconds`. Returns `None` if it is too early to estimate, or the job is done.
 pub fn time_left(first: f64, now: f64, seconds: f64) -> Option<String> {
-    if seconds < SETTLED || now <= first || now >= 1.0 {
+    if seconds < WARM_UP_SECONDS || now <= first || now >= 1.0 {
         return None;
     }
     let left = ((1.0 - now) * seconds / (now - first)).ceil() as u32;
-    // Coarse, so that the figure does not flicker.
+    // Round coarsely, so that the number does not flicker.
     let (amount, unit) = match left {
         ..=10 => (left, "s"),
         11..=90 => (left.next_multiple_of(5), "s"),
@@ -24,12 +24,12 @@ mod tests {
     use super::time_left;
 
     #[test]
-    fn the_rest_takes_as_long_as_the_pace_so_far_says() {
+    fn the_estimate_extrapolates_the_rate_so_far() {
         for (first, now, seconds, words) in [
             (0.0, 0.25, 2.0, Some("about 6\u{a0}s left")),
             (0.0, 0.125, 3.0, Some("about 25\u{a0}s left")),
             (0.0, 0.125, 20.0, Some("about 3\u{a0}min left")),
-            // What was done before a stop says nothing of the pace.
+            // Work done before a pause does not count toward the rate.
             (0.5, 0.75, 4.0, Some("about 4\u{a0}s left")),
             (0.0, 0.25, 0.5, None),
             (0.5, 0.5, 9.0, None),

@@ -1,4 +1,5 @@
-//! The story as a tour: where it stops, what is told there, and how far the reader can see.
+//! The story as a guided tour: its stops, the text at each stop, and how much of the run is
+//! revealed.
 //!
 //! ```text
 //! part 1 ── play ──▶ part 2 ── play ──▶ verdict ── play ──▶ part 3
@@ -10,26 +11,27 @@ use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
 
-/// What is told at one event: one part of the story, or several.
+/// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]
 pub struct Stop<'s> {
     /// The event.
     pub at: u32,
-    /// The parts, in the order of telling.
+    /// The parts, in declared order.
     pub parts: Vec<&'s NarratedPart>,
 }
 
-/// What came of an answer.
+/// A graded answer.
 #[derive(Clone, Debug)]
 pub struct Judged<'s> {
-    /// The question, with both answers.
+    /// The question, with the reader's answer and the correct one.
     pub question: Question<'s>,
-    /// Why the run answered so; `None` when the part that is told says it.
+    /// The explanation of the correct answer, or `None` if the current story part gives it.
     pub reason: Option<String>,
 }
 
 impl Judged<'_> {
-    /// The run in which the reader's answer is the right one, as a link without the pattern's name.
+    /// For a wrong answer, returns a run in which it would be right, as a link without the
+    /// pattern's name.
     pub fn elsewhere(&self) -> Option<&'static str> {
         let Some(Guess::Chose(said)) = self.question.guess else { return None };
         let runs = &self.question.puzzle.elsewhere;
@@ -38,44 +40,44 @@ impl Judged<'_> {
     }
 }
 
-/// What the story shows at an event.
+/// The content of the story panel at one event.
 #[derive(Clone, Debug, Default)]
 pub struct Page<'s> {
-    /// Which stop it is, from 1; 0 before the first.
+    /// The number of the current stop, counted from 1, or 0 before the first.
     pub number: usize,
-    /// How many there are.
+    /// The total number of stops.
     pub of: usize,
-    /// The parts that are told.
+    /// The parts to show.
     pub parts: Vec<&'s NarratedPart>,
-    /// What has come of answers since the reader last moved.
+    /// The answers graded since the reader last moved.
     pub judged: Vec<Judged<'s>>,
     /// The question that waits for the reader, or for the run.
     pub question: Option<Question<'s>>,
-    /// What came of earlier answers.
+    /// The answers graded earlier.
     pub earlier: Vec<Judged<'s>>,
 }
 
 impl Session {
-    /// Whether the reader follows the story: not in free play, and not in a frame that shows the
-    /// run alone.
+    /// Whether the reader follows the story. False in free play, in an exercise, and in an embed
+    /// without the story.
     pub fn follows(&self) -> bool {
-        let is_told = self.story.is_none() && self.exercise.is_none();
-        is_told && self.embed().is_none_or(|part| part == super::Embed::Story)
+        let is_in_story = self.story.is_none() && self.exercise.is_none();
+        is_in_story && self.embed().is_none_or(|part| part == super::Embed::Story)
     }
 
-    /// Whether free play has led to another run than the one whose story was left.
+    /// Whether the user has changed the run since leaving the story for free play.
     pub fn is_own_run(&self) -> bool {
         let left = self.story.as_ref().filter(|_| self.exercise.is_none());
         left.is_some_and(|left| !left.same_experiment(&self.link))
     }
 
-    /// Whether this part is told now: it has come, and no later one has.
-    pub(super) fn tells(&self, part: &NarratedPart) -> bool {
+    /// Whether `part` is current: the cursor has reached it, but no later part.
+    pub(super) fn is_current_part(&self, part: &NarratedPart) -> bool {
         let now = self.beat_now().and_then(|now| now.at);
         part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)
     }
 
-    /// Where the story tells something, in order. In a chapter, every part is a stop of its own.
+    /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
     pub fn stops(&self) -> Vec<Stop<'_>> {
         let mut parts: Vec<(u32, &NarratedPart)> =
             self.trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();
@@ -90,8 +92,8 @@ impl Session {
         stops
     }
 
-    /// Whether playing stops at this event: something is told there, or an answer is judged.
-    pub(super) fn halts(&self, at: u32) -> bool {
+    /// Whether playback stops at this event, for a note, a story part or a graded answer.
+    pub(super) fn stops_at(&self, at: u32) -> bool {
         self.has_note(at)
             || self.trace.beats.iter().any(|part| {
                 let answer = part.predict.as_ref().and_then(|question| question.answer);
@@ -100,10 +102,10 @@ impl Session {
             })
     }
 
-    /// The next event at which playing stops.
+    /// Returns the next event at which playback stops.
     pub fn next_stop(&self) -> u32 {
         let last = self.trace.last();
-        (self.cursor + 1..last).find(|at| self.halts(*at)).unwrap_or(last)
+        (self.cursor + 1..last).find(|at| self.stops_at(*at)).unwrap_or(last)
     }
 
     /// Returns the first and the last event of the part that is playing. It runs from the last stop
@@ -112,7 +114,7 @@ impl Session {
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
-        // While a question is open, the part that led to it is all that can be seen.
+        // While a question is open, only the part that led to it is visible.
         let asked_at = self.question().and_then(|(part, _)| part.at);
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
         let next = stops.filter(|event| *event >= self.cursor).min();
@@ -123,17 +125,18 @@ impl Session {
         Some((from.min(sent), to))
     }
 
-    /// The last event that the diagram shows: who follows the story for the first time does not see
-    /// ahead, and nothing ahead of an open question is shown. `None`: the whole run.
+    /// Returns the last event that the diagram reveals, or `None` for the whole run. A reader who
+    /// follows the story sees only as far as they have been, and never past an open question.
     pub fn until(&self) -> Option<u32> {
         let seen = if self.asked() { self.cursor } else { self.seen };
         (self.follows() && seen < self.trace.last()).then_some(seen)
     }
 
-    /// What the story shows now.
+    /// Returns the current content of the story panel.
     pub fn page(&self) -> Page<'_> {
         let stops = self.stops();
-        let number = stops.iter().take_while(|stop| stop.at <= self.cursor).count() - self.untold;
+        let number =
+            stops.iter().take_while(|stop| stop.at <= self.cursor).count() - self.pending_parts;
         let here = number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.at);
         let mut page = Page {
@@ -172,12 +175,13 @@ impl Session {
         Some(chapter.parts.get(asked.place as usize)?.quiz?.reason)
     }
 
-    /// Why the run answered as it did at this event: what is told there. Of several parts that are
-    /// on the page the first one goes from there to the answer; a single one stays where it is.
-    fn reason(&self, event: u32, told: &mut Vec<&NarratedPart>) -> Option<String> {
-        let on_page = told.first().is_some_and(|part| part.at == Some(event));
+    /// Returns the explanation of the answer decided at `event`, which is the story text there. If
+    /// several of that event's parts are on the page, the first is moved out of `shown` to serve as
+    /// the explanation. A single part stays on the page.
+    fn reason(&self, event: u32, shown: &mut Vec<&NarratedPart>) -> Option<String> {
+        let on_page = shown.first().is_some_and(|part| part.at == Some(event));
         if on_page {
-            return (told.len() > 1).then(|| told.remove(0).text.clone());
+            return (shown.len() > 1).then(|| shown.remove(0).text.clone());
         }
         let mut parts: Vec<&NarratedPart> =
             self.trace.beats.iter().filter(|part| part.at == Some(event)).collect();
@@ -200,31 +204,36 @@ mod tests {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
     }
 
-    /// Whoever presses the one button again and again is told every part that came, each once.
+    /// Pressing Next repeatedly shows every part that occurs exactly once.
     #[test]
-    fn the_tour_tells_every_part_once() {
+    fn the_tour_shows_every_part_once() {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            // With a setting in its link, the default run is no chapter.
+            // With a setting in its link, the default run is not a chapter.
             let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
-            // What is told at a stop is on the page: by itself, or as the reason of an answer.
+            // Each part of a stop is on the page, either by itself or as the explanation of an
+            // answer.
             let meet = |session: &Session| {
                 let page = session.page();
                 let reasons = || page.judged.iter().filter_map(|one| one.reason.as_deref());
                 let here = page.number.checked_sub(1).map(|at| session.stops()[at].parts.clone());
                 for part in here.unwrap_or_default() {
-                    let told = page.parts.iter().any(|it| it.name == part.name);
-                    let both = told && reasons().any(|reason| reason == part.text);
-                    assert!(!both, "{name}: {} is told twice", part.name);
-                    assert!(told || reasons().any(|it| it == part.text), "{name}: {}", part.name);
+                    let is_shown = page.parts.iter().any(|it| it.name == part.name);
+                    let both = is_shown && reasons().any(|reason| reason == part.text);
+                    assert!(!both, "{name}: {} is shown twice", part.name);
+                    assert!(
+                        is_shown || reasons().any(|it| it == part.text),
+                        "{name}: {}",
+                        part.name
+                    );
                 }
                 page.number
             };
             let mut number = meet(&session);
             while session.cursor < session.trace.last() {
-                // Once to play, once more to be there at once.
+                // The first press starts playback, and the second jumps to the next stop.
                 session = session.update(&catalog, Action::Onward);
                 assert!(session.playing, "{name} at {}", session.cursor);
                 session = session.update(&catalog, Action::Onward);
@@ -258,7 +267,7 @@ mod tests {
             assert_eq!(judged.question.verdict(), Some(said == 0));
             let reason = judged.reason.as_deref().unwrap_or_default();
             assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
-            assert!(page.parts.iter().all(|part| part.text != reason), "nothing is told twice");
+            assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.elsewhere().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
@@ -267,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_sees_ahead_of_the_story() {
+    fn the_run_is_hidden_beyond_what_the_reader_has_seen() {
         let catalog = catalog();
         let first = open("quorum");
         assert_eq!(first.until(), Some(0));

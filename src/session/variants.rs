@@ -1,13 +1,13 @@
-//! Same luck, other choices: one experiment under every value of one parameter, side by side.
+//! Compare settings: one experiment run with each value of one parameter, on the same seed.
 //!
 //! ```text
 //!                       off    hints   sloppy      one run each: same seed, script, interventions
-//! messages sent          50       54       58      a line that differs comes first
+//! messages sent          50       54       58      lines that differ come first
 //! Clinic E at the end    v1       v2       v2
-//! forced writes          11       11       11      what is the same everywhere comes after
+//! forced writes          11       11       11      identical lines come last
 //! ```
 //!
-//! Nothing here is known of a pattern: every word is read off the finished runs.
+//! This module is pattern-agnostic: all text comes from the finished runs.
 
 mod table;
 mod values;
@@ -27,38 +27,39 @@ use serde::{Deserialize, Serialize};
 /// The runs of an experiment under every value of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variants {
-    /// The experiment, as it is.
+    /// The current experiment.
     pub link: Link,
-    /// The parameter, as links call it.
+    /// The parameter's name in links.
     pub name: &'static str,
-    /// The parameter, as the form calls it.
+    /// The parameter's label in the form.
     pub label: &'static str,
-    /// One for each value, in the order in which they are declared or grow.
+    /// One variant per value, in declared or ascending order.
     pub all: Vec<Variant>,
 }
 
-/// One value of the parameter, and what came of it.
+/// One value of the parameter, and the outcome of its run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variant {
     /// The value, as text.
     pub value: String,
-    /// What a word means; empty for a number.
+    /// The description of a choice. Empty for a number.
     pub about: &'static str,
-    /// Whether it is the value of the experiment as it is.
+    /// Whether this is the current experiment's value.
     pub here: bool,
     /// The experiment with this value.
     pub link: Link,
     amount: Value,
-    /// What else is not as in the experiment: parameters that depend on this one.
-    with_it: Vec<String>,
+    /// Descriptions of the dependent parameters that change along with this one.
+    dependent_changes: Vec<String>,
     outcome: Option<Outcome>,
 }
 
-/// What is read off a finished run.
+/// The facts extracted from a finished run.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub struct Outcome {
     facts: Vec<Fact>,
-    /// Parts of script and link that came to nothing: whose, what, and why.
+    /// The interventions from the script or the link that had no effect, each with its source and
+    /// an explanation.
     unused: Vec<(Source, String)>,
 }
 
@@ -68,48 +69,48 @@ struct Fact {
     cell: Cell,
 }
 
-/// What a line is about, in the order of lines.
+/// The category of a line in the comparison, in display order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 pub enum Topic {
-    /// A guarantee, and how it stands at the end.
+    /// A guarantee's final verdict.
     Guarantee,
-    /// A figure that the pattern measures.
+    /// A metric that the pattern measures.
     Figure,
     /// A cost.
     Cost,
     /// A node's state at the end.
     Node,
-    /// When and why the run ends.
+    /// The time and reason of the run's end.
     End,
 }
 
-/// What one run says in one line.
+/// One run's entry in a line of the comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Cell {
-    /// A few words or a figure.
+    /// A few words or a number.
     pub text: String,
-    /// What it means.
+    /// The tone, such as good or bad.
     pub tone: Tone,
-    /// The event that shows it.
+    /// The event that demonstrates it.
     pub event: Option<u32>,
 }
 
 /// One line of the comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// What kind of thing it is about.
+    /// The line's category.
     pub topic: Topic,
-    /// What it is about.
+    /// The line's label.
     pub label: String,
-    /// A cell for every variant; `None` when its run is not made yet, or knows no such thing.
+    /// One cell per variant. `None` if its run is pending, or has no such fact.
     pub cells: Vec<Option<Cell>>,
-    /// Whether two runs that are made say different things.
+    /// Whether the finished runs differ in this line.
     pub differs: bool,
 }
 
 impl Variants {
-    /// Every value of `name` on the luck of `link`. `None` when there is no such
-    /// parameter, or nothing to choose from.
+    /// Plans a run for each value of `name`, with the seed of `link`. Returns `None` if there is no
+    /// such parameter, or it has only one value.
     pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<Variants> {
         let params = lesson.params();
         let param = params.get(name)?;
@@ -117,8 +118,8 @@ impl Variants {
         (values.len() > 1).then(|| Variants::over(&params, link, param, values))
     }
 
-    /// The same seen from `link`: the same columns when it is one of them, and no run again that
-    /// is made already.
+    /// Rebases the comparison on `link`. Keeps the columns if `link` has one of their values, and
+    /// reuses finished runs.
     pub fn again(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
         let params = lesson.params();
         let param = params.get(self.name)?;
@@ -147,22 +148,22 @@ impl Variants {
             let (values, new) = params.resolve(&link.params);
             let others = params.iter().filter(|other| other.name != name);
             let moved = others.filter(|other| values.get(other.name) != present.get(other.name));
-            let with_it = moved.map(|other| {
+            let dependent_changes = moved.map(|other| {
                 let part = format!("{}=", other.name);
                 let why = new.iter().find(|why| why.part.starts_with(&part));
                 let now = || format!("{} is {}", other.label, other.text(values.get(other.name)));
                 let why = why.filter(|why| !complaints.contains(why));
                 why.map_or_else(now, ToString::to_string)
             });
-            let with_it = with_it.collect();
-            let about = meaning(param, &value);
-            Variant { value, about, here, link, amount, with_it, outcome: None }
+            let dependent_changes = dependent_changes.collect();
+            let about = choice_description(param, &value);
+            Variant { value, about, here, link, amount, dependent_changes, outcome: None }
         };
         let all = values.into_iter().map(variant).collect();
         Variants { link, name, label: param.label, all }
     }
 
-    /// Makes one more run, that of the experiment as it is first; false when all are made.
+    /// Simulates one more run, starting with the current experiment. Returns false if none is left.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let open = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
         let Some(next) = open.min_by_key(|variant| !variant.here) else { return false };
@@ -170,7 +171,7 @@ impl Variants {
         true
     }
 
-    /// The runs that are still to be made, by their places, that of the experiment as it is first.
+    /// Returns the pending runs with their indexes, starting with the current experiment.
     pub fn open(&self) -> Vec<(usize, Link)> {
         let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.done());
         let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
@@ -178,28 +179,29 @@ impl Variants {
         open
     }
 
-    /// Puts what came of a run at its place.
+    /// Stores the outcome of the run with this index.
     pub fn take(&mut self, at: usize, outcome: Outcome) {
         if let Some(variant) = self.all.get_mut(at) {
             variant.outcome = Some(outcome);
         }
     }
 
-    /// How many runs are made.
+    /// Returns the number of finished runs.
     pub fn done(&self) -> usize {
         self.all.iter().filter(|variant| variant.done()).count()
     }
 
-    /// The parameters that can be chosen beside `values`. Luck is what stays the same.
+    /// Returns the parameters that can be compared, given `values`. The seed is excluded, because
+    /// it is held constant.
     pub fn choices(params: &Params, values: &Values) -> Vec<&'static str> {
-        // Of several words only those that are chosen can be taken back.
+        // A multiple-choice parameter is compared with its empty value, so it needs a selection.
         let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
         let names = params.applying(values).filter(chosen).map(|param| param.name);
         names.filter(|name| *name != "seed").collect()
     }
 
-    /// The parameter to begin with beside `values`: the one that the pattern declares, if it does
-    /// something, else the first choice that does.
+    /// Returns the parameter to compare by default: the one that the pattern declares if it applies
+    /// under `values`, or else the first choice that does.
     pub fn first(
         params: &Params,
         values: &Values,
@@ -211,7 +213,7 @@ impl Variants {
         declared.or(choice.or(own().next()).map(|param| param.name))
     }
 
-    /// What the runs made so far say, lines that differ first.
+    /// Returns the comparison of the finished runs, with the lines that differ first.
     pub fn lines(&self) -> Vec<Line> {
         let mut keys: Vec<&(Topic, String)> = Vec::new();
         let facts = self.all.iter().filter_map(|variant| variant.outcome.as_ref());
@@ -227,7 +229,7 @@ impl Variants {
     }
 
     /// Returns a sentence for each guarantee that is broken with some value, those that depend on
-    /// the value first. Returns none until every run is made.
+    /// the value first. Empty until every run is finished.
     pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<String> {
         if self.done() < self.all.len() {
             return Vec::new();
@@ -265,25 +267,31 @@ impl Variants {
         Line { topic, label, cells, differs }
     }
 
-    /// The place of the experiment as it is.
+    /// Returns the index of the current experiment.
     pub fn here(&self) -> Option<usize> {
         self.all.iter().position(|variant| variant.here)
     }
 
-    /// What is to be said of a variant besides: parameters that depend on the one chosen, and
-    /// what of script and interventions came to nothing.
+    /// Returns the remarks on a variant: dependent parameters that changed, and interventions that
+    /// had no effect.
     pub fn remarks(&self, variant: &Variant) -> Vec<String> {
         let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
         let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
         let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
-        // Of the script only what this choice changes: the rest is a matter of the story.
-        let told = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
-        variant.with_it.iter().cloned().chain(told.map(|(_, why)| why.clone())).collect()
+        // Report a script line only if this value makes it ineffective. The others are the story's
+        // concern.
+        let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
+        variant
+            .dependent_changes
+            .iter()
+            .cloned()
+            .chain(reported.map(|(_, why)| why.clone()))
+            .collect()
     }
 }
 
 impl Variant {
-    /// Whether its run is made.
+    /// Whether its run is finished.
     pub fn done(&self) -> bool {
         self.outcome.is_some()
     }
@@ -295,7 +303,7 @@ impl Variant {
 }
 
 impl Outcome {
-    /// What `trace`, the run of `link`, says.
+    /// Extracts the outcome from `trace`, the run of `link`.
     pub fn of(link: &Link, trace: &Trace) -> Outcome {
         let plain = |text: String| Cell { text, tone: Tone::Plain, event: None };
         let fact = |topic, label: &str, cell| Fact { about: (topic, label.to_string()), cell };
@@ -309,7 +317,7 @@ impl Outcome {
         let nodes = (0..).map(NodeId).zip(&trace.cast);
         facts.extend(nodes.filter_map(|(node, actor)| {
             let label = format!("{} at the end", actor.name);
-            Some(fact(Topic::Node, &label, ending(trace, node)?))
+            Some(fact(Topic::Node, &label, final_state(trace, node)?))
         }));
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
         facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
@@ -320,7 +328,7 @@ impl Outcome {
         Outcome { facts, unused: unused.collect() }
     }
 
-    /// Returns how the guarantee of `verdict` stands in this run, if the run has it.
+    /// Returns the result for the guarantee of `verdict`, if this run has that guarantee.
     pub(super) fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
         let is_it =
             |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;
@@ -328,8 +336,8 @@ impl Outcome {
     }
 }
 
-/// What a word means; nothing for a number.
-fn meaning(param: &Param, text: &str) -> &'static str {
+/// Returns the description of a choice, or an empty string for a number.
+fn choice_description(param: &Param, text: &str) -> &'static str {
     let words = match param.kind {
         Kind::Choice(words) => words,
         _ => &[],
@@ -337,7 +345,7 @@ fn meaning(param: &Param, text: &str) -> &'static str {
     words.iter().find(|(word, _)| *word == text).map_or("", |(_, about)| about)
 }
 
-/// How a guarantee stands at the end, whether promised or not.
+/// Returns the cell for a guarantee's final verdict, whether or not it is promised.
 fn standing(verdict: &Verdict) -> Cell {
     let (word, tone, event) = match &verdict.standing {
         Standing::Held => ("holds", Tone::Good, None),
@@ -350,9 +358,9 @@ fn standing(verdict: &Verdict) -> Cell {
     Cell { text: format!("{word}{promised}"), tone, event }
 }
 
-/// What a node's card shows at the end in a word or a line, and when it is wrong in both; `None`
-/// when it has neither.
-fn ending(trace: &Trace, node: NodeId) -> Option<Cell> {
+/// Returns the cell for a node's final state: its card's badge or summary line, or both if the
+/// state is bad. Returns `None` if there is nothing to show.
+fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
     let stage = trace.stage();
     let card = &stage.card(trace.last(), node);
     let word = if card.badge.is_empty() { &card.line } else { &card.badge };
@@ -368,7 +376,8 @@ fn ending(trace: &Trace, node: NodeId) -> Option<Cell> {
     (!words.is_empty()).then(|| Cell { text: words.join(", "), tone, event: None })
 }
 
-/// Why an act came to nothing; `None` when it did something or was left out on purpose.
+/// Explains why an intervention had no effect. Returns `None` if it had one, or was skipped on
+/// purpose.
 fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
     if planned.skipped {
         return None;
@@ -378,7 +387,7 @@ fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
         Source::Given(place) => link.given.get(place as usize).map(String::as_str),
         Source::Script(_) => None,
     };
-    // An order about a message is taken, and waits for a message of that name to be sent.
+    // A message fault is always accepted, and then waits for a message of that name to be sent.
     let sent = |name| pointer::read(trace, name).is_some();
     let unsent = typed.and_then(intervention::message).is_some_and(|name| !sent(name));
     let why = match (&planned.unread, planned.void, planned.event) {

@@ -1,27 +1,27 @@
-//! How a guarantee stands at the event that is looked at. The end of the run is not told early.
+//! The status of each guarantee at the current event, without revealing how the run ends.
 
 use super::Session;
 use super::blame::Blame;
 use crate::lesson::text::capital;
 use crate::run::trace::{Standing, Verdict};
 
-/// The sign beside a guarantee.
+/// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// It holds, or what was to be reached is reached.
+    /// The guarantee holds, or its target state has been reached.
     Holds,
-    /// It is broken.
+    /// The guarantee is broken.
     Broken,
-    /// Nothing can be said yet.
+    /// The guarantee is still undecided.
     Open,
 }
 
-/// How a guarantee stands now.
+/// The status of a guarantee at the current event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Now {
-    /// Its sign.
+    /// The status icon.
     pub sign: Sign,
-    /// In a few words.
+    /// The status in a few words.
     pub words: String,
     /// The event at which it was broken or reached.
     pub event: Option<u32>,
@@ -67,7 +67,7 @@ impl Session {
         })
     }
 
-    /// How `verdict` stands at the cursor.
+    /// Returns the status of `verdict` at the cursor.
     pub fn stands(&self, verdict: &Verdict) -> Now {
         let over = self.cursor == self.trace.last();
         let reached = |event: u32| event <= self.cursor;
@@ -85,7 +85,7 @@ impl Session {
             (Standing::Reached(event), _) if reached(*event) => {
                 (Sign::Holds, happened("Reached"), Some(*event))
             }
-            // One run need not reach it; only a promise that it always does could be broken.
+            // A single run need not reach the state, so this is not a violation.
             (Standing::NeverReached, _) if over => (Sign::Open, absent("Not in this run"), None),
             (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
             (Standing::Unjudged(why), _) if over => {

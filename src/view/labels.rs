@@ -1,4 +1,4 @@
-//! Words, and how wide they are: labels for pointing and listening, texts cut to their place.
+//! Text in drawings: width estimates, truncation, and labels for tooltips and screen readers.
 
 use super::ring::log_strip;
 use super::shapes::Target;
@@ -9,19 +9,19 @@ use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
 
-/// No text of a drawing is smaller.
+/// The smallest font size in a drawing.
 pub const SMALL: f64 = 12.0;
 
-/// A typeface, as far as its widths go.
+/// A typeface, for estimating text widths.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Face {
-    /// The face of prose.
+    /// The proportional face, for prose.
     Sans,
-    /// The face of versions, clocks and times.
+    /// The monospace face, for versions, clocks and times.
     Mono,
 }
 
-/// About how wide `text` is at `size`; a little too wide rather than too narrow.
+/// Estimates the width of `text` at font size `size`, erring on the wide side.
 pub fn text_width(text: &str, size: f64, face: Face) -> f64 {
     text.chars().map(|c| char_width(c, face)).sum::<f64>() * size
 }
@@ -40,7 +40,7 @@ fn char_width(c: char, face: Face) -> f64 {
     }
 }
 
-/// `time` to three digits, for places where there is room for few.
+/// Rounds `time` to three significant digits, for short labels.
 pub fn rounded(time: Time) -> Time {
     let mut unit = 1;
     while time.0 / unit >= 1_000 {
@@ -49,7 +49,7 @@ pub fn rounded(time: Time) -> Time {
     Time((time.0 + unit / 2) / unit * unit)
 }
 
-/// `text`, cut with an ellipsis so that it is at most `width` wide.
+/// Truncates `text` with an ellipsis so that it is at most `width` wide.
 pub fn fit(text: &str, width: f64, size: f64, face: Face) -> String {
     if text_width(text, size, face) <= width {
         return text.to_string();
@@ -70,7 +70,7 @@ pub fn fit(text: &str, width: f64, size: f64, face: Face) -> String {
     format!("{out}…")
 }
 
-/// "event 9, 20.6ms: Clinic A receives ACK v2 from Clinic B."
+/// Returns an event's label: "event 9, 20.6ms: Clinic A receives ACK v2 from Clinic B."
 pub fn event(trace: &Trace, event: u32) -> String {
     let record = trace.record(event);
     let clock = trace.clock_text(event).map_or(String::new(), |clock| format!(" Clock {clock}."));
@@ -78,7 +78,7 @@ pub fn event(trace: &Trace, event: u32) -> String {
     format!("event {event}{time}: {}{clock}", record.text)
 }
 
-/// "ACK v2 from Clinic B to Clinic A", with what is special about it.
+/// Returns a message's name, such as "ACK v2 from Clinic B to Clinic A". Copies are marked as such.
 fn letter_name(trace: &Trace, letter: &Message) -> String {
     let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
     let to = match letter.name.from == letter.name.to {
@@ -92,8 +92,8 @@ fn letter_name(trace: &Trace, letter: &Message) -> String {
     format!("{}{copy} from {from} to {to}", trace.message_title(letter))
 }
 
-/// The whole story of a message: "ACK v2 from Clinic B to Clinic A, sent 13 ms, arrives 10 ms
-/// later".
+/// Returns a message's label, including its outcome: "ACK v2 from Clinic B to Clinic A, sent 13 ms,
+/// arrives 10 ms later".
 pub fn letter(trace: &Trace, letter: &Message) -> String {
     let name = letter_name(trace, letter);
     if !trace.is_timed() {
@@ -103,7 +103,7 @@ pub fn letter(trace: &Trace, letter: &Message) -> String {
         Some(time) => format!(", held by hand at {time}"),
         None => String::new(),
     };
-    // So short a time would be lost between two moments that are rounded.
+    // Report the latency, because two rounded timestamps could hide so short a difference.
     let later = |event: u32| trace.record(event).time.since(letter.sent);
     let end = match letter.ending {
         Ending::Arrived(event) => format!("arrives {} later", later(event)),
@@ -114,7 +114,7 @@ pub fn letter(trace: &Trace, letter: &Message) -> String {
     format!("{name}, sent {}{held}, {end}", letter.sent)
 }
 
-/// The story of a message so far: on the stage nobody knows yet how it ends.
+/// Returns a message's label as of `now`, without revealing its outcome.
 pub fn letter_so_far(trace: &Trace, letter: &Message, now: Time, waits: bool) -> String {
     let name = letter_name(trace, letter);
     let state = match letter.held {
@@ -125,7 +125,7 @@ pub fn letter_so_far(trace: &Trace, letter: &Message, now: Time, waits: bool) ->
     format!("{name}, sent {}, {state}", letter.sent)
 }
 
-/// Why a message was lost.
+/// Describes why a message was lost.
 pub fn loss(loss: Loss) -> &'static str {
     match loss {
         Loss::Weather => "the network lost it",
@@ -135,7 +135,8 @@ pub fn loss(loss: Loss) -> &'static str {
     }
 }
 
-/// "Clinic A, v2: Allergy: penicillin", or what has happened to it.
+/// Returns a node's label, such as "Clinic A, v2: Allergy: penicillin", or the time of its crash or
+/// pause.
 pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
     let name = trace.name(node);
     let said = match status {
@@ -152,7 +153,7 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
     said + &cells
 }
 
-/// When the node stopped: the begin of its open stretch at event `at`.
+/// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.
 pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     let mine = |kind: &StretchKind| match kind {
         StretchKind::Down(of) | StretchKind::Paused(of) => *of == node,
@@ -164,7 +165,7 @@ pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     Some(trace.record(stretch.from).time)
 }
 
-/// The class of a look.
+/// Returns the CSS class of a message style.
 pub fn look_class(look: Look) -> &'static str {
     match look {
         Look::Request => "look-request",
@@ -173,7 +174,7 @@ pub fn look_class(look: Look) -> &'static str {
     }
 }
 
-/// The class of a tone.
+/// Returns the CSS class of a tone.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Plain => "tone-plain",
@@ -184,7 +185,7 @@ pub fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// The class of a kind of event.
+/// Returns the CSS class of an event kind.
 pub fn kind_class(kind: RecordKind) -> &'static str {
     match kind {
         RecordKind::Start => "kind-start",
@@ -198,7 +199,7 @@ pub fn kind_class(kind: RecordKind) -> &'static str {
     }
 }
 
-/// Appends `selected` and `hovered` when `target` is.
+/// Appends the classes `selected` and `hovered` if they apply to `target`.
 pub fn mark_target(
     class: &mut String,
     target: Target,
@@ -218,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_cut_to_its_place() {
+    fn a_text_is_truncated_to_its_width() {
         let fits = |text: &str, width| fit(text, width, 10.0, Face::Mono);
         assert_eq!(fits("v2", 20.0), "v2");
         assert_eq!(fits("a longer word", 40.0), "a lon…");

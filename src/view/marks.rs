@@ -1,11 +1,12 @@
-//! Small signs, each with one meaning in every view: disc, diamond, triangle, cross, bars, tick.
+//! Small markers, each with the same meaning in every view: disc, diamond, triangle, cross, bars
+//! and check mark.
 
 use super::shapes::{Dial, Group, Point, Shape, Track};
 use super::svg::path::Stroke;
 use crate::run::trace::{Look, Trace};
 use crate::sim::time::NodeId;
 
-/// The sign of a message: a disc, a hollow diamond, a triangle.
+/// Draws a message's marker: a disc, a hollow diamond or a triangle.
 pub fn look_mark(look: Look, r: f64) -> Shape {
     match look {
         Look::Request => disc(r, "mark"),
@@ -22,12 +23,12 @@ pub fn look_mark(look: Look, r: f64) -> Shape {
     }
 }
 
-/// A circle around the origin.
+/// Draws a circle around the origin.
 pub fn disc(r: f64, class: &'static str) -> Shape {
     Shape::Circle { at: Point::default(), r, class: class.into() }
 }
 
-/// How much of what `node` waits for is left.
+/// Draws a countdown dial for the timer that `node` is waiting for.
 pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Option<Shape> {
     let (wait, now) = (trace.wait(node, cursor)?, trace.record(cursor).time);
     let (start, due, class) = (wait.start, wait.due, "dial-left".into());
@@ -42,25 +43,25 @@ pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Opti
     }))
 }
 
-/// Broken, lost, cut.
+/// Draws a cross, which means broken, lost or cut.
 pub fn cross(at: Point, r: f64, class: &'static str) -> Shape {
     Shape::path(crossed(Stroke::default(), at, r), class)
 }
 
-/// A path with one more cross.
+/// Appends a cross to a path.
 pub fn crossed(stroke: Stroke, at: Point, r: f64) -> Stroke {
     let (left, right, top, low) = (at.x - r, at.x + r, at.y - r, at.y + r);
     stroke.moved(left, top).to(right, low).moved(right, top).to(left, low)
 }
 
-/// Paused.
+/// Draws the pause symbol.
 pub fn bars(at: Point, r: f64, class: &'static str) -> Shape {
     let (left, right, top) = (at.x - r * 0.45, at.x + r * 0.45, at.y - r);
     let high = 2.0 * r;
     Shape::path(Stroke::default().moved(left, top).down(high).moved(right, top).down(high), class)
 }
 
-/// A clock: an octagon with two hands.
+/// Draws a clock: an octagon with two hands.
 pub fn clock(r: f64, class: &'static str) -> Shape {
     let near = r * 0.42;
     let d = Stroke::default().moved(near, -r).to(r, -near).to(r, near).to(near, r);
@@ -68,7 +69,7 @@ pub fn clock(r: f64, class: &'static str) -> Shape {
     Shape::path(d.moved(0.0, -r * 0.6).to(0.0, 0.0).to(r * 0.5, 0.0), class)
 }
 
-/// A disk: a drum with a rim.
+/// Draws a disk: a cylinder with a rim.
 pub fn disk(r: f64, class: &'static str) -> Shape {
     let (wide, rim) = (r * 0.9, r * 0.35);
     let d = Stroke::default().moved(-wide, -r + rim).to(0.0, -r).to(wide, -r + rim);
@@ -77,26 +78,26 @@ pub fn disk(r: f64, class: &'static str) -> Shape {
     Shape::path(d.moved(-wide, -r + rim).to(0.0, rim_low).to(wide, -r + rim), class)
 }
 
-/// Mended: restarted, resumed, healed.
+/// Draws a check mark, which means restarted, resumed or healed.
 pub fn tick(r: f64, class: &'static str) -> Shape {
     Shape::path(Stroke::default().moved(-r, 0.0).to(-r * 0.2, r * 0.8).to(r, -r), class)
 }
 
-/// A square around something.
+/// Draws a square frame around the origin.
 pub fn frame(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
     let d = Stroke::default().moved(-r, -r).right(side).down(side).right(-side);
     Shape::path(d.closed(), class)
 }
 
-/// A person asks: a square held from above.
+/// Draws the marker for a user's request: a square with a stem on top.
 pub fn square(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
     let d = Stroke::default().moved(-r, -r).right(side).down(side).right(-side).closed();
     Shape::path(d.moved(0.0, -r).down(-r), class)
 }
 
-/// A forced write is on the disk: a low bar.
+/// Draws the marker for a completed fsync: a flat bar.
 pub fn bar(r: f64, class: &'static str) -> Shape {
     let (wide, high) = (2.4 * r, 1.2 * r);
     let d = Stroke::default().moved(-wide / 2.0, -high / 2.0).right(wide).down(high).right(-wide);

@@ -1,8 +1,8 @@
-//! Both drawings over every run of the catalog: what must hold whatever is drawn.
+//! Invariants of the ring and the diagram, checked over every run in the catalog.
 
-mod covering;
-mod looking;
-mod paper;
+mod interaction;
+mod invariants;
+mod occlusion;
 mod time;
 
 use super::diagram::{
@@ -16,9 +16,9 @@ use crate::link::intervention::ArgKind;
 use crate::run::trace::{Ending, Relation, Trace};
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
-use paper::{check, class_of, finite, groups, texts};
+use invariants::{check, class_of, finite, groups, texts};
 
-/// Every what-if of every pattern, and each pattern under every kind of fault.
+/// Returns every experiment of every pattern, and each pattern under every kind of fault.
 fn runs() -> Vec<(String, Trace)> {
     let catalog = crate::patterns::catalog();
     let mut runs = Vec::new();
@@ -52,7 +52,7 @@ fn runs() -> Vec<(String, Trace)> {
     runs
 }
 
-/// A run in which every command is given again and again.
+/// Returns a run that cycles through the pattern's commands, issuing `commands` in total.
 fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
     let name = lesson.about().name;
     let (values, _) = lesson.params().resolve(&[]);
@@ -75,7 +75,7 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
                 ArgKind::Number(.., default) => act.push_str(&default.to_string()),
                 ArgKind::Node(kind) => {
                     let node = cast.iter().find(|actor| actor.kind == kind);
-                    act.push_str(&node.expect("somebody of this kind").code);
+                    act.push_str(&node.expect("a node of this kind").code);
                 }
             }
         }
@@ -105,7 +105,10 @@ fn the_stage_at_every_event() {
                 };
                 let scene = topology(&trace, cursor, &options);
                 check(&scene, &format!("{link} at {cursor}, {width}×{height}"));
-                assert!(!secrets(&scene, &trace, cursor), "{link} at {cursor} tells the future");
+                assert!(
+                    !reveals_loss(&scene, &trace, cursor),
+                    "{link} at {cursor} tells the future"
+                );
             }
         }
     }
@@ -227,7 +230,7 @@ fn odd_sizes_do_no_harm() {
 }
 
 #[test]
-fn the_stage_says_who_stopped_and_what_is_on_its_way() {
+fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
     for (link, trace) in runs() {
         for cursor in (0..=trace.last()).step_by(1 + trace.records.len() / 40) {
             let scene = topology(&trace, cursor, &TopologyOptions::default());
@@ -242,12 +245,13 @@ fn the_stage_says_who_stopped_and_what_is_on_its_way() {
                             Status::Paused => (" paused", "paused at "),
                         };
                         assert!(group.class.contains(class), "{link} at {cursor}: {group:?}");
-                        // A card writes it, a tag says it to who points at it, a disc has a cross.
+                        // A card shows the status as text, a tag in its tooltip, and a disc as a
+                        // cross.
                         let label = group.label.as_deref().unwrap_or_default();
-                        let told = texts(group).iter().any(|text| text.starts_with(word));
-                        let told = told || (!is_card(group) && label.contains(word));
-                        let told = told || group.class.contains(" small");
-                        assert!(told, "{link} at {cursor}: {group:?}");
+                        let shown = texts(group).iter().any(|text| text.starts_with(word));
+                        let shown = shown || (!is_card(group) && label.contains(word));
+                        let shown = shown || group.class.contains(" small");
+                        assert!(shown, "{link} at {cursor}: {group:?}");
                     }
                     Some(Target::Letter(_)) => letters += 1,
                     _ => {}
@@ -269,7 +273,7 @@ fn is_card(node: &Group) -> bool {
 }
 
 #[test]
-fn an_arrow_on_its_way_is_full_up_to_the_playhead_and_faint_after() {
+fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
     for (link, trace) in runs().iter().filter(|(_, trace)| trace.records.len() < 120) {
         let cursor = trace.last() / 2;
         let options = SpacetimeOptions { axis: Axis::Steps, ..Default::default() };
@@ -289,9 +293,9 @@ fn an_arrow_on_its_way_is_full_up_to_the_playhead_and_faint_after() {
     }
 }
 
-/// Who has not seen how the run goes on finds nothing of it in the diagram.
+/// The diagram shows nothing beyond the revealed part of the run.
 #[test]
-fn nothing_after_what_is_known_is_drawn() {
+fn nothing_after_the_last_revealed_event_is_drawn() {
     for (link, trace) in runs() {
         for known in (0..trace.last()).step_by(1 + trace.records.len() / 20) {
             for (cursor, axis) in [(known, Axis::Time), (known / 2, Axis::Steps)] {
@@ -335,12 +339,13 @@ fn nothing_after_what_is_known_is_drawn() {
     }
 }
 
-/// The doctor sees the write because somebody who answers has it: that is drawn.
+/// The doctor sees the write because the read and write quorums overlap, and the drawing shows
+/// that.
 #[test]
-fn groups_are_outlined_and_their_overlap_is_told() {
+fn groups_are_outlined_and_their_overlap_is_described() {
     let catalog = crate::patterns::catalog();
     let lesson = catalog.get("quorum").expect("it is there");
-    for (query, at, told) in [
+    for (query, at, shown) in [
         ("quorum", 20, "A and C are in both groups"),
         ("quorum", 2, ""),
         ("quorum?r=2&seed=2", 20, "nobody is in both groups"),
@@ -351,10 +356,10 @@ fn groups_are_outlined_and_their_overlap_is_told() {
             let options = TopologyOptions { width, height, compact, ..Default::default() };
             let scene = topology(&trace, at, &options);
             check(&scene, query);
-            assert!(scene.label.contains(told), "{query} at {at}: {}", scene.label);
+            assert!(scene.label.contains(shown), "{query} at {at}: {}", scene.label);
             let areas = groups(&scene.shapes).into_iter();
             let areas = areas.filter(|group| group.class.starts_with("outline ")).count();
-            assert_eq!(areas, if told.is_empty() { 0 } else { 2 }, "{query} at {at}");
+            assert_eq!(areas, if shown.is_empty() { 0 } else { 2 }, "{query} at {at}");
         }
     }
 }
@@ -383,14 +388,14 @@ fn a_selected_event_sorts_all_others_into_past_after_and_concurrent() {
     }
 }
 
-/// Whether a message on the stage shows that it will be lost.
-fn secrets(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
+/// Whether a message on the stage reveals that it will be lost.
+fn reveals_loss(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
         let Some(Target::Letter(id)) = group.target else { return false };
         let Ending::Lost(end, _) = trace.letters[id as usize].ending else { return false };
         let label = group.label.as_deref().unwrap_or_default();
-        let told = group.class.contains("lost") || label.contains("lost");
+        let shown = group.class.contains("lost") || label.contains("lost");
         let crossed = group.shapes.iter().any(|shape| class_of(shape) == "cross");
-        end > cursor && (told || crossed)
+        end > cursor && (shown || crossed)
     })
 }

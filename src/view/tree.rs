@@ -1,8 +1,8 @@
-//! The tree beside the stage, an operator in each row, as people write trees by hand.
+//! The operator tree beside the stage, drawn as an indented outline with one operator per row.
 //!
 //! ```text
-//! ●          root            a mark tells how far an operator is
-//! ├━●        first child     an edge is the thicker the more went up it
+//! ●          root            a marker shows the operator's progress
+//! ├━●        first child     an edge's width shows how much data it carried
 //! │ └─○      grandchild
 //! └─●        second child
 //! ```
@@ -11,24 +11,24 @@ use super::shapes::{Class, Point, Scene, Shape};
 use super::svg::path::Stroke;
 use crate::lesson::tree::{Operator, Progress, Tree};
 
-/// How high a row is, in units.
+/// The height of a row, in drawing units.
 pub const ROW: f64 = 24.0;
-/// How far a child is to the right of its parent.
+/// The indentation of a child relative to its parent.
 const INDENT: f64 = 15.0;
 const MARK: f64 = 4.2;
-/// So many widths there are for edges, the thinnest for those on which nothing went yet.
+/// Number of edge widths. The thinnest is for edges that have carried no data yet.
 const WIDTHS: u32 = 5;
 
-/// An operator as it is drawn.
+/// The drawing of one operator.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The lines of the tree to the left of its words, with its mark.
+    /// The tree lines to the left of its label, with its status marker.
     pub guide: Scene,
-    /// Everything there is to say of it, for people who do not see it.
+    /// Its full description, for screen readers.
     pub said: String,
 }
 
-/// The rows of a tree, in the order of its operators.
+/// Returns the rows of a tree, in the order of its operators.
 pub fn rows(tree: &Tree) -> Vec<Row> {
     let most = tree.operators.iter().map(|it| it.weight).max().unwrap_or(0);
     let row = |(at, it): (usize, &Operator)| Row {
@@ -38,8 +38,8 @@ pub fn rows(tree: &Tree) -> Vec<Row> {
     tree.operators.iter().enumerate().map(row).collect()
 }
 
-/// Whether the operator at `at` has an ancestor at `depth` (or is one) that has a later sibling.
-fn goes_on(all: &[Operator], at: usize, depth: u16) -> bool {
+/// Whether the operator `at`, or its ancestor at `depth`, has a later sibling at that depth.
+fn has_later_sibling(all: &[Operator], at: usize, depth: u16) -> bool {
     let later = all[at + 1..].iter().find(|it| it.depth <= depth);
     later.is_some_and(|it| it.depth == depth)
 }
@@ -49,11 +49,11 @@ fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
     let x = |depth: u16| INDENT * (f64::from(depth) + 0.5);
     let (middle, here) = (ROW / 2.0, x(it.depth));
     let mut lines = Stroke::default();
-    for depth in (1..it.depth).filter(|depth| goes_on(all, at, *depth)) {
+    for depth in (1..it.depth).filter(|depth| has_later_sibling(all, at, *depth)) {
         lines = lines.moved(x(depth - 1), 0.0).down(ROW);
     }
     if it.depth > 0 {
-        let far = if goes_on(all, at, it.depth) { ROW } else { middle };
+        let far = if has_later_sibling(all, at, it.depth) { ROW } else { middle };
         lines = lines.moved(x(it.depth - 1), 0.0).down(far);
     }
     if all.get(at + 1).is_some_and(|next| next.depth > it.depth) {
@@ -69,7 +69,8 @@ fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
     Scene { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
 }
 
-/// Which of the widths an edge has: each is for ten times what the one before is for.
+/// Returns an edge's width class on a logarithmic scale: each class stands for ten times the weight
+/// of the previous one.
 fn width(weight: u64, most: u64) -> u32 {
     if weight == 0 {
         return 0;
@@ -120,7 +121,7 @@ mod tests {
 
     #[test]
     fn lines_lead_to_the_children_and_end_at_the_last() {
-        // Root, two children, the first of which has one.
+        // A root with two children, the first of which has a child of its own.
         let rows = rows(&tree(&[0, 1, 2, 1]));
         let lines = |row: &Row| match &row.guide.shapes[0] {
             Shape::Path { d, .. } => d.clone(),
@@ -135,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn edges_are_as_thick_as_what_went_up_them() {
+    fn edge_width_grows_with_the_data_carried() {
         for (weight, most, expected) in [
             (0, 0, 0),
             (0, 900, 0),
@@ -152,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_says_what_is_seen() {
+    fn a_row_has_an_accessible_description() {
         let mut one = tree(&[0]);
         one.columns = vec!["rows", "bytes"];
         one.operators[0] = Operator {

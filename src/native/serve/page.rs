@@ -52,7 +52,7 @@ fn at(path: &Path) -> impl Fn(io::Error) -> String {
     move |why| format!("{}: {why}", path.display())
 }
 
-/// The folder in which xtask keeps its tools, too.
+/// Returns the cache folder, which xtask also uses for its tools.
 fn cache_folder() -> Result<PathBuf, String> {
     let cache = env::var_os("XDG_CACHE_HOME")
         .map(PathBuf::from)
@@ -161,8 +161,9 @@ impl Installation {
             if entry.file_type().map_err(at(&path))?.is_dir() {
                 self.copy_sources(&path, &copy)?;
             } else if path.is_file() {
-                // `fs::copy` would keep read-only modes and, on some systems, the old time, by
-                // which Cargo would take another version's compiled files for up to date.
+                // `fs::copy` would keep read-only modes and, on some systems, the old modification
+                // time, which would make Cargo treat another version's compiled files as up to
+                // date.
                 fs::write(&copy, fs::read(&path).map_err(at(&path))?).map_err(at(&copy))?;
             }
         }
@@ -208,7 +209,7 @@ fn check_cargo() -> Result<(), String> {
 fn run_xtask(sources: &Path, target: &Path) -> Result<(), String> {
     let chosen = env::var_os("CARGO_TARGET_DIR").filter(|folder| !folder.is_empty());
     let target = chosen.as_deref().map_or(target, Path::new);
-    // A relative folder is meant from here, and the build runs elsewhere.
+    // A relative path refers to the current directory, but the build runs in another one.
     let target = std::path::absolute(target).map_err(at(target))?;
     let status = Command::new("cargo")
         .args(["xtask", "build"])

@@ -1,11 +1,11 @@
-//! A survey as text: what the native command prints.
+//! Formats a survey as text for the command line.
 
 use super::{Survey, SurveyLine, SurveyRow};
 use crate::lesson::{Plot, Sweep, reading};
 use std::fmt::{self, Write};
 
 impl Survey {
-    /// The figures of a declared survey: a table for every chart, a column for every line.
+    /// Formats a declared survey with one table per chart and one column per line.
     pub fn table(&self, sweep: &Sweep) -> String {
         let mut out = String::new();
         // Writing to a String cannot fail.
@@ -55,7 +55,7 @@ impl Survey {
     }
 }
 
-/// "36 (35.1–36.9) = 36", and a dash when no run had the metric.
+/// Formats a cell as "36 (35.1–36.9) = 36", or as a dash if no run had the metric.
 fn cell(row: &SurveyRow, plot: &Plot) -> String {
     let Some(seen) = row.summary(plot) else { return "–".to_string() };
     let [mean, low, high] = [seen.mean, seen.band.0, seen.band.1].map(reading);

@@ -1,4 +1,4 @@
-//! What some runs of a row have measured, as it comes from whoever made them.
+//! The serializable results of a batch of survey runs.
 
 use super::{Sample, SurveyRow};
 use crate::lesson::{AnyLesson, Measured, Theory};
@@ -8,19 +8,19 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;
 
-/// A name that a pattern declares. Who gets it as text has it for good: [`kept`].
+/// A name that a pattern declares. After deserialization, [`intern`] makes it `'static` again.
 type Name = Cow<'static, str>;
 
-/// What some runs have measured.
+/// The results of a batch of runs.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub struct Tally {
-    /// The first and the last of their seeds; all between were run.
+    /// The inclusive range of seeds that were run.
     pub seeds: (u32, u32),
     measures: Vec<Measure>,
-    /// What was found broken: how often, and the first seed with which it was.
+    /// Each broken property, with the number of runs that broke it and the first such seed.
     broken: Vec<(Name, u32, u32)>,
-    /// What theory expects: metric, the bits of its mean, source. It comes with the first seed of a
-    /// row, because a model may take longer than a frame.
+    /// The theoretical predictions, as metric, bits of the mean, and source. They are computed with
+    /// a row's first seed, because a model may take longer than a frame.
     theory: Vec<(Name, u64, Name)>,
 }
 
@@ -29,17 +29,17 @@ struct Measure {
     name: Name,
     label: Name,
     seeds: Vec<u32>,
-    /// The bits of every figure: decimals would round some.
+    /// The values as `f64` bits, because decimal text would round some of them.
     figures: Vec<u64>,
 }
 
 impl Tally {
-    /// Runs `link` with the first of these seeds, and with the next ones as long as there is time.
+    /// Runs `link` with the first seed, and with the following ones while `has_time` returns true.
     pub fn of(
         lesson: &dyn AnyLesson,
         link: &Link,
         (first, last): (u32, u32),
-        mut is_time: impl FnMut() -> bool,
+        mut has_time: impl FnMut() -> bool,
     ) -> Tally {
         let mut tally = Tally { seeds: (first, first), ..Tally::default() };
         if first == 1 {
@@ -50,7 +50,7 @@ impl Tally {
         lesson.measure_each(link, (first, last), &mut |seed, run| {
             tally.seeds.1 = seed;
             tally.add(seed, &run);
-            is_time()
+            has_time()
         });
         tally
     }
@@ -77,29 +77,29 @@ impl Tally {
     }
 }
 
-/// `link` with this seed.
+/// Returns `link` with this seed.
 pub fn seeded(link: &Link, seed: u32) -> Link {
     link.clone().with_param("seed", Some(&seed.to_string()))
 }
 
 impl SurveyRow {
-    /// Which of the seeds from 1 to `runs` are still to be run, from one to another.
-    pub(super) fn open(&self, runs: u32) -> impl Iterator<Item = (u32, u32)> {
-        let begins = [1].into_iter().chain(self.made.iter().map(|(_, last)| last + 1));
-        let ends = self.made.iter().map(|(first, _)| first - 1).chain([runs]);
+    /// Returns the inclusive ranges of seeds from 1 to `runs` that have not been run yet.
+    pub(super) fn pending_seeds(&self, runs: u32) -> impl Iterator<Item = (u32, u32)> {
+        let begins = [1].into_iter().chain(self.finished_seeds.iter().map(|(_, last)| last + 1));
+        let ends = self.finished_seeds.iter().map(|(first, _)| first - 1).chain([runs]);
         begins.zip(ends).filter(|(from, to)| from <= to)
     }
 
-    /// Adds what these runs have measured, in whatever order they come.
+    /// Merges a tally into the row. Tallies may arrive in any order, and duplicates are ignored.
     pub(super) fn take(&mut self, tally: Tally) {
         let (first, last) = tally.seeds;
-        let at = self.made.partition_point(|(from, _)| *from < first);
-        let is_new = at == 0 || self.made[at - 1].1 < first;
-        if !is_new || self.made.get(at).is_some_and(|(from, _)| *from <= last) {
+        let at = self.finished_seeds.partition_point(|(from, _)| *from < first);
+        let is_new = at == 0 || self.finished_seeds[at - 1].1 < first;
+        if !is_new || self.finished_seeds.get(at).is_some_and(|(from, _)| *from <= last) {
             return;
         }
-        self.made.insert(at, (first, last));
-        self.made.dedup_by(|next, one| {
+        self.finished_seeds.insert(at, (first, last));
+        self.finished_seeds.dedup_by(|next, one| {
             let joins = one.1 + 1 == next.0;
             if joins {
                 one.1 = next.1;
@@ -108,25 +108,25 @@ impl SurveyRow {
         });
         self.done += last - first + 1;
         for Measure { name, label, seeds, figures } in tally.measures {
-            let sample: &mut Sample = self.samples.entry(kept(name)).or_default();
-            sample.label = kept(label);
+            let sample: &mut Sample = self.samples.entry(intern(name)).or_default();
+            sample.label = intern(label);
             let at = sample.seeds.partition_point(|seed| *seed < first);
             sample.seeds.splice(at..at, seeds);
             sample.figures.splice(at..at, figures.into_iter().map(f64::from_bits));
         }
         for (metric, mean, source) in tally.theory {
-            let (metric, source) = (kept(metric), kept(source));
+            let (metric, source) = (intern(metric), intern(source));
             self.theory.push(Theory { metric, mean: f64::from_bits(mean), source });
         }
         for (title, count, seed) in tally.broken {
-            let broken = self.broken.entry(kept(title)).or_insert((0, seed));
+            let broken = self.broken.entry(intern(title)).or_insert((0, seed));
             *broken = (broken.0 + count, broken.1.min(seed));
         }
     }
 }
 
-/// The name for good. There are as many as patterns declare, and each is kept once.
-fn kept(name: Name) -> &'static str {
+/// Interns a name. The leak is bounded, because each name that patterns declare is stored once.
+fn intern(name: Name) -> &'static str {
     thread_local! {
         static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
     }

@@ -1,4 +1,4 @@
-//! Surveys over the quorum pattern, and what a declared one and one that is asked for share.
+//! Tests of ad hoc and declared surveys, on the quorum pattern.
 
 use super::*;
 use crate::lesson::Setting;
@@ -13,7 +13,7 @@ fn survey(query: &str, vary: Option<&str>, runs: u32) -> Survey {
 }
 
 #[test]
-fn what_is_measured_meets_what_theory_expects() {
+fn measurements_match_the_theory() {
     let probe = "quorum?n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off";
     for (query, vary) in [
         (format!("{probe}&contact=quorum"), Some("w")),
@@ -26,7 +26,7 @@ fn what_is_measured_meets_what_theory_expects() {
             assert!(!row.theory.is_empty(), "{query}");
             for theory in &row.theory {
                 let seen = row.summary(&Plot::of(theory.metric)).expect("measured");
-                // Both are samples; four standard errors of the difference.
+                // Both values are sampled, so allow four standard errors of the difference.
                 let room = 2.0 * seen.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
                 let off = (seen.mean - theory.mean).abs();
                 assert!(off < room, "{query} {}: {seen:?} ≠ {theory:?}", row.value);
@@ -47,7 +47,7 @@ fn a_pattern_is_measured_without_its_story() {
 }
 
 #[test]
-fn rows_take_turns_and_end() {
+fn rows_advance_round_robin_until_done() {
     let (catalog, link) = (catalog(), Link::parse("quorum?n=3&at=4"));
     let lesson = catalog.get("quorum").expect("a pattern");
     let mut survey = Survey::new(lesson, &link, Some("w"), 2);
@@ -114,5 +114,5 @@ fn a_declared_survey_is_made_of_links() {
     assert!(!survey.has(&Link::parse("quorum?n=4")));
     let mut again = Survey::declared(lesson, &SWEEP);
     while again.advance(lesson) {}
-    assert_eq!(survey, again, "the same seeds are the same luck");
+    assert_eq!(survey, again, "the same seeds give the same results");
 }

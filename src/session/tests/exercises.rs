@@ -1,4 +1,4 @@
-//! Solving an exercise, and notes that come with a link.
+//! Tests of solving exercises, and of notes in links.
 
 use super::*;
 use crate::session::notes::{NOTES_MAX, Note};
@@ -8,7 +8,7 @@ fn refused(session: &Session) -> Option<&str> {
 }
 
 #[test]
-fn an_exercise_allows_what_it_says_and_nothing_else() {
+fn an_exercise_allows_only_its_declared_interventions() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
     assert_eq!(start.address().to_string(), "/quorum?exercise=stale-read");
@@ -33,7 +33,7 @@ fn an_exercise_allows_what_it_says_and_nothing_else() {
     assert_eq!(again.address().to_string(), "/quorum?exercise=stale-read");
 }
 
-/// A form says nothing to mean the default, and an exercise may begin with another value.
+/// A form omits a value to mean the default, but an exercise may start with another value.
 #[test]
 fn the_default_of_a_setting_can_solve_an_exercise() {
     let catalog = catalog();
@@ -52,9 +52,9 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
     }
 }
 
-/// Free play is with the same run, and leads back to the exercise; from there to the story.
+/// Free play keeps the same run. Going back returns to the exercise, and then to the story.
 #[test]
-fn an_exercise_is_left_and_found_again() {
+fn free_play_returns_to_the_exercise() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
     let free = start.update(&catalog, Action::Explore);
@@ -69,7 +69,7 @@ fn an_exercise_is_left_and_found_again() {
 }
 
 #[test]
-fn an_unknown_exercise_is_said_to_be_unknown() {
+fn an_unknown_exercise_is_reported() {
     let session = open("quorum?exercise=no-such&do=1ms.crash.A");
     let complaint = session.complaints().next().map(ToString::to_string).unwrap_or_default();
     assert!(complaint.starts_with("exercise=no-such"), "{complaint}");
@@ -77,7 +77,7 @@ fn an_unknown_exercise_is_said_to_be_unknown() {
 }
 
 #[test]
-fn notes_stand_where_they_were_written() {
+fn notes_appear_at_their_events() {
     let catalog = catalog();
     let session = open("quorum?note=9.Why%3F+%2B1&note=4-.Look&note=x&note=999.late");
     assert_eq!(session.complaints().count(), 2);
@@ -85,7 +85,7 @@ fn notes_stand_where_they_were_written() {
     assert_eq!(texts, ["Look", "Why? +1"]);
     let at = |event| session.update(&catalog, Action::Go(event)).notes_now().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
-    // Playing stops at the one and not at the other.
+    // Playback stops at event 9, but not at the non-stopping note at event 4.
     let mut playing =
         session.update(&catalog, Action::Explore).update(&catalog, Action::TogglePlay);
     while playing.playing {

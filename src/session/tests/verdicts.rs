@@ -1,4 +1,5 @@
-//! Plain verdicts: the banner, the list of guarantees, exercises and measurements.
+//! Tests of plain-language verdicts: the banner, the list of guarantees, exercises and
+//! measurements.
 
 use super::*;
 use crate::lesson::text::split_vectors;
@@ -90,7 +91,7 @@ fn an_unmet_goal_is_a_plain_statement() {
 }
 
 #[test]
-fn measurements_say_what_happened() {
+fn findings_name_the_violation() {
     let (lesson, link) = (catalog().get("quorum").expect("a pattern"), Link::parse(STALE));
     let mut variants = Variants::new(lesson, &link, "w").expect("several values");
     assert!(variants.findings(lesson).is_empty());

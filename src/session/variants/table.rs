@@ -1,12 +1,12 @@
-//! The comparison as text: what the native command prints.
+//! Formats a comparison as text for the command line.
 
 use super::{Cell, Line, Variants};
 use std::fmt;
 
-/// The widest that the name of a line may be before it has a row of its own.
+/// Width of the label column. A longer label gets a row of its own.
 const LABEL: usize = 32;
 
-/// A table: a column for each value, a star at the experiment as it is.
+/// A table with one column per value. A star marks the current experiment.
 impl fmt::Display for Variants {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (lines, all) = (self.lines(), &self.all);

@@ -1,4 +1,4 @@
-//! Comparisons over the quorum pattern.
+//! Tests of comparisons, on the quorum pattern.
 
 use super::*;
 use crate::patterns::catalog;
@@ -47,8 +47,7 @@ fn the_values_are_a_handful_around_the_present_one() {
     }
 }
 
-/// The column of the experiment as it is says what its own run says; each other column what the
-/// run of its link says.
+/// Each column, including the current experiment's, matches a separate run of its link.
 #[test]
 fn every_column_is_the_run_of_its_link() {
     let catalog = catalog();
@@ -84,7 +83,7 @@ fn every_column_is_the_run_of_its_link() {
 }
 
 #[test]
-fn what_differs_comes_first_and_the_rest_is_the_same_everywhere() {
+fn differing_lines_come_before_identical_ones() {
     let lines = compared("quorum?do=12ms.crash.B", "read_repair").lines();
     let last = lines.iter().rposition(|line| line.differs).expect("read repair sends messages");
     assert!(last > 0 && last + 1 < lines.len());
@@ -97,7 +96,7 @@ fn what_differs_comes_first_and_the_rest_is_the_same_everywhere() {
 }
 
 #[test]
-fn links_say_no_more_than_they_must() {
+fn variant_links_omit_defaults() {
     for (query, name, links) in [
         ("quorum", "handoff", "/quorum /quorum?handoff=hints /quorum?handoff=sloppy"),
         (
@@ -115,7 +114,7 @@ fn links_say_no_more_than_they_must() {
 }
 
 #[test]
-fn what_cannot_be_used_under_another_value_is_said() {
+fn remarks_report_what_another_value_invalidates() {
     let remarks = |query: &str, name: &str, value: &str| {
         let variants = compared(query, name);
         let one = variants.all.iter().find(|one| one.value == value).expect(value);
@@ -133,9 +132,10 @@ fn what_cannot_be_used_under_another_value_is_said() {
     assert_eq!(remarks("quorum?do=12ms.crash.B", "n", "5"), [""; 0]);
 }
 
-/// Going to another column keeps the columns, makes no run again, and changes what is relative.
+/// Switching to another column keeps the columns and their runs, and updates the remarks that are
+/// relative to the current one.
 #[test]
-fn another_column_is_gone_to_without_another_run() {
+fn switching_columns_reuses_the_runs() {
     let (catalog, first) = (catalog(), compared("quorum", "delay"));
     let lesson = catalog.get("quorum").expect("it");
     let there = first.all[3].link.clone();
@@ -147,11 +147,11 @@ fn another_column_is_gone_to_without_another_run() {
     assert_eq!(first.lines(), second.lines());
     assert!(second.remarks(&second.all[2]) != first.remarks(&first.all[2]), "the timeout follows");
     let other = first.again(lesson, &Link::parse("quorum?seed=2")).expect("the same parameter");
-    assert_eq!(other.done(), 0, "other luck is another experiment");
+    assert_eq!(other.done(), 0, "another seed is another experiment");
 }
 
 #[test]
-fn a_pattern_may_say_what_to_compare_first() {
+fn a_pattern_can_choose_the_default_parameter() {
     let catalog = catalog();
     let lesson = catalog.get("quorum").expect("it");
     let params = lesson.params();

@@ -1,13 +1,13 @@
-//! Which values of a parameter are worth seeing side by side.
+//! Chooses the values of a parameter to compare.
 
 use crate::lesson::{Kind, Param, Value, Values};
 
-/// At most so many, and so many when there are more to choose from.
+/// Largest range that is listed in full and, below, the number of values picked from a larger one.
 const MOST: i64 = 9;
 const HANDFUL: usize = 5;
 
-/// Every word that does something; every number of a few; else a handful around the one in force,
-/// each twice the one before. `off`, where it is a value, comes first.
+/// Returns all applicable choices, all numbers of a small range, or else a few values around the
+/// current one in steps of a factor of two. `off` comes first if it is allowed.
 pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     if let Kind::Choice(words) = param.kind {
         let words = words.iter().map(|(word, _)| Value::Choice(word));
@@ -15,7 +15,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
         return words.filter(|word| *word == now || param.offers(present, *word)).collect();
     }
     if let Kind::Several(_) = param.kind {
-        // Nothing chosen, and what is chosen.
+        // The empty selection and the current one.
         let mut all = vec![Value::Several(0), present.get(param.name)];
         all.dedup();
         return all;
@@ -36,7 +36,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     off.into_iter().chain(amounts.into_iter().map(|amount| param.of(amount))).collect()
 }
 
-/// One, of the unit that people count in.
+/// Returns the stored amount of one display unit, such as 1,000 for a millisecond.
 fn unit(param: &Param) -> i64 {
     match param.kind {
         Kind::Number { decimals, .. } => 10_i64.pow(u32::from(decimals)),
@@ -45,12 +45,13 @@ fn unit(param: &Param) -> i64 {
     }
 }
 
-/// Nothing, then 1, 2, 5 and 10 units, as far as allowed.
+/// Returns 0, 1, 2, 5 and 10 units, up to `most`.
 fn ladder(unit: i64, most: i64) -> Vec<i64> {
     [0, 1, 2, 5, 10].map(|steps: i64| steps * unit).into_iter().filter(|at| *at <= most).collect()
 }
 
-/// Two halvings and two doublings of `now`; more of the one where the range ends the other.
+/// Returns `now` with two halvings and two doublings. If the range ends on one side, the other side
+/// gets more.
 fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     let fits = |amount: &i64| (least..=most).contains(amount) && *amount != 0;
     let halves = |from: i64| Some(from / 2).filter(fits);
@@ -65,7 +66,7 @@ fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     all
 }
 
-/// Powers of ten times the least.
+/// Returns `least` times successive powers of ten.
 fn powers(least: i64, most: i64) -> Vec<i64> {
     let next = |at: &i64| at.checked_mul(10).filter(|at| *at <= most);
     std::iter::successors(Some(least), next).take(HANDFUL).collect()

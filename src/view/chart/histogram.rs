@@ -1,5 +1,5 @@
-//! How something is distributed: bars for what was observed, a curve for what was fitted to it, and
-//! the tail of the curve, shaded from where the reader is.
+//! A histogram of observed samples, with a fitted density curve whose tail is shaded from the
+//! current value on.
 
 use crate::lesson::chart::Distribution;
 use crate::lesson::figure;
@@ -7,13 +7,13 @@ use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Point, Scene, Shape};
 use crate::view::svg::path::Stroke;
 
-/// So many bars there are.
+/// Number of bins.
 const BINS: usize = 32;
 const ROOF: f64 = 6.0;
 const FOOT: f64 = 15.0;
 const SIDE: f64 = 3.0;
 
-/// The drawing of `it`, so wide and so high.
+/// Draws the distribution at the given size.
 pub fn histogram(it: &Distribution, width: f64, height: f64) -> Scene {
     let (width, height) = (width.max(40.0), height.max(40.0));
     let (from, to) = it.axis;
@@ -47,7 +47,7 @@ pub fn histogram(it: &Distribution, width: f64, height: f64) -> Scene {
         let at = x(tail);
         let (head, low) = (Point::new(at, 0.0), Point::new(at, floor));
         shapes.push(Shape::line(head, low, "tail-line"));
-        // As exact as can be read off.
+        // Round to the precision that can be read off the axis.
         let digit = crate::view::diagram::x_axis::nice((to - from) * 1e6 / 500.0) / 1e6;
         let text = format!("{}{}", figure(Some((tail / digit).round() * digit)), it.unit);
         let half = text_width(&text, SMALL, Face::Sans) / 2.0;
@@ -67,8 +67,8 @@ pub fn histogram(it: &Distribution, width: f64, height: f64) -> Scene {
     Scene { width, height, label, shapes }
 }
 
-/// The density of what was observed, bin by bin; nothing when nothing was. What is beyond the axis
-/// counts in the whole and is in no bin.
+/// Returns the density of each bin, or nothing if there are no samples. Samples beyond the axis
+/// count toward the total, but are in no bin.
 fn bars(it: &Distribution, bin: f64) -> Vec<f64> {
     if it.samples.is_empty() {
         return Vec::new();
@@ -88,7 +88,7 @@ fn bars(it: &Distribution, bin: f64) -> Vec<f64> {
     counts.iter().map(|count| f64::from(*count) / whole).collect()
 }
 
-/// What is below a curve from `left` on.
+/// Returns the area under `curve` to the right of `left`.
 fn area(curve: &[Point], left: f64, floor: f64) -> Stroke {
     let after = curve.partition_point(|point| point.x < left);
     let Some(last) = curve.last().filter(|_| after < curve.len()) else {
@@ -126,7 +126,7 @@ mod tests {
         found.expect("it is drawn")
     }
 
-    /// Every sample is in its bin, and all the bars together are the share that is on the axis.
+    /// Every sample is in its bin, and the bars sum to the fraction of samples on the axis.
     #[test]
     fn bars_are_densities() {
         let it = gaps(&[0.0, 0.5, 3.0, 31.9, 32.0, 40.0, -1.0, 1e300], 8.0);
@@ -139,8 +139,8 @@ mod tests {
     #[test]
     fn the_tail_is_cut_where_it_begins() {
         let drawn = |tail: f64| histogram(&gaps(&[5.0], tail), 70.0, 115.0);
-        // The axis is 64 wide from 3 on; of the curve's height of 94 at 16 half is left at 24, and
-        // it is drawn on the scale of the bar, which is ten times as high as the curve.
+        // The axis starts at x = 3 and is 64 wide. At 24 the curve has half its peak, and the scale
+        // is set by the bar, which is 94 high and ten times the peak.
         assert_eq!(path(&drawn(24.0), "tail"), "M51 100L51 95.3L67 100L67 100Z");
         assert_eq!(path(&drawn(0.0), "tail"), "M3 100L3 100L35 90.6L67 100L67 100Z");
         assert_eq!(path(&drawn(99.0), "tail"), "M67 100L67 100L67 100L67 100Z");

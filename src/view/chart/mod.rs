@@ -1,11 +1,12 @@
-//! A chart under the space-time diagram, on the same horizontal: curves, levels, ticks, shades.
+//! A time-series chart that shares its x-axis with the space-time diagram above it: curves,
+//! threshold levels, event ticks and shaded intervals.
 //!
 //! ```text
 //! title                                     roof
-//!  16 ┤ failover 8 ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─      what is above the axis is drawn at its end
-//!   8 ┤        ╱│▒▒▒│  ░░░░░░░░░░░░░░░░░          ░ the veil over what is to come
+//!  16 ┤ failover 8 ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─      larger values are clamped to the top
+//!   8 ┤        ╱│▒▒▒│  ░░░░░░░░░░░░░░░░░          ░ the veil over the future
 //!   0 ┼──╱╱──╱╱─┴───┴──░░░░░░░░░░░░░░░░░  floor
-//!        ' '  '   '                          a row of ticks for every line; of many, one row
+//!        ' '  '   '                          a row of ticks per line, or one shared row
 //!      10s      20s      30s
 //! ```
 
@@ -28,29 +29,29 @@ use crate::view::shapes::{Anchor, Group, Point, Scene, Shape, Target};
 use crate::view::svg::path::Stroke;
 use y_axis::{ROW, ROWS_MAX, Rise, TIMES, step};
 
-/// The distance of places at which a curve is sampled.
+/// Horizontal distance between the samples of a curve.
 const COLUMN: f64 = 2.0;
-/// Values on the vertical axis are at least so far apart.
+/// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 26.0;
 const SIZE: f64 = SMALL;
-/// So many inks and dashes there are; no two of their pairs are the same for twelve lines.
-const INKS: usize = 4;
+/// Number of colors and of dash patterns. Together they distinguish twelve lines.
+const COLORS: usize = 4;
 const DASHES: usize = 3;
 
-/// How a chart is to be drawn.
+/// Options for drawing a chart.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ChartOptions {
-    /// Which one: an index into [`Trace::charts`].
+    /// The chart's index in [`Trace::charts`].
     pub chart: usize,
-    /// Height in units.
+    /// The height, in drawing units.
     pub height: f64,
-    /// The line that stands out.
+    /// The highlighted line.
     pub chosen: Option<usize>,
-    /// The upper end of the vertical, held while a level is dragged.
+    /// A fixed maximum for the y-axis, used while a level is dragged.
     pub top: Option<f64>,
 }
 
-/// The times at which the curves of a chart under such a diagram are to be sampled.
+/// Returns the times at which to sample the curves of a chart below a diagram with these options.
 pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
     let scale = scale_of(trace, options);
     let columns = ((scale.right - scale.left) / COLUMN) as u32;
@@ -63,13 +64,13 @@ pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
     times
 }
 
-/// The line that `target` is about.
+/// Returns the index of the line that belongs to `target`.
 pub fn chosen(chart: &Chart, target: Option<Target>) -> Option<usize> {
     let Some(Target::Node(node)) = target else { return None };
     chart.lines.iter().position(|line| line.node == Some(node))
 }
 
-/// What the shapes of one chart are worked out from.
+/// The data and axes from which one chart is drawn.
 struct Frame<'t> {
     trace: &'t Trace,
     chart: &'t Chart,
@@ -77,11 +78,11 @@ struct Frame<'t> {
     rise: Rise,
     options: &'t SpacetimeOptions,
     view: &'t ChartOptions,
-    /// Where the playhead is.
+    /// The x-coordinate of the playhead.
     now: f64,
 }
 
-/// A chart, its curves sampled on [`grid`], with the playhead at event `cursor`.
+/// Draws a chart with the playhead at event `cursor`. The `curves` must be sampled on [`grid`].
 pub fn chart(
     trace: &Trace,
     cursor: u32,
@@ -141,12 +142,12 @@ impl Frame<'_> {
             let at = Point::new(x.clamp(left, right + 8.0 - half), self.view.height - 3.0);
             shapes.push(Shape::text(at, Anchor::Middle, text, "tick"));
         }
-        // The roof is no place for names.
+        // Keep line names out of the title row.
         placer.take(Space { left: 0.0, top: 0.0, right, bottom: 12.0 });
         shapes
     }
 
-    /// The pieces of a curve, broken where it has no value.
+    /// Splits a curve into polylines at the points where it has no value.
     fn pieces(&self, curve: &Curve) -> Vec<Vec<Point>> {
         let mut pieces = vec![Vec::new()];
         for dot in &curve.dots {
@@ -163,7 +164,7 @@ impl Frame<'_> {
             }
         }
         let (left, right) = (self.scale.left, self.scale.right);
-        let pieces = pieces.iter().map(|piece| between(piece, left, right));
+        let pieces = pieces.iter().map(|piece| clip(piece, left, right));
         pieces.filter(|piece| !piece.is_empty()).collect()
     }
 
@@ -187,7 +188,7 @@ impl Frame<'_> {
         })
     }
 
-    /// The upper end of the row of ticks of a line.
+    /// Returns the top of a line's row of ticks, or `None` if its ticks are hidden.
     fn row(&self, at: usize) -> Option<f64> {
         let row = match self.chart.lines.len() > ROWS_MAX {
             false => at,
@@ -210,7 +211,7 @@ impl Frame<'_> {
         Shape::path(path, "curve-ticks")
     }
 
-    /// What lasts, below its line and in its row.
+    /// Shades a line's intervals, both under its curve and in its row of ticks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&Bar| {
             let same = |shade: &&crate::lesson::chart::Shade| {
@@ -249,9 +250,9 @@ impl Frame<'_> {
         shapes
     }
 
-    /// What is below a piece of a curve between two places.
+    /// Returns the area under a polyline between `left` and `right`.
     fn area(&self, piece: &[Point], left: f64, right: f64) -> Stroke {
-        let points = between(piece, left, right);
+        let points = clip(piece, left, right);
         let (Some(first), Some(last)) = (points.first(), points.last()) else {
             return Stroke::default();
         };
@@ -260,8 +261,8 @@ impl Frame<'_> {
         path.to(last.x, self.rise.floor).closed()
     }
 
-    /// Over what is to come; nobody sees through it while a question is open, or beyond what is
-    /// known.
+    /// Draws the veil over the future. It is opaque while a question is open, and beyond the
+    /// revealed part of the run.
     fn veil(&self) -> Vec<Shape> {
         let left = self.now.max(self.scale.left) + 0.7;
         let known = match self.options.until.filter(|until| *until < self.trace.last()) {
@@ -305,7 +306,7 @@ impl Frame<'_> {
         })
     }
 
-    /// The name of a line at its right end, where there is room.
+    /// Labels a line at its right end, if there is room.
     fn name(&self, at: usize, line: &Line, curve: &Curve, placer: &mut Placer) -> Option<Shape> {
         let point = *self.pieces(curve).last()?.last()?;
         let width = text_width(&line.name, SIZE, Face::Sans);
@@ -357,8 +358,8 @@ impl Frame<'_> {
     }
 }
 
-/// A piece of a curve from `left` to `right`, where it is cut.
-fn between(piece: &[Point], left: f64, right: f64) -> Vec<Point> {
+/// Clips a polyline to the range from `left` to `right`.
+fn clip(piece: &[Point], left: f64, right: f64) -> Vec<Point> {
     let cut = |x: f64| {
         let after = piece.partition_point(|point| point.x < x);
         let (a, b) = (piece.get(after.checked_sub(1)?)?, piece.get(after)?);
@@ -370,7 +371,7 @@ fn between(piece: &[Point], left: f64, right: f64) -> Vec<Point> {
     points
 }
 
-/// How line `at` is told from the others: by ink and dash.
+/// Returns the CSS classes for the color and dash pattern of line `at`.
 pub fn line_class(at: usize) -> String {
-    format!("curve ink-{} dash-{}", at % INKS, at % DASHES)
+    format!("curve ink-{} dash-{}", at % COLORS, at % DASHES)
 }

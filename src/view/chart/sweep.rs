@@ -1,11 +1,11 @@
-//! What was measured over the values of a parameter: lines with 95 % bands, and theory beside them.
+//! The graph of a parameter sweep: means with 95% confidence bands, and the theoretical curves.
 //!
 //! ```text
 //! title, unit                      roof ── top
-//! 40 ┤            ░░○──○           a line, a mark at each mean, its band
-//! 20 ┤     ░○──·░·─                ─·─ theory, which has no marks
-//!  0 ┼──┬────┬─────┬────┬──       floor ── 0, or the least where the vertical is logarithmic
-//!     500ms  1s    2s   4s        values, as far as there is room
+//! 40 ┤            ░░○──○           a line with a marker at each mean, and its band
+//! 20 ┤     ░○──·░·─                ─·─ theory, which has no markers
+//!  0 ┼──┬────┬─────┬────┬──       floor ── 0, or the minimum on a logarithmic y-axis
+//!     500ms  1s    2s   4s        value labels, as many as fit
 //!               parameter
 //! ```
 
@@ -18,48 +18,48 @@ use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::view::svg::path::Stroke;
 
 const ROOF: f64 = 22.0;
-/// Room below: the values, and the name of the parameter.
+/// Height of the bottom margin, which holds the values and the parameter's name.
 const FOOT: f64 = 34.0;
-/// Room between the ends of the horizontal and the outermost values.
+/// Padding between the ends of the x-axis and the outermost values.
 const PAD: f64 = 12.0;
-/// Values on the vertical are at least so far apart.
+/// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 24.0;
 const SIZE: f64 = SMALL;
 /// Half the size of a mark.
 const MARK: f64 = 3.4;
 
-/// What is to be drawn.
+/// The data of a sweep's graph.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Graph {
-    /// What was measured, with its unit.
+    /// The measured quantity, with its unit.
     pub title: String,
-    /// The name of what was varied.
+    /// The name of the varied parameter.
     pub over: String,
-    /// The values from left to right: as text, and as an amount where they are one.
+    /// The parameter's values from left to right, as text and, if numeric, as a number.
     pub values: Vec<(String, Option<f64>)>,
-    /// How they are spaced, if all are amounts.
+    /// The scale of the x-axis, if all values are numeric.
     pub across: Spacing,
-    /// How the vertical is spaced.
+    /// The scale of the y-axis.
     pub upward: Spacing,
-    /// The lines, each with a place for every value.
+    /// The lines, each with one data point per value.
     pub lines: Vec<GraphLine>,
 }
 
 /// A line of a graph.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct GraphLine {
-    /// What it is called.
+    /// The line's name.
     pub name: String,
-    /// What was measured and what theory expects, for every value.
+    /// The measurement and the theoretical prediction for each value.
     pub dots: Vec<(Option<Summary>, Option<f64>)>,
 }
 
-/// A graph, drawn, and where its marks are.
+/// A drawn graph, with the positions of its markers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plotted {
     /// The drawing.
     pub scene: Scene,
-    /// The line and the value of every mark, by number, and where it is.
+    /// The line index, value index and position of each marker.
     pub marks: Vec<(usize, usize, Point)>,
 }
 
@@ -74,17 +74,17 @@ struct Frame<'g> {
     most: f64,
 }
 
-/// The drawing of `graph`, so wide and so high.
+/// Draws `graph` at the given size.
 pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     let (width, height) = (width.max(120.0), height.max(90.0));
-    let (least, most) = reach(graph);
+    let (least, most) = y_range(graph);
     let floor = height - FOOT;
     let mut frame =
         Frame { graph, xs: Vec::new(), left: 0.0, right: width - 2.0, floor, least, most };
     let ticks = frame.ticks();
     let wide = ticks.iter().map(|(_, text)| text_width(text, SIZE, Face::Sans));
     frame.left = wide.fold(0.0, f64::max) + 8.0;
-    frame.xs = places(graph, frame.left + PAD, frame.right - PAD);
+    frame.xs = x_positions(graph, frame.left + PAD, frame.right - PAD);
     let mut shapes = frame.axes(&ticks, height);
     for (at, line) in graph.lines.iter().enumerate() {
         shapes.push(frame.line(at, line));
@@ -98,7 +98,8 @@ pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     Plotted { scene: Scene { width, height, label: label(graph), shapes }, marks }
 }
 
-/// What the lines of a graph are called, and that theory is drawn, so wide.
+/// Draws a legend of the given width, with an entry for each line and optionally one for the
+/// theory.
 pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
     let (mut at, mut shapes) = (Point::new(0.0, 0.0), Vec::new());
     let mut entry = |class: String, name: &str, marked: Option<usize>| {
@@ -130,8 +131,8 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
     Scene { width, height: at.y + 18.0, label, shapes }
 }
 
-/// The least and the greatest value of the vertical.
-fn reach(graph: &Graph) -> (f64, f64) {
+/// Returns the range of the y-axis.
+fn y_range(graph: &Graph) -> (f64, f64) {
     let dots = || graph.lines.iter().flat_map(|line| &line.dots);
     let seen = || dots().filter_map(|(seen, _)| *seen);
     let theory = || dots().filter_map(|(_, theory)| *theory);
@@ -151,8 +152,8 @@ fn power(exponent: f64) -> f64 {
     libm::pow(10.0, exponent)
 }
 
-/// Where the values are.
-fn places(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
+/// Returns the x-coordinate of each value.
+fn x_positions(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
     let amounts: Option<Vec<f64>> = graph.values.iter().map(|(_, amount)| *amount).collect();
     let logarithms = |all: Vec<f64>| -> Option<Vec<f64>> {
         all.into_iter().map(|it| (it > 0.0).then(|| libm::log10(it))).collect()
@@ -185,7 +186,7 @@ impl Frame<'_> {
         Point::new(self.xs[at], self.y(value))
     }
 
-    /// Round values of the vertical.
+    /// Returns the round values on the y-axis, with their labels.
     fn ticks(&self) -> Vec<(f64, String)> {
         let text = |value: f64| (value, figure(Some(value)));
         match self.graph.upward {
@@ -196,7 +197,7 @@ impl Frame<'_> {
             }
             Spacing::Log => {
                 let decades = libm::log10(self.most / self.least).round().max(1.0);
-                // So many decades from tick to tick that they have room.
+                // Number of decades per tick, chosen so that the labels fit.
                 let gap = (decades * VALUE_GAP / (self.floor - ROOF)).ceil().max(1.0);
                 let values = (0..32).map(|k| self.least * power(f64::from(k) * gap));
                 values.take_while(|value| *value <= self.most * 1.001).map(text).collect()
@@ -267,7 +268,7 @@ impl Frame<'_> {
     }
 }
 
-/// The mark of a line: disc, square, triangle or diamond.
+/// Draws a line's marker: a disc, square, triangle or diamond.
 fn mark(number: usize, at: Point) -> Shape {
     let corners = |all: &[(f64, f64)]| {
         let place = |(x, y): &(f64, f64)| Point::new(at.x + x * MARK, at.y + y * MARK);
@@ -282,16 +283,16 @@ fn mark(number: usize, at: Point) -> Shape {
     }
 }
 
-/// The whole graph in a sentence for each line.
+/// Returns the graph's accessible label, with one sentence per line.
 fn label(graph: &Graph) -> String {
     let mut text = format!("{} over {}.", graph.title, graph.over);
     for line in &graph.lines {
-        let told = graph.values.iter().zip(&line.dots).filter_map(|((value, _), (seen, _))| {
+        let readings = graph.values.iter().zip(&line.dots).filter_map(|((value, _), (seen, _))| {
             Some(format!("{value}: {}", reading((*seen)?.mean)))
         });
-        let told: Vec<String> = told.collect();
+        let readings: Vec<String> = readings.collect();
         let name = if line.name.is_empty() { "Measured" } else { &line.name };
-        text.push_str(&format!(" {name}: {}.", told.join("; ")));
+        text.push_str(&format!(" {name}: {}.", readings.join("; ")));
     }
     text
 }

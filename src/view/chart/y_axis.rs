@@ -1,8 +1,8 @@
-//! The vertical of a chart: from a value to its place and back.
+//! A chart's y-axis: converts between values and coordinates.
 //!
 //! ```text
 //! title
-//! roof ── top      what is above is drawn here
+//! roof ── top      larger values are clamped to the top
 //!  ·
 //! floor ── 0
 //! rows of ticks
@@ -14,59 +14,60 @@ use crate::lesson::chart::Chart;
 use crate::run::trace::Trace;
 use crate::view::diagram::x_axis::nice;
 
-/// Room above the plot, for the title.
+/// Height of the top margin, which holds the title.
 const ROOF: f64 = 18.0;
 /// The height of a row of ticks.
 pub const ROW: f64 = 6.0;
-/// Room for the times below.
+/// Height of the time labels at the bottom.
 pub const TIMES: f64 = 17.0;
-/// More lines than this share one row of ticks, which is the chosen one's.
+/// Maximum number of tick rows. A chart with more lines has a single row, which shows the
+/// highlighted line.
 pub const ROWS_MAX: usize = 4;
 
-/// The vertical of a chart.
+/// The y-axis of a chart.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Rise {
-    /// The value at the upper end; at the lower one it is 0.
+    /// The value at the top of the axis. The value at the bottom is 0.
     pub top: f64,
-    /// Where the upper end is.
+    /// The y-coordinate of the top.
     pub roof: f64,
-    /// Where the lower end is.
+    /// The y-coordinate of the bottom.
     pub floor: f64,
 }
 
 impl Rise {
-    /// The vertical of the chart that these options ask for.
+    /// Returns the y-axis of the chart that `options` selects.
     pub fn new(trace: &Trace, options: &ChartOptions) -> Rise {
         let chart = &trace.charts[options.chart];
         let levels = chart.levels.iter().map(|level| level.value).fold(0.0, f64::max);
         let top = match options.top.or(chart.top) {
             Some(top) if options.top.is_some() => top,
             Some(top) => top.max(levels),
-            // A level at the very end could not be dragged up.
+            // Leave headroom, because a level at the very top could not be dragged up.
             None => trace.reach(options.chart).max(levels) * 1.08,
         };
         let floor = options.height - TIMES - ROW * rows(chart) as f64;
         Rise { top: top.max(1e-9), roof: ROOF, floor: floor.max(ROOF + 20.0) }
     }
 
-    /// Where a value is; beyond the axis at its end.
+    /// Returns the y-coordinate of a value, clamped to the axis.
     pub fn y(&self, value: f64) -> f64 {
         self.floor - (self.floor - self.roof) * (value / self.top).clamp(0.0, 1.0)
     }
 
-    /// The round value at a place.
+    /// Returns the value at a y-coordinate, rounded to the resolution of the axis.
     pub fn value(&self, y: f64) -> f64 {
         let step = step(self.top / (self.floor - self.roof));
         let value = self.top * ((self.floor - y) / (self.floor - self.roof)).clamp(0.0, 1.0);
         (value / step).round() * step
     }
 
-    /// How far a level moves by one press of a key.
+    /// Returns the amount by which one key press moves a level.
     pub fn step(&self) -> f64 {
         step(self.top / 200.0)
     }
 
-    /// A value with as many digits as can be read off; a dash when there is none.
+    /// Formats a value with a precision that suits the axis, or as a dash if it is `None`.
     pub fn reading(&self, value: Option<f64>) -> String {
         let digits = match self.top {
             top if top < 20.0 => 2,
@@ -77,12 +78,12 @@ impl Rise {
     }
 }
 
-/// How many rows of ticks there are.
+/// Returns the number of tick rows.
 pub fn rows(chart: &Chart) -> usize {
     if chart.lines.len() > ROWS_MAX { 1 } else { chart.lines.len() }
 }
 
-/// The least of …, 0.1, 0.2, 0.5, 1, 2, 5, … that is not below `least`.
+/// Rounds `least` up to a value in the sequence …, 0.1, 0.2, 0.5, 1, 2, 5, ….
 pub fn step(least: f64) -> f64 {
     nice(least * 1e6) / 1e6
 }

@@ -8,7 +8,7 @@ use crate::view::shapes::{Anchor, Group, Shape};
 use std::ops::RangeInclusive;
 
 const SIZE: f64 = 12.0;
-/// Places along an arrow that are tried, best first.
+/// Candidate label positions, as fractions of the arrow's length, best first.
 const SHARES: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
 
 /// Labels the messages that these events sent, where there is room. Copies of one broadcast share

@@ -1,4 +1,4 @@
-//! Messages on the space-time diagram: where each goes, full up to the playhead and faint after.
+//! Message arrows in the space-time diagram: solid up to the playhead, and faint after it.
 
 use super::layout::Plot;
 use super::routes::{self, between, route};
@@ -9,23 +9,23 @@ use crate::view::marks;
 use crate::view::shapes::{Anchor, Grip, Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// Heads stop so far from the middle of the event they point at.
+/// Distance from an arrowhead's tip to the center of its target event.
 const HEAD_STOP: f64 = 5.0;
 const HEAD_LENGTH: f64 = 8.0;
 const HEAD_WIDTH: f64 = 3.6;
-/// A head is caught within this distance of its middle.
-const CATCH: f64 = 9.0;
+/// Hit radius of an arrowhead.
+const HIT_RADIUS: f64 = 9.0;
 
-/// How much of an arrow is worth its elements.
+/// An arrow's level of detail.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Care {
-    /// A label, a wide invisible path to point at, a head of its own.
+    /// A line with a label, a wide invisible hit area and a separate arrowhead.
     Full,
-    /// A line with its head.
+    /// A single path for the line and its arrowhead.
     Plain,
 }
 
-/// Whether the reader may know how a message ends.
+/// Whether the end of a message lies in the revealed part of the run.
 pub fn ends(plot: &Plot<'_>, letter: &Message) -> bool {
     match letter.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.known,
@@ -33,7 +33,7 @@ pub fn ends(plot: &Plot<'_>, letter: &Message) -> bool {
     }
 }
 
-/// The arrow of message `id`, or nothing when it is outside the window.
+/// Draws the arrow of message `id`, or returns `None` if it is outside the window.
 pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
     let letter = &plot.trace.letters[id as usize];
     let route = route(plot, letter);
@@ -42,7 +42,8 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.past,
         Ending::Open(_) => false,
     };
-    // Whoever looks at the same moment from before an event sees the arrow end at the playhead.
+    // Decide by event order, not by time: seen from an earlier event at the same time, the arrow
+    // ends at the playhead.
     let now = match (sent, ended) {
         (false, _) => f64::NEG_INFINITY,
         (true, false) => plot.now,
@@ -63,7 +64,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
         pen.head(last, letter.look, ended, Some(id));
     }
     if let (Ending::Lost(event, _), Some(last), true) = (letter.ending, route.ways.last(), ends) {
-        // Otherwise the event of the loss is drawn there and has the cross.
+        // A loss that has its own event already gets a cross from that event.
         let by_hand = plot.trace.record(event).message != Some(id);
         if by_hand {
             pen.cross(last, ended);
@@ -120,7 +121,7 @@ fn class(plot: &Plot<'_>, id: u32, letter: &Message) -> String {
     class
 }
 
-/// A ring with a cross on the line of a message that arrives before it is sent.
+/// Draws a crossed ring on an orphan message, which is received inside the cut but sent outside it.
 fn orphan_mark(plot: &Plot<'_>, way: &[Point]) -> Option<Shape> {
     let shown = between(way, plot.scale.left, plot.scale.right);
     let at = shown.first()?.toward(*shown.last()?, 0.5);
@@ -134,7 +135,7 @@ fn orphan_mark(plot: &Plot<'_>, way: &[Point]) -> Option<Shape> {
     }))
 }
 
-/// Message `id` as if it arrived at `time`: what is seen while its head is dragged.
+/// Draws the preview of message `id` arriving at `time`, while its arrowhead is dragged.
 pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let letter = plot.trace.letters.get(id as usize)?;
     let time = time.max(letter.sent);
@@ -152,7 +153,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
-    // Above the lane for what comes from below, so that the arrow does not cross its own time.
+    // Put the time on the far side of the lane, so that the arrow does not cross it.
     let up = if start.y > goal.y { -8.0 } else { 16.0 };
     let middle = goal.x.min(scale.right - width / 2.0).max(scale.left + width / 2.0);
     let at = Point::new(middle, goal.y + up);
@@ -165,7 +166,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     })
 }
 
-/// The word beside an arrow, and where its middle is: "held", "×2".
+/// Returns the position, shape and width of the note beside an arrow: "held" or "×2".
 pub fn remark(plot: &Plot<'_>, letter: &Message) -> Option<(Point, Shape, f64)> {
     let route = route(plot, letter);
     let (at, text, class) = if let (Some(_), Some([from, to])) = (letter.held, route.wait) {
@@ -184,11 +185,11 @@ pub fn remark(plot: &Plot<'_>, letter: &Message) -> Option<(Point, Shape, f64)> 
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
 
-/// Puts lines on paper: within the window, and faint after `now`.
+/// Draws the parts of an arrow, clipped to the window and faint after `now`.
 struct Pen<'p> {
     plot: &'p Plot<'p>,
     now: f64,
-    /// Nothing is drawn right of this.
+    /// The right clipping edge.
     until: f64,
     care: Care,
     shapes: Vec<Shape>,
@@ -209,7 +210,7 @@ impl<'p> Pen<'p> {
             "arrow wait" => "arrow wait future",
             _ => "arrow future",
         };
-        // What stands upright at the playhead would be on both sides of it.
+        // A vertical line at the playhead would be drawn on both sides.
         let after = if before == after { Vec::new() } else { after };
         for (points, class) in [(after, later), (before, class)] {
             if points.len() > 1 {
@@ -222,7 +223,8 @@ impl<'p> Pen<'p> {
         }
     }
 
-    /// The line that was drawn last and last in time.
+    /// Returns the chronologically last line: the future part if there is one, or else the last
+    /// shape.
     fn last_line(&mut self) -> Option<&mut Shape> {
         let future = self.shapes.iter().position(
             |shape| matches!(shape, Shape::Path { class, .. } if class == "arrow future"),
@@ -238,7 +240,7 @@ impl<'p> Pen<'p> {
         }
     }
 
-    /// The head of an arrow; that of message `id` can be caught.
+    /// Draws an arrowhead. With a message `id`, it is draggable.
     fn head(&mut self, way: &[Point], look: Look, ended: bool, id: Option<u32>) {
         let [.., before, tip] = way else { return };
         if !self.plot.scale.shows(tip.x) {
@@ -269,7 +271,7 @@ impl<'p> Pen<'p> {
             return;
         };
         let middle = along(HEAD_STOP + HEAD_LENGTH / 2.0, 0.0);
-        let catch = Shape::Circle { at: middle, r: CATCH, class: "catch".into() };
+        let catch = Shape::Circle { at: middle, r: HIT_RADIUS, class: "catch".into() };
         self.shapes.push(Shape::Group(Group {
             class: "grip".into(),
             target: Some(Target::Letter(id)),

@@ -1,5 +1,5 @@
-//! What lasts at a node, as bars under its lane: in doubt, holding a lock, holding a lease; and as
-//! a fork of the lane where several things stand side by side.
+//! Intervals of a node's state, such as being in doubt or holding a lock or lease, drawn as bars
+//! under its lane. Concurrent versions are drawn as a fork of the lane.
 //!
 //! ```text
 //! N1  ──●───────●─────────────────●────        N2  ──●─╮─────────────────╭─●────
@@ -15,41 +15,41 @@ use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// At most so many bars are drawn, the first of those within the window.
+/// Maximum number of bars. The first ones within the window are drawn.
 pub const BARS_MAX: usize = 200;
-/// Bars at one time at one node, one below the other; more share the last row.
+/// Number of rows for a node's overlapping bars. Further bars share the last row.
 const ROWS: usize = 2;
-/// The upper end of the first, below its lane.
+/// Distance from a lane to the top of its first row.
 pub const BAR_TOP: f64 = 6.0;
 const TEXT_SIZE: f64 = SMALL;
 const FACE: Face = Face::Sans;
-/// Words give way to what was placed before by steps of so much, so many of them at most.
+/// Step by which a label moves right to avoid other text and, below, the maximum number of steps.
 const STEP: f64 = 12.0;
 const STEPS: u32 = 16;
-/// From this distance between lanes on, the strands of a fork have texts.
-const FORK_ROOMY: f64 = 60.0;
-/// Strands of a fork that are drawn; of more the last one says how many.
+/// Minimum lane spacing at which the strands of a fork have labels.
+const FORK_LABELED_GAP: f64 = 60.0;
+/// Maximum number of strands drawn. The last one's label counts any others.
 const STRANDS: usize = 3;
-/// How far along the lane a strand takes to part from it.
-const PARTING: f64 = 7.0;
-/// From this distance between lanes on, bars have texts.
-const ROOMY: f64 = 40.0;
-/// From this distance on, two rows of them can be as high as their texts would like.
-const ROOMIER: f64 = 46.0;
+/// Horizontal distance over which a strand branches off its lane.
+const BRANCH_WIDTH: f64 = 7.0;
+/// Minimum lane spacing at which bars have labels.
+const LABELED_GAP: f64 = 40.0;
+/// Minimum lane spacing at which two rows of bars get their full height.
+const FULL_HEIGHT_GAP: f64 = 46.0;
 
-/// A bar of which something is within the window.
+/// A bar that is at least partly within the window.
 pub struct Drawn<'t> {
     bar: &'t Bar,
     row: usize,
-    /// When it is over, as far as that may be told.
+    /// Its end time, if that is already revealed.
     end: Option<Time>,
     left: f64,
-    /// Where what is past of it ends.
+    /// The x-coordinate that separates its past from its future.
     now: f64,
     right: f64,
 }
 
-/// Every bar of which something is within the window.
+/// Returns the bars that are at least partly within the window.
 pub fn drawn<'t>(plot: &Plot<'t>) -> Vec<Drawn<'t>> {
     let rows = rows(&plot.trace.bars, plot.trace.cast.len());
     let all = plot.trace.bars.iter().zip(rows);
@@ -59,7 +59,7 @@ pub fn drawn<'t>(plot: &Plot<'t>) -> Vec<Drawn<'t>> {
 fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
-    // While a question is open nobody is told when it will end.
+    // While a question is open, do not reveal when the bar ends.
     let known = if discreet { plot.cursor } else { plot.known };
     let whole = !discreet && plot.knows_all();
     if !whole && bar.from > known {
@@ -69,7 +69,7 @@ fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
     let end = bar.end(plot.trace).filter(|end| whole || *end <= now);
     let left = scale.x_event(plot.trace, bar.from).max(scale.left);
     let right = match end {
-        // Of several events at one time it ends at its own.
+        // If several events share that time, end at the bar's own event.
         Some(end) => match bar.to.filter(|to| plot.trace.record(*to).time == end) {
             Some(to) => scale.x_event(plot.trace, to),
             None => scale.x_time(plot.trace, end),
@@ -83,7 +83,7 @@ fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
 }
 
 impl Drawn<'_> {
-    /// What it covers.
+    /// Returns the bounding box.
     pub fn space(&self, plot: &Plot<'_>) -> Space {
         let (left, right) = (self.left, self.right);
         if self.bar.what.strands.is_empty() {
@@ -96,12 +96,12 @@ impl Drawn<'_> {
     }
 }
 
-/// The bars, their words where `placer` has room for them.
+/// Draws the bars, with labels wherever `placer` has room.
 pub fn bars(plot: &Plot<'_>, bars: &[Drawn<'_>], placer: &mut Placer) -> Vec<Shape> {
-    bars.iter().map(|bar| Shape::Group(one(plot, bar, placer))).collect()
+    bars.iter().map(|bar| Shape::Group(bar_group(plot, bar, placer))).collect()
 }
 
-/// How many shapes `bar` becomes, when it is not at the playhead.
+/// Returns the number of shapes needed for `bar` if it is not at the playhead.
 pub fn cost(bar: &Bar) -> usize {
     match bar.what.strands.len().min(STRANDS) {
         0 => 4,
@@ -109,15 +109,15 @@ pub fn cost(bar: &Bar) -> usize {
     }
 }
 
-/// The row of each bar: the first that is free when it begins.
+/// Assigns each bar the first row that is free when it begins.
 fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
-    // When each row of each node is free again; open bars are never over.
+    // The event at which each row of each node is free again. An open bar never frees its row.
     let mut free = vec![[0_u32; ROWS]; nodes];
     let row = |bar: &Bar| {
         let free = &mut free[bar.node.index()];
         let until = bar.to.unwrap_or(u32::MAX);
         if !bar.what.strands.is_empty() {
-            // A fork takes all the room there is.
+            // A fork occupies all rows.
             free.iter_mut().for_each(|free| *free = until.max(*free));
             return 0;
         }
@@ -128,13 +128,13 @@ fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
     bars.iter().map(row).collect()
 }
 
-fn one(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
+fn bar_group(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
     let Drawn { bar, end, left, now, right, .. } = drawn;
     let mut shapes = match bar.what.strands.as_slice() {
         [] => boxed(row_of(plot, bar, drawn.row), (*left, *now, *right)),
         _ => fork(plot, drawn),
     };
-    shapes.extend(words_of(plot, drawn, placer));
+    shapes.extend(labels_of(plot, drawn, placer));
     let name = plot.trace.name(bar.node);
     let (begins, what) = (plot.trace.record(bar.from).time, &bar.what.words);
     let beside = match bar.what.strands.as_slice() {
@@ -146,7 +146,7 @@ fn one(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
         None => "and on".to_string(),
     };
     let mut label = format!("{name}: {what}{beside}, from {begins} {until}");
-    if let Some(until) = believed(plot, bar) {
+    if let Some(until) = expected_end(plot, bar) {
         label.push_str(&format!("; now it is to last until {until}"));
         shapes.extend(bracket(plot, drawn, until));
     }
@@ -163,18 +163,18 @@ fn one(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
     }
 }
 
-/// What a bar or each strand of a fork is, where lanes are far enough apart for that.
-fn words_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shape> {
+/// Labels a bar, or each strand of a fork, if the lanes are far enough apart.
+fn labels_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shape> {
     let Drawn { bar, row, left, right, .. } = drawn;
     let mut shapes = Vec::new();
     match bar.what.strands.as_slice() {
-        [] if plot.gap >= ROOMY => {
+        [] if plot.gap >= LABELED_GAP => {
             let (top, high) = row_of(plot, bar, *row);
             let at = Point::new(left + 4.0, top + high - 3.0);
-            let words = Words { whole: &bar.what.words, more: "", at, end: right - 4.0 };
+            let words = Label { whole: &bar.what.words, more: "", at, end: right - 4.0 };
             shapes.extend(words.free(placer).or(words.at(0)));
         }
-        all if plot.gap >= FORK_ROOMY => {
+        all if plot.gap >= FORK_LABELED_GAP => {
             let (first, step, count) = strands(plot.gap, bar);
             for (k, strand) in all.iter().take(count).enumerate() {
                 let more = match all.len() - count {
@@ -182,8 +182,9 @@ fn words_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shap
                     _ => String::new(),
                 };
                 let y = plot.lane(bar.node) + first + step * k as f64 - 1.6;
-                let (at, end) = (Point::new(left + PARTING + 3.0, y), right - PARTING - 1.0);
-                shapes.extend(Words { whole: strand, more: &more, at, end }.free(placer));
+                let (at, end) =
+                    (Point::new(left + BRANCH_WIDTH + 3.0, y), right - BRANCH_WIDTH - 1.0);
+                shapes.extend(Label { whole: strand, more: &more, at, end }.free(placer));
             }
         }
         _ => {}
@@ -191,20 +192,20 @@ fn words_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shap
     shapes
 }
 
-/// Words of a bar or of a strand.
-struct Words<'w> {
+/// The label of a bar or a strand.
+struct Label<'w> {
     whole: &'w str,
-    /// What is added to them.
+    /// A suffix, such as ", and 2 more".
     more: &'w str,
-    /// Where they begin.
+    /// The start position.
     at: Point,
-    /// Where they must have ended.
+    /// The right limit.
     end: f64,
 }
 
-impl Words<'_> {
-    /// As many of them as there is room for, so many steps to the right; `None` when that would be
-    /// no more than a letter or two, which say nothing.
+impl Label<'_> {
+    /// Returns the label shifted right by `step` steps and truncated to fit, or `None` if too
+    /// little of it would be left to be meaningful.
     fn at(&self, step: u32) -> Option<Shape> {
         let at = Point::new(self.at.x + STEP * f64::from(step), self.at.y);
         let text = fit(&format!("{}{}", self.whole, self.more), self.end - at.x, TEXT_SIZE, FACE);
@@ -212,7 +213,7 @@ impl Words<'_> {
         enough.then(|| Shape::text(at, Anchor::Start, text, "bar-text"))
     }
 
-    /// The first place at which nothing else is written.
+    /// Returns the label at the first position that is free of other text.
     fn free(&self, placer: &mut Placer) -> Option<Shape> {
         let space = |shape: &Shape| match shape {
             Shape::Text { at, text, .. } => {
@@ -226,8 +227,8 @@ impl Words<'_> {
     }
 }
 
-/// Until when a bar is to last, as its node counts at the playhead.
-fn believed(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
+/// Returns the time at which the node, as of the playhead, expects the bar to end.
+fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
     let at = plot.cursor;
     let open = bar.from <= at && bar.to.is_none_or(|to| to > at);
     if !open || bar.what.until.is_none() {
@@ -238,29 +239,29 @@ fn believed(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
     (until > plot.trace.record(at).time).then_some(until)
 }
 
-/// From the playhead to where a bar is to end.
+/// Draws a bracket from the playhead to a bar's expected end.
 fn bracket(plot: &Plot<'_>, drawn: &Drawn<'_>, until: Time) -> Option<Shape> {
     let (top, high) = row_of(plot, drawn.bar, drawn.row);
     let x = plot.scale.x_time(plot.trace, until);
     let (from, to) = (plot.now.max(plot.scale.left), x.min(plot.scale.right));
-    // Along the foot of the bar, where no words are.
+    // Run along the bottom of the bar, clear of its label.
     let stroke = Stroke::default().moved(from, top + high).to(to, top + high);
     let ends = plot.scale.shows(x);
     let stroke = if ends { stroke.moved(to, top - 1.0).down(high + 2.0) } else { stroke };
     (to > from).then(|| Shape::path(stroke, "bar-until"))
 }
 
-/// The upper end and the height of a bar.
+/// Returns the top and the height of a bar.
 fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
     let high = match plot.gap {
-        ROOMIER.. => 14.0,
-        ROOMY.. => 11.0,
+        FULL_HEIGHT_GAP.. => 14.0,
+        LABELED_GAP.. => 11.0,
         gap => (gap * 0.16).clamp(2.0, 5.0),
     };
     (plot.lane(bar.node) + BAR_TOP + row as f64 * (high + 1.5), high)
 }
 
-/// A bar, seen from `left` to `right`; what is after `now` is faint.
+/// Draws a bar from `left` to `right`, faint after `now`.
 fn boxed((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> Vec<Shape> {
     let halves = [(left, now, "bar-box"), (now, right, "bar-box future")];
     let halves = halves.into_iter().filter(|(from, to, _)| to > from);
@@ -271,26 +272,25 @@ fn boxed((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> Vec<
     halves.map(rect).collect()
 }
 
-/// How far below its lane the first strand of a fork is, how far apart they are, and how many are
-/// drawn.
+/// Returns the offset of a fork's first strand from its lane, the spacing of the strands, and the
+/// number drawn.
 fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
-    let roomy = gap >= FORK_ROOMY;
+    let roomy = gap >= FORK_LABELED_GAP;
     let step = if roomy { 13.0 } else { (gap * 0.12).clamp(2.0, 5.0) };
     let first = if roomy { 15.0 } else { 1.6 * step };
     (first, step, bar.what.strands.len().min(STRANDS))
 }
 
-/// The lane forks into strands where they begin, and they join it again where they end: if they do
-/// so within the drawing.
+/// Draws a fork: strands that branch off the lane at its start and rejoin it at its end.
 fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
     let Drawn { bar, end, left, now, right, .. } = drawn;
     let (left, now, right) = (*left, *now, *right);
     let lane = plot.lane(bar.node);
-    // What begins or ends beyond the drawing does not meet the lane at its edge.
+    // A fork that begins or ends outside the window does not meet the lane at the window's edge.
     let begins = plot.scale.x_event(plot.trace, bar.from) >= left;
     let ends = end.is_some() && right < plot.scale.right;
     let (first, step, count) = strands(plot.gap, bar);
-    let parting = PARTING.min((right - left) / 2.0);
+    let parting = BRANCH_WIDTH.min((right - left) / 2.0);
     let height = first + step * (count - 1) as f64;
     let (at, width) = (Point::new(left, lane), right - left);
     let mut shapes = vec![Shape::Rect { at, width, height, r: 2.0, class: "fork-box".into() }];
@@ -312,7 +312,7 @@ fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// A line that runs to the right, in two: up to `x`, and from there on.
+/// Splits a left-to-right polyline at `x`.
 fn cut(points: &[Point], x: f64) -> (Vec<Point>, Vec<Point>) {
     let (mut past, mut future) = (Vec::new(), Vec::new());
     for (k, point) in points.iter().enumerate() {

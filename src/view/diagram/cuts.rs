@@ -1,4 +1,4 @@
-//! A cut across the lanes: a line that passes every lane right after the last event inside.
+//! Draws a cut: a line that crosses each lane right after that node's last event inside the cut.
 
 use super::lanes::DIFFERS_WIDE;
 use super::layout::{Plot, RAIL};
@@ -8,16 +8,16 @@ use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Grip, Group, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// The cut passes at most so far right of the last event inside.
+/// Maximum distance from the last event inside the cut to the line.
 const BESIDE: f64 = 14.0;
-/// A handle is caught within this distance of its middle.
-const CATCH: f64 = 11.0;
+/// Hit radius of a handle.
+const HIT_RADIUS: f64 = 11.0;
 const HANDLE: f64 = 5.0;
-/// The line crosses each lane at a right angle, for so much of the gap between lanes.
+/// Length of the vertical segment on each side of a lane, as a fraction of the lane spacing.
 const UPRIGHT: f64 = 0.22;
 const TEXT_SIZE: f64 = SMALL;
 
-/// The cut with its handles and its verdict; `None` when there is no cut.
+/// Draws the cut with its handles and its verdict, or returns `None` if there is no cut.
 pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
     let judged = plot.focus.judged.as_ref()?;
@@ -40,7 +40,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let foot = places.last().map_or(plot.scale.left, |(_, x)| *x);
     let foot = foot.clamp(plot.scale.left, plot.scale.right);
     let width = text_width(text, TEXT_SIZE, Face::Sans) + 6.0;
-    // Left of the line if there is room beside what is said of the run that differs.
+    // Prefer the left of the line, unless the "run changes here" flag is in the way.
     let differs = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
     let taken = |x: f64| foot > x && foot - width < x + DIFFERS_WIDE;
     let left = foot - width > plot.scale.left && !differs.is_some_and(taken);
@@ -51,7 +51,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let both = differs.map_or(foot, |x| foot.min(x - DIFFERS_WIDE)).max(plot.scale.left + width);
     let (x, anchor) = match left {
         true => (foot - 6.0, Anchor::End),
-        // At the right edge there is no room beside it either: then left of both.
+        // At the right edge there is no room on that side either, so go left of both line and flag.
         false if beside + width > plot.scale.right => (both - 6.0, Anchor::End),
         false => (beside, Anchor::Start),
     };
@@ -72,13 +72,13 @@ fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
         class: "cut-handle".into(),
         label: Some(format!("cut at {name}: after event {}", cut.event(node))),
         grip: Some(Grip::Cut(node)),
-        shapes: vec![circle(CATCH, "catch"), circle(HANDLE, "cut-knob")],
+        shapes: vec![circle(HIT_RADIUS, "catch"), circle(HANDLE, "cut-knob")],
         ..Group::default()
     })
 }
 
-/// Where the cut passes each lane: right of the last event inside, halfway to the next one of
-/// that lane when that is near.
+/// Returns the x-coordinate at which the cut crosses each lane: right of the last event inside, but
+/// at most halfway to the lane's next event.
 fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     let trace = plot.trace;
     let nodes = trace.cast.len();
@@ -106,7 +106,8 @@ fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     shown.map(place).collect()
 }
 
-/// From the rail to the foot, upright where it crosses a lane, within the window.
+/// Returns the cut's path from the rail to the bottom, vertical at each lane and clamped to the
+/// window.
 fn line(plot: &Plot<'_>, places: &[(NodeId, f64)]) -> Stroke {
     let inside = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
     let up = (plot.gap * UPRIGHT).min(9.0);

@@ -1,4 +1,5 @@
-//! Too many events to tell apart: what happened on a lane as ticks, what arrived there as bars.
+//! The lowest level of detail, for too many events to draw individually: events become ticks, and
+//! message arrivals a histogram on each lane.
 
 use super::layout::{Plot, relation_class};
 use crate::run::trace::{Ending, Message, RecordKind, Relation};
@@ -10,9 +11,9 @@ use crate::view::svg::path::Stroke;
 /// The width of a column of bars.
 const COLUMN: f64 = 3.0;
 
-/// Ticks for `events`: at most one to a unit of width on each lane.
+/// Draws `events` as ticks, at most one per unit of width on each lane.
 pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
-    // One path to a lane and state, so that ten thousand events are a handful of elements.
+    // Use one path per lane and state, so that ten thousand events need only a few elements.
     type Key = (i64, bool, &'static str, bool);
     let mut paths: SortedMap<Key, Vec<i64>> = SortedMap::new();
     for event in events {
@@ -21,7 +22,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
         let lost = plot.trace.record(*event).kind == RecordKind::Lost;
         let key = (place.y.round() as i64, *event > plot.past, state, lost);
         let columns = paths.entry(key).or_default();
-        // In order of events, so equal ones are neighbours.
+        // The events are in order, so duplicates are adjacent.
         let column = place.x.round() as i64;
         if columns.last() != Some(&column) {
             columns.push(column);
@@ -42,7 +43,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
     shapes
 }
 
-/// Bars for `letters`: how many end at a lane in each column, by look, or lost.
+/// Draws a histogram of the messages that end at each lane, split by message style and by loss.
 pub fn density<'l>(plot: &Plot<'_>, letters: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();
@@ -81,7 +82,7 @@ pub fn density<'l>(plot: &Plot<'_>, letters: impl Iterator<Item = &'l Message>) 
     shapes
 }
 
-/// Bars of one column stand side by side rather than in front of each other.
+/// Returns a horizontal offset per class, so that the bars of one column do not hide each other.
 fn shift(class: &str) -> f64 {
     match class {
         "look-request" => -0.9,
@@ -91,7 +92,7 @@ fn shift(class: &str) -> f64 {
     }
 }
 
-/// Of many, those worth drawing one by one: what the reader looks at.
+/// Whether `event` is the current or the selected event. Those are always drawn individually.
 pub fn matters(plot: &Plot<'_>, event: u32) -> bool {
     event == plot.cursor || plot.relation(event) == Some(Relation::Same)
 }

@@ -1,9 +1,9 @@
-//! The dial of a node's clock: what turning it means.
+//! The geometry of the dial that sets a node's clock: converts between angles, offsets and rates.
 //!
 //! ```text
-//!      100 %                 the ring: how fast the clock runs, 10 % to 1000 %
-//!    ╭───●───╮               the hand: what it shows, beside a thin one for true time;
-//!   ╱  ╲ │    ╲              once round is a little more than the run
+//!      100 %                 the ring: the clock's rate, from 10% to 1000%
+//!    ╭───●───╮               the hand: its reading, beside a thin hand for true time;
+//!   ╱  ╲ │    ╲              one revolution is slightly longer than the run
 //!  │    ╲┆     │
 //! 10 %       1000 %
 //! ```
@@ -15,13 +15,13 @@ use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use crate::view::shapes::Point;
 use std::f64::consts::{PI, TAU};
 
-/// How far the ring goes to either side.
+/// The angle that the rate ring extends to either side.
 const RING: f64 = 0.75 * PI;
-/// The rates that a clock may have.
+/// The minimum and maximum clock rate.
 const RATES: (u32, u32) = (TRUE_RATE_PPM / 10, TRUE_RATE_PPM * 10);
-/// The true rate is caught within so much of the ring.
-const CATCH: f64 = 0.06;
-/// A rate is set in whole percent.
+/// The angle within which the ring snaps to the true rate.
+const SNAP_ANGLE: f64 = 0.06;
+/// One percent, the step in which rates are set, in parts per million.
 const PERCENT: u32 = TRUE_RATE_PPM / 100;
 
 /// A dial for the clocks of a run.
@@ -31,44 +31,44 @@ pub struct Dial {
 }
 
 impl Dial {
-    /// A dial on which this run is not quite once round.
+    /// Returns a dial on which one revolution is slightly longer than this run.
     pub fn of(trace: &Trace) -> Dial {
         Dial { turn_us: nice(whole(trace, Axis::Time)).max(100.0) as i64 }
     }
 
-    /// How much time once round is.
+    /// Returns the duration of one revolution.
     pub fn turn(&self) -> Span {
         Span(self.turn_us.unsigned_abs())
     }
 
-    /// The least by which a hand is turned, in microseconds.
+    /// Returns the smallest step of the hand, in microseconds.
     pub fn step_us(&self) -> i64 {
         self.turn_us / 100
     }
 
-    /// Where the hand is when a clock shows this: an angle from the top, clockwise.
+    /// Returns the hand's angle for a clock reading, clockwise from the top.
     pub fn angle(&self, shown: LocalTime) -> f64 {
         TAU * shown.0.rem_euclid(self.turn_us) as f64 / self.turn_us as f64
     }
 
-    /// An offset (µs) after the hand was turned by an angle.
+    /// Returns the offset, in microseconds, after turning the hand by the angle `by`.
     pub fn turned(&self, offset_us: i64, by: f64) -> i64 {
         let steps = (offset_us as f64 + by / TAU * self.turn_us as f64) / self.step_us() as f64;
         steps.round() as i64 * self.step_us()
     }
 }
 
-/// Where on the ring a rate (parts per million) is: an angle from the top, clockwise. Twice as fast
-/// is as far to the right as half as fast to the left.
+/// Returns the angle of a rate (in parts per million) on the ring, clockwise from the top. Double
+/// speed is as far to the right as half speed is to the left.
 pub fn rate_angle(rate_ppm: u32) -> f64 {
     let times = f64::from(rate_ppm) / f64::from(TRUE_RATE_PPM);
     let share = if times < 1.0 { times - 1.0 } else { 1.0 - 1.0 / times };
     (share / 0.9).clamp(-1.0, 1.0) * RING
 }
 
-/// The rate at an angle of the ring, in whole percent.
+/// Returns the rate at an angle of the ring, rounded to a whole percent.
 pub fn rate_at(angle: f64) -> u32 {
-    if angle.abs() < CATCH {
+    if angle.abs() < SNAP_ANGLE {
         return TRUE_RATE_PPM;
     }
     let share = (angle / RING).clamp(-1.0, 1.0) * 0.9;
@@ -76,24 +76,25 @@ pub fn rate_at(angle: f64) -> u32 {
     rate_of((times * 100.0).round() as i64)
 }
 
-/// A rate of so many percent, as far as a clock may have it.
+/// Converts a percentage to parts per million, clamped to the allowed rates.
 pub fn rate_of(percent: i64) -> u32 {
     let ppm = percent.clamp(0, 10_000) as u32 * PERCENT;
     ppm.clamp(RATES.0, RATES.1)
 }
 
-/// A place seen from the middle of a dial: an angle from the top, clockwise, −π to π.
+/// Returns the angle of a point relative to the dial's center, clockwise from the top, from −π to
+/// π.
 pub fn angle_of(at: Point) -> f64 {
     libm::atan2(at.x, -at.y)
 }
 
-/// How far it is from one angle to another, the short way, clockwise when positive.
+/// Returns the shortest signed rotation from one angle to another. Positive is clockwise.
 pub fn way(from: f64, to: f64) -> f64 {
     let way = (to - from).rem_euclid(TAU);
     if way > PI { way - TAU } else { way }
 }
 
-/// The place at an angle from the top, clockwise, `r` from the middle.
+/// Returns the point at radius `r` and at an angle clockwise from the top.
 pub fn place(angle: f64, r: f64) -> Point {
     Point::new(r * libm::sin(angle), -r * libm::cos(angle))
 }
@@ -103,7 +104,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rate_is_found_again_at_its_place() {
+    fn rates_round_trip_through_angles() {
         for percent in [10, 25, 50, 60, 99, 100, 104, 120, 150, 170, 200, 400, 1_000] {
             let ppm = rate_of(percent);
             let expected = if (98..=102).contains(&percent) { TRUE_RATE_PPM } else { ppm };
@@ -115,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hand_is_turned_by_steps_and_more_than_once_round() {
+    fn the_hand_turns_in_steps_and_past_a_full_revolution() {
         let dial = Dial { turn_us: 20_000_000 };
         assert_eq!(dial.step_us(), 200_000);
         assert_eq!(dial.turned(0, TAU / 4.0), 5_000_000);

@@ -1,5 +1,5 @@
-//! Events on the space-time diagram: a sign on the lane for each, and a red line where a
-//! property was first found broken.
+//! Events in the space-time diagram: a marker on the lane for each, and a red line where a property
+//! first broke.
 
 use super::layout::{Plot, RAIL};
 use crate::run::trace::{Look, Record, RecordKind, Relation, Standing, StretchKind};
@@ -9,10 +9,10 @@ use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// What an event begins or ends, by its number.
+/// The fault transition of each event that has one, by event number.
 pub type Turns = SortedMap<u32, Turn>;
 
-/// What an event begins or ends.
+/// The start or end of a fault.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Turn {
     /// A node stops or links are cut.
@@ -21,13 +21,13 @@ pub enum Turn {
     Pauses,
     /// A node's clock is set wrong.
     Skews,
-    /// A node's disk is set to another speed.
+    /// A node's disk speed is changed.
     Slows,
-    /// A node, its clock, its disk or the network is itself again.
+    /// A node, its clock, its disk or the network recovers.
     Mends,
 }
 
-/// What the stretches of a run begin and end with.
+/// Returns the transitions at the start and end of each fault interval in the run.
 pub fn turns(plot: &Plot<'_>) -> Turns {
     let mut turns = Turns::new();
     for stretch in &plot.trace.stretches {
@@ -35,7 +35,7 @@ pub fn turns(plot: &Plot<'_>) -> Turns {
             turns.entry(end).or_insert(Turn::Mends);
         }
     }
-    // A crash also ends a pause; what begins says more than what ends.
+    // A crash also ends a pause, so the start of a fault takes precedence over an end.
     for stretch in &plot.trace.stretches {
         let turn = match stretch.kind {
             StretchKind::Paused(_) => Turn::Pauses,
@@ -48,7 +48,7 @@ pub fn turns(plot: &Plot<'_>) -> Turns {
     turns
 }
 
-/// The sign of event `at`; with its label in words when `labelled`.
+/// Draws the marker of event `at`, with an optional accessible label.
 pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> Group {
     let record = plot.trace.record(at);
     let look = look(plot, record);
@@ -72,7 +72,7 @@ pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> 
     shapes.push(sign(record.kind, look, turns.get(&at).copied(), r));
     let crashed = record.kind != RecordKind::Fault && turns.get(&at) == Some(&Turn::Breaks);
     if crashed {
-        // It crashed in the middle of the step.
+        // The node crashed in the middle of the step.
         shapes.push(marks::cross(Point::default(), r * 1.6, "cross"));
     }
     let target = Target::Event(at);
@@ -87,7 +87,7 @@ pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> 
     }
 }
 
-/// What an event is about: the message that came, or the first one that left.
+/// Returns the style of the event's message: the one received, or else the first one sent.
 fn look(plot: &Plot<'_>, record: &Record) -> Option<Look> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
     let letter = plot.trace.letters.get(message as usize)?;
@@ -102,7 +102,7 @@ fn sign(kind: RecordKind, look: Option<Look>, turn: Option<Turn>, r: f64) -> Sha
         (RecordKind::Fault, Some(Turn::Breaks)) => marks::cross(here, r * 1.4, "cross"),
         (RecordKind::Fault, Some(Turn::Skews)) => marks::clock(r * 1.4, "mark clock"),
         (RecordKind::Fault, Some(Turn::Slows)) => marks::disk(r * 1.4, "mark clock"),
-        // It breaks later, or had no effect.
+        // The fault takes effect later, or had no effect.
         (RecordKind::Fault, None) => marks::square(r * 0.9, "mark"),
         (RecordKind::Lost, _) => marks::cross(here, r, "cross"),
         (RecordKind::Deliver, _) => marks::look_mark(look.unwrap_or(Look::Request), r),
@@ -115,7 +115,7 @@ fn sign(kind: RecordKind, look: Option<Look>, turn: Option<Turn>, r: f64) -> Sha
     }
 }
 
-/// The red line where properties were first found broken; `None` when none was.
+/// Draws the red line at event `at`, or returns `None` if no property first broke there.
 pub fn broken(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let record = plot.trace.record(at);
     if record.breaks.is_empty() {

@@ -1,5 +1,4 @@
-//! What is saved of a run as a picture: the diagram, and under it every chart, on the same
-//! horizontal.
+//! The exported picture of a run: the diagram with all charts below it, on a shared x-axis.
 
 use super::{SpacetimeOptions, spacetime};
 use crate::run::trace::Trace;
@@ -8,10 +7,10 @@ use crate::view::shapes::{Group, Point, Scene, Shape};
 
 /// The height of a chart.
 const HEIGHT: f64 = 220.0;
-/// The room above it.
+/// The gap above each chart.
 const GAP: f64 = 16.0;
 
-/// The diagram of `trace` with its charts below, the playhead at event `cursor`.
+/// Draws the diagram of `trace` with its charts below, and the playhead at event `cursor`.
 pub fn keepsake(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
     let mut scene = spacetime(trace, cursor, options);
     for number in 0..trace.charts.len() {

@@ -1,7 +1,8 @@
-//! What the reader looks at, and what belongs to it: the two ends of a message, the lane and the
-//! message of an event, the chain of causes between two events, the cut and what crosses it.
+//! Highlighting in the diagram: the selected and hovered items, and everything linked to them. That
+//! includes a message's two ends, an event's lane and message, the causal chain between two events,
+//! and the messages that cross the cut.
 //!
-//! It is worked out once for a drawing; every shape then asks for its classes.
+//! The focus is computed once per drawing. Each shape then queries it for its CSS classes.
 
 use super::SpacetimeOptions;
 use super::layout::Plot;
@@ -12,21 +13,21 @@ use crate::view::labels::mark_target;
 use crate::view::shapes::{Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// What is looked at in a diagram.
+/// The highlight state of a diagram.
 pub struct Focus {
     selected: Option<Target>,
     hovered: Option<Target>,
     compared: Option<u32>,
     relations: Option<Vec<Relation>>,
     linked: Vec<Target>,
-    /// The events between the selected and the compared one, in order.
+    /// The causal chain between the selected and the compared event, in order.
     chain: Vec<u32>,
     /// The verdict on the cut.
     pub judged: Option<Judged>,
 }
 
 impl Focus {
-    /// What these options look at.
+    /// Computes the focus for these options.
     pub fn new(trace: &Trace, options: &SpacetimeOptions) -> Focus {
         let chosen = match options.selected {
             Some(Target::Event(event)) if event <= trace.last() => Some(event),
@@ -50,23 +51,23 @@ impl Focus {
         }
     }
 
-    /// How event `at` is related to the selected one; `None` when no event is selected.
+    /// Returns the relation of event `at` to the selected event, or `None` if no event is selected.
     pub fn relation(&self, at: u32) -> Option<Relation> {
         self.relations.as_ref()?.get(at as usize).copied()
     }
 
-    /// Whether event `at` is the one that is compared with the selected one.
+    /// Whether event `at` is being compared with the selected event.
     pub fn compares(&self, at: u32) -> bool {
         self.compared == Some(at)
     }
 
-    /// Whether this is worth drawing by itself even among ten thousand.
+    /// Whether `target` is highlighted, and so is drawn individually even in a dense diagram.
     pub fn stands_out(&self, target: Target) -> bool {
         let pointed = self.selected == Some(target) || self.hovered == Some(target);
         pointed || self.linked.contains(&target) || self.compared.map(Target::Event) == Some(target)
     }
 
-    /// Appends what `target` is to the reader.
+    /// Appends the highlight classes of `target`.
     pub fn mark(&self, class: &mut String, target: Target) {
         mark_target(class, target, self.selected, self.hovered);
         if self.linked.contains(&target) {
@@ -77,7 +78,7 @@ impl Focus {
         }
     }
 
-    /// Appends whether a message is a link of the chain, and how it stands to the cut.
+    /// Appends the classes for a message's role in the causal chain and in the cut.
     pub fn mark_letter(&self, class: &mut String, id: u32, letter: &Message) {
         if self.carries(letter) {
             class.push_str(" chain");
@@ -91,13 +92,13 @@ impl Focus {
         }
     }
 
-    /// Whether the cut says that this message arrived before it was sent.
+    /// Whether this message is an orphan: received inside the cut, but sent outside it.
     pub fn is_orphan(&self, id: u32) -> bool {
         let judged = self.judged.as_ref();
         judged.is_some_and(|judged| judged.orphans.binary_search(&id).is_ok())
     }
 
-    /// Whether a message is a link of the chain.
+    /// Whether a message is part of the causal chain.
     pub fn carries(&self, letter: &Message) -> bool {
         let Ending::Arrived(event) = letter.ending else { return false };
         let Ok(at) = self.chain.binary_search(&event) else { return false };
@@ -105,7 +106,7 @@ impl Focus {
     }
 }
 
-/// What else is marked when `target` is looked at.
+/// Returns the items that are highlighted along with `target`.
 fn linked(trace: &Trace, target: Target) -> Vec<Target> {
     match target {
         Target::Node(_) => Vec::new(),
@@ -127,7 +128,7 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
     }
 }
 
-/// The chain of causes as one broad line below everything it passes.
+/// Draws the causal chain as one wide line behind its events and messages.
 pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
     let mut stroke = Stroke::default();

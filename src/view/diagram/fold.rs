@@ -1,9 +1,10 @@
-//! Lanes of a large cast: those that tell something, and one narrow band for everybody else.
+//! Lane folding for large clusters: the most relevant nodes get lanes, and all others share one
+//! narrow band.
 //!
 //! ```text
 //! Member 3   ●────────▶────●──
 //! Member 17  ──●──▶───────────
-//! 198 more   ▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒   ticks where something happens there; messages lead into it
+//! 198 more   ▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒   one tick per event; arrows lead into the band
 //! ```
 
 use super::dense;
@@ -14,23 +15,23 @@ use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::NodeId;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 
-/// Up to so many lanes are all shown.
+/// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
 /// The height of the band.
 pub const BAND: f64 = 26.0;
-/// What is left free at its upper and its lower end.
+/// Padding at the top and bottom of the band.
 const EDGE: f64 = 4.0;
 
-/// Where everybody's lane is.
+/// The assignment of nodes to rows.
 pub struct Lanes {
-    /// The row of each node, from the top; of those in the band none.
+    /// The row of each node, counted from the top, or `None` if the node is folded.
     rows: Vec<Option<u16>>,
-    /// How many rows there are.
+    /// Number of rows.
     pub shown: usize,
 }
 
 impl Lanes {
-    /// The lanes that these options show.
+    /// Assigns rows to the nodes that `options` shows.
     pub fn new(trace: &Trace, options: &SpacetimeOptions) -> Lanes {
         let count = trace.cast.len();
         let Some(chosen) = &options.lanes else {
@@ -46,31 +47,30 @@ impl Lanes {
         Lanes { rows, shown: usize::from(shown) }
     }
 
-    /// The row of a node, from the top; none when it is in the band.
+    /// Returns the row of a node, counted from the top, or `None` if it is folded.
     pub fn row(&self, node: NodeId) -> Option<u16> {
         self.rows[node.index()]
     }
 
-    /// How many are in the band.
+    /// Returns the number of folded nodes.
     pub fn folded(&self) -> usize {
         self.rows.len() - self.shown
     }
 
-    /// Whose lanes are shown, from the top.
+    /// Returns the nodes that have a lane, from top to bottom.
     pub fn all(&self) -> impl Iterator<Item = NodeId> {
         (0..).map(NodeId).zip(&self.rows).filter(|(_, row)| row.is_some()).map(|(node, _)| node)
     }
 
-    /// How far below the upper end of the band a node is.
+    /// Returns a folded node's offset from the top of the band.
     pub fn depth(&self, node: NodeId) -> f64 {
         let share = f64::from(node.0) / self.rows.len().max(2) as f64;
         EDGE + (BAND - 2.0 * EDGE) * share
     }
 }
 
-/// Of a large cast, whose lanes are worth the room for so many: of `focus` and of those that it
-/// exchanges messages with in the window; else of those that are crashed or otherwise interfered
-/// with there, and of those that do most.
+/// Picks up to `most` nodes to show. The priority is `focus`, then its peers within the window,
+/// then the targets of faults and commands there, and then the most active nodes.
 pub fn telling(
     trace: &Trace,
     options: &SpacetimeOptions,
@@ -125,7 +125,8 @@ pub fn in_play(
     saves_room.then(|| named.iter().copied().collect())
 }
 
-/// Whether an event is drawn one by one: its lane is shown, or nobody may overlook it.
+/// Whether an event is drawn individually, because its lane is shown or it is too important to
+/// fold.
 pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
     let record = plot.trace.record(at);
     record.node.is_none_or(|node| plot.lanes.row(node).is_some())
@@ -134,13 +135,13 @@ pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
         || !record.breaks.is_empty()
 }
 
-/// Whether a message begins or ends at a lane that is shown.
+/// Whether a message begins or ends at a visible lane.
 pub fn carries(plot: &Plot<'_>, letter: &Message) -> bool {
     let shown = |node: NodeId| plot.lanes.row(node).is_some();
     shown(letter.name.from) || shown(letter.name.to)
 }
 
-/// The band, with a tick for every event in it that is not drawn one by one.
+/// Draws the band, with a tick for each event that is not drawn individually.
 pub fn band(plot: &Plot<'_>) -> Option<Shape> {
     let folded = plot.lanes.folded();
     if folded == 0 {

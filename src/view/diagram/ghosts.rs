@@ -1,4 +1,4 @@
-//! Another run behind this one: what it did differently, thin and grey.
+//! Draws the differences of another run behind the current one, thin and gray.
 
 use super::fold;
 use super::layout::Plot;
@@ -10,15 +10,15 @@ use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// At most so many arrows of the other run are drawn; of more, the first.
+/// Maximum number of arrows drawn for the other run. The first ones are kept.
 const ARROWS_MAX: usize = 600;
-/// At most so many of its events.
+/// Maximum number of events drawn for the other run.
 const EVENTS_MAX: usize = 2_000;
-/// Of what happens at one moment, so much is looked through for the same.
-const TWINS_MAX: usize = 64;
+/// Maximum number of simultaneous events or messages to search for a match.
+const CANDIDATES_MAX: usize = 64;
 const HEAD: f64 = 6.0;
 
-/// What the other run did differently; `None` when nothing of it is visible.
+/// Draws the other run's differences, or returns `None` if none are visible.
 pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
     let other = &*ghost.trace;
     let mut shapes = Vec::new();
@@ -41,7 +41,7 @@ pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
     })
 }
 
-/// Where an event of the other run is on the axis of this one.
+/// Returns the x-coordinate of an event of the other run on the current run's axis.
 fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
     match plot.options.axis {
         Axis::Time => plot.scale.x(other.record(at).time.0 as f64),
@@ -49,14 +49,14 @@ fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
     }
 }
 
-/// The first event of the other run that may be visible, and the one after the last.
+/// Returns the range of the other run's events that may be visible.
 fn visible(plot: &Plot<'_>, ghost: &Ghost) -> std::ops::Range<u32> {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let from = ghost.from.max(scale.events_until(other, scale.value(scale.left) - 1.0));
     from..scale.events_until(other, scale.value(scale.right)).max(from)
 }
 
-/// Its arrows, and crosses where its messages were lost.
+/// Returns the paths for the other run's arrows, and for the crosses at its lost messages.
 fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let (mut arrows, mut losses) = (Stroke::default(), Stroke::default());
@@ -70,7 +70,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
             && to < nodes
             && end >= events.start
             && fold::carries(plot, letter)
-            && !is_same(plot.trace, other, letter)
+            && !has_same_message(plot.trace, other, letter)
     };
     for letter in other.letters[..sent].iter().filter(drawn).take(ARROWS_MAX) {
         let (end, lost) = match letter.ending {
@@ -98,7 +98,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
     (arrows, losses)
 }
 
-/// Two short strokes.
+/// Returns an open arrowhead of two short strokes.
 fn head(before: Point, tip: Point) -> Stroke {
     let length = before.distance(tip).max(0.01);
     let (dx, dy) = ((tip.x - before.x) / length, (tip.y - before.y) / length);
@@ -107,7 +107,7 @@ fn head(before: Point, tip: Point) -> Stroke {
     Stroke::through(&[side(2.5), tip, side(-2.5)])
 }
 
-/// A short upright stroke on the lane for each of its events.
+/// Returns a path with a short vertical tick for each event that only the other run has.
 fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
     let other = &*ghost.trace;
     let mut last: Vec<i64> = vec![i64::MIN; plot.trace.cast.len()];
@@ -118,10 +118,10 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
         let shown = |node: &NodeId| node.index() < last.len() && plot.lanes.row(*node).is_some();
         let Some(node) = record.node.filter(shown) else { continue };
         let x = x_event(plot, other, at);
-        // At most one to a unit of width.
+        // At most one tick per unit of width.
         let column = x.round() as i64;
         let fresh = last[node.index()] != column && record.kind != RecordKind::Lost;
-        if !fresh || !plot.scale.shows(x) || has(plot.trace, record) {
+        if !fresh || !plot.scale.shows(x) || has_same_event(plot.trace, record) {
             continue;
         }
         last[node.index()] = column;
@@ -134,25 +134,26 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
     stroke
 }
 
-/// Whether this run has the same message, with the same end at the same time.
-fn is_same(trace: &Trace, other: &Trace, letter: &Message) -> bool {
+/// Whether `trace` has the same message as `other`, with the same outcome at the same time.
+fn has_same_message(trace: &Trace, other: &Trace, letter: &Message) -> bool {
     let end = |of: &Trace, letter: &Message| match letter.ending {
         Ending::Arrived(event) => Some((of.record(event).time, None)),
         Ending::Lost(event, why) => Some((of.record(event).time, Some(why))),
         Ending::Open(_) => None,
     };
     let first = trace.letters.partition_point(|mine| mine.sent < letter.sent);
-    let twins = trace.letters[first..].iter().take_while(|mine| mine.sent == letter.sent);
+    let candidates = trace.letters[first..].iter().take_while(|mine| mine.sent == letter.sent);
     let ends = end(other, letter);
-    let mut twins =
-        twins.take(TWINS_MAX).filter(|mine| mine.name == letter.name && mine.label == letter.label);
-    twins.any(|mine| end(trace, mine) == ends)
+    let mut candidates = candidates
+        .take(CANDIDATES_MAX)
+        .filter(|mine| mine.name == letter.name && mine.label == letter.label);
+    candidates.any(|mine| end(trace, mine) == ends)
 }
 
-/// Whether the same happens in this run at the same time.
-fn has(trace: &Trace, record: &Record) -> bool {
+/// Whether `trace` has an event with the same node, time and text as `record`.
+fn has_same_event(trace: &Trace, record: &Record) -> bool {
     let time = record.time;
     let first = trace.records.partition_point(|mine| mine.time < time);
-    let twins = trace.records[first..].iter().take_while(|mine| mine.time == time);
-    twins.take(TWINS_MAX).any(|mine| mine.node == record.node && mine.text == record.text)
+    let candidates = trace.records[first..].iter().take_while(|mine| mine.time == time);
+    candidates.take(CANDIDATES_MAX).any(|mine| mine.node == record.node && mine.text == record.text)
 }

@@ -1,4 +1,4 @@
-//! Lanes, the axis, and the stretches in which a node or the network was not itself.
+//! Draws the lanes, the axis, and the intervals of node and network faults.
 
 use super::Axis;
 use super::layout::{Plot, RAIL};
@@ -9,13 +9,13 @@ use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// At most so many one-way links of a cut are drawn one by one.
+/// Maximum number of one-way links of a partition that get an arrow.
 const ONE_WAY_MAX: usize = 4;
 
-/// The width of the flag where this run differs from another.
+/// Width of the flag that marks where this run diverges from another.
 pub const DIFFERS_WIDE: f64 = 104.0;
 
-/// Vertical lines at round values, their texts, and the rail.
+/// Draws the grid lines at round values, their labels, and the rail.
 pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let (left, right) = (plot.scale.left, plot.scale.right);
@@ -27,13 +27,13 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
     for (x, text) in plot.scale.ticks() {
         let (top, low) = (Point::new(x, RAIL), Point::new(x, plot.bottom()));
         shapes.push(Shape::line(top, low, "grid"));
-        // A text at the right end is kept within the drawing.
+        // Keep a label at the right end inside the drawing.
         let anchor = match x > right - 16.0 {
             true => Anchor::End,
             false => Anchor::Middle,
         };
         let x = if anchor == Anchor::End { right + 10.0 } else { x };
-        // On a narrow drawing the first one would lie on the axis's name.
+        // In a narrow drawing, the first label would overlap the name of the axis.
         if x - text_width(&text, SMALL, Face::Sans) / 2.0 > named {
             shapes.push(Shape::text(Point::new(x, 14.0), anchor, text, "tick"));
         }
@@ -45,7 +45,7 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// Partitions as shaded bands over all lanes.
+/// Draws partitions as shaded bands across the lanes.
 pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for stretch in &plot.trace.stretches {
@@ -62,7 +62,7 @@ pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
         };
         let one_way = one_way(pairs);
         let (top, low) = match lanes_of(plot, &one_way) {
-            // What goes one way only is a matter of these lanes.
+            // A purely one-way partition shades only the lanes involved.
             Some(lanes) if one_way.len() == pairs.len() => lanes,
             _ => (RAIL, plot.bottom()),
         };
@@ -97,19 +97,19 @@ pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// The links of a cut that still carry the other way.
+/// Returns the links that are cut in one direction only.
 fn one_way(pairs: &[(NodeId, NodeId)]) -> Vec<(NodeId, NodeId)> {
     pairs.iter().filter(|(a, b)| !pairs.contains(&(*b, *a))).copied().collect()
 }
 
-/// The band of all lanes between which these links are.
+/// Returns the vertical extent of the lanes that these links connect.
 fn lanes_of(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)]) -> Option<(f64, f64)> {
     let nodes = || pairs.iter().flat_map(|(a, b)| [*a, *b]);
     let reach = plot.gap * 0.3;
     Some((plot.lane(nodes().min()?) - reach, plot.lane(nodes().max()?) + reach))
 }
 
-/// An arrow for each link that is cut in one direction, with a cross before its head.
+/// Draws a crossed-out arrow for each link that is cut in one direction.
 fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<Shape> {
     let mut stroke = Stroke::default();
     for (k, (from, to)) in pairs.iter().take(ONE_WAY_MAX).enumerate() {
@@ -123,7 +123,7 @@ fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<
     (!stroke.is_empty() && left + 14.0 < plot.scale.right).then(|| Shape::path(stroke, "cut-arrow"))
 }
 
-/// Where this run first differs from another.
+/// Draws the flag at the first event where this run differs from another.
 pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
     let at = plot.options.differs.filter(|at| *at <= plot.known)?;
     let x = plot.scale.x_event(plot.trace, at);
@@ -150,7 +150,7 @@ pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
     }))
 }
 
-/// The lane of every node.
+/// Draws the visible lanes.
 pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {
     let mut of_node: Vec<Vec<&Stretch>> = vec![Vec::new(); plot.trace.cast.len()];
     for stretch in &plot.trace.stretches {
@@ -187,11 +187,21 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
         let off = (plot.gap * 0.12).clamp(1.5, 4.0);
         match stretch.kind {
             StretchKind::Skewed(_) => {
-                shapes.extend(second(plot, stretch, y - off, ["lane-skew", "lane-skew future"]));
+                shapes.extend(fault_line(
+                    plot,
+                    stretch,
+                    y - off,
+                    ["lane-skew", "lane-skew future"],
+                ));
                 continue;
             }
             StretchKind::Slow(_) => {
-                shapes.extend(second(plot, stretch, y + off, ["lane-disk", "lane-disk future"]));
+                shapes.extend(fault_line(
+                    plot,
+                    stretch,
+                    y + off,
+                    ["lane-disk", "lane-disk future"],
+                ));
                 continue;
             }
             _ => {}
@@ -233,9 +243,14 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
     }
 }
 
-/// A second line beside the lane of a node: above it while its clock is not true, below it while
-/// its disk is not as usual. `classes` are for what is past and for what is to come.
-fn second(plot: &Plot<'_>, stretch: &Stretch, y: f64, classes: [&'static str; 2]) -> Vec<Shape> {
+/// Draws a second line along a lane: above it for clock skew, below it for a changed disk speed.
+/// `classes` are for the past and the future part.
+fn fault_line(
+    plot: &Plot<'_>,
+    stretch: &Stretch,
+    y: f64,
+    classes: [&'static str; 2],
+) -> Vec<Shape> {
     let Some((left, right)) = visible(plot, stretch) else { return Vec::new() };
     let half = |(from, to, future): (f64, f64, bool)| {
         let class = classes[usize::from(future)];
@@ -244,7 +259,7 @@ fn second(plot: &Plot<'_>, stretch: &Stretch, y: f64, classes: [&'static str; 2]
     halves(plot, stretch, left, right).into_iter().map(half).collect()
 }
 
-/// The visible part of a stretch, from where to where.
+/// Returns the visible x-range of a fault interval.
 fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
     let (left, right) = (plot.scale.left, plot.edge);
     let from = plot.scale.x_event(plot.trace, stretch.from);
@@ -259,7 +274,7 @@ fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
     (from <= to && from <= right && to >= left).then_some((from, to))
 }
 
-/// What of a stretch is past and what is to come.
+/// Splits a fault interval at the playhead. The flag is true for the future part.
 fn halves(plot: &Plot<'_>, stretch: &Stretch, left: f64, right: f64) -> Vec<(f64, f64, bool)> {
     let now = match stretch.from > plot.past {
         true => left,

@@ -1,9 +1,9 @@
-//! Where things of a run are on the space-time diagram, and how each is related to the cursor
-//! and to the selected event.
+//! The layout of the space-time diagram: the positions of lanes, events and messages, and their
+//! relation to the cursor and the selected event.
 //!
 //! ```text
 //!            ticks
-//! axis   ────┼─────────┼────── rail: events of no single node
+//! axis   ────┼─────────┼────── rail: events that belong to no node
 //! A      ●──────●────▶────●─── lanes, `gap` apart
 //! B      ────●─────────●──────
 //! gutter left              right
@@ -20,7 +20,7 @@ use crate::sim::time::{NodeId, Span};
 use crate::view::labels::{Face, fit, text_width};
 use crate::view::shapes::{Point, Target};
 
-/// The height of the rail.
+/// The y-coordinate of the rail.
 pub const RAIL: f64 = 24.0;
 /// The height of one row of chips.
 pub const ROW: f64 = 18.0;
@@ -28,17 +28,17 @@ pub const ROW: f64 = 18.0;
 pub const HANDLE: f64 = 9.0;
 /// Below this width a diagram shows codes instead of names.
 const NARROW: f64 = 520.0;
-/// Lanes are not further apart.
-const ROOMIEST: f64 = 84.0;
-/// Lanes so far apart have room for two rows of chips, or for one.
+/// Maximum lane spacing.
+const GAP_MAX: f64 = 84.0;
+/// Minimum lane spacing for two rows of chips and, below, for one row.
 const TWO_ROWS: f64 = 44.0;
 const ONE_ROW: f64 = 26.0;
-/// The share of a lane that is below the last one, and the least that is.
+/// Margin under the last lane, as a fraction of the lane spacing and, below, its minimum.
 const BELOW: f64 = 0.45;
 const BELOW_LEAST: f64 = 12.0;
-/// What is left free below the drawing.
+/// Padding below the drawing.
 const SPARE: f64 = 4.0;
-/// In a room as low as in a page's frame, lanes are close.
+/// Below this available height, as in an iframe, lanes may be closer together.
 const LOW: f64 = 150.0;
 const NAME_SIZE: f64 = 12.0;
 const NAME_GAP: f64 = 11.0;
@@ -48,35 +48,36 @@ const MARGIN_RIGHT: f64 = 12.0;
 pub struct Plot<'t> {
     /// The run.
     pub trace: &'t Trace,
-    /// How it is to be drawn.
+    /// The drawing options.
     pub options: &'t SpacetimeOptions,
     /// The event at the playhead.
     pub cursor: u32,
-    /// The horizontal.
+    /// The x-axis.
     pub scale: Scale,
-    /// The last event that has happened: the one at the playhead, and in a log the last of all.
+    /// The last event that is drawn as past: the one at the playhead or, in an imported log, the
+    /// last of all.
     pub past: u32,
-    /// Where what has happened ends.
+    /// The x-coordinate at which the past ends.
     pub now: f64,
-    /// The last event that is shown.
+    /// The last revealed event.
     pub known: u32,
-    /// Where what is shown ends: at the right end, unless something is kept back.
+    /// The x-coordinate at which the revealed part ends. It is the right edge if nothing is hidden.
     pub edge: f64,
     /// The distance between lanes.
     pub gap: f64,
-    /// How many rows of chips fit above a lane.
+    /// Number of chip rows that fit above a lane.
     pub rows: u32,
-    /// What is looked at.
+    /// The highlight state.
     pub focus: Focus,
-    /// How long a message usually takes.
+    /// The mean message latency.
     pub usual: Span,
-    /// Whose lanes are shown.
+    /// The visible lanes.
     pub lanes: Lanes,
     first_lane: f64,
 }
 
 impl<'t> Plot<'t> {
-    /// The geometry of `trace` under `options`.
+    /// Computes the layout of `trace` under `options`.
     pub fn new(trace: &'t Trace, cursor: u32, options: &'t SpacetimeOptions) -> Plot<'t> {
         let cursor = cursor.min(trace.last());
         let gap = lane_gap(options);
@@ -111,12 +112,12 @@ impl<'t> Plot<'t> {
         }
     }
 
-    /// Whether nothing of the run is kept back.
+    /// Whether the whole run is revealed.
     pub fn knows_all(&self) -> bool {
         self.known == self.trace.last()
     }
 
-    /// The lane of a node; of one that is folded its place in the band.
+    /// Returns the y-coordinate of a node's lane, or of its position in the band if it is folded.
     pub fn lane(&self, node: NodeId) -> f64 {
         match self.lanes.row(node) {
             Some(row) => self.first_lane + self.gap * f64::from(row),
@@ -124,23 +125,23 @@ impl<'t> Plot<'t> {
         }
     }
 
-    /// The upper end of the band below the lanes that are shown.
+    /// Returns the top of the band of folded nodes, which is below the visible lanes.
     pub fn band(&self) -> f64 {
         let lanes = self.lanes.shown.max(1) as f64;
         self.first_lane + self.gap * (lanes - 1.0) + (self.gap * BELOW).max(BELOW_LEAST)
     }
 
-    /// The lower end of the plot.
+    /// Returns the bottom of the plot.
     pub fn bottom(&self) -> f64 {
         self.band() + if self.lanes.folded() > 0 { BAND + 2.0 } else { 0.0 }
     }
 
-    /// The height of the whole drawing; the playhead's handle is below the plot.
+    /// Returns the height of the whole drawing, including the playhead's handle below the plot.
     pub fn height(&self) -> f64 {
         self.bottom() + HANDLE + 2.0
     }
 
-    /// Where event `at` is.
+    /// Returns the position of event `at`.
     pub fn place(&self, at: u32) -> Point {
         let record = self.trace.record(at);
         let x = self.scale.x_event(self.trace, at);
@@ -155,8 +156,8 @@ impl<'t> Plot<'t> {
         Point::new(x, y)
     }
 
-    /// The height at which a message ends: the receiver's lane, its door, or the middle of
-    /// nowhere.
+    /// Returns the y-coordinate at which a message ends: on the receiver's lane, just short of it,
+    /// or between the lanes.
     pub fn letter_end(&self, letter: &Message) -> f64 {
         let (from, to) = (self.lane(letter.name.from), self.lane(letter.name.to));
         let apart = f64::from(letter.name.to.0) - f64::from(letter.name.from.0);
@@ -165,7 +166,8 @@ impl<'t> Plot<'t> {
             Ending::Lost(_, Loss::Down) => to - apart.signum() * self.door(),
             Ending::Lost(..) if letter.held.is_some() => self.held_height(letter),
             Ending::Lost(..) => {
-                // Halfway may be on a third node's lane, as if that node had lost it.
+                // The midpoint may be on a third node's lane, which would suggest that this node
+                // lost the message.
                 let lanes = apart.abs() / 2.0;
                 let aside = if lanes.fract() == 0.0 { 0.4 } else { 0.0 };
                 from + apart.signum() * (lanes - aside) * self.gap
@@ -175,28 +177,28 @@ impl<'t> Plot<'t> {
         }
     }
 
-    /// The height at which a message is held.
+    /// Returns the y-coordinate at which a held message waits.
     pub fn held_height(&self, letter: &Message) -> f64 {
         let (from, to) = (self.lane(letter.name.from), self.lane(letter.name.to));
         from + (to - from) * 0.4
     }
 
-    /// How far before a lane a message stops that is not let in.
+    /// Returns the distance from a lane at which a message stops if the node does not accept it.
     pub fn door(&self) -> f64 {
         (self.gap * 0.3).min(11.0)
     }
 
-    /// How far above its lane a message of a node to itself travels.
+    /// Returns the height of the arc for a message that a node sends to itself.
     pub fn loop_height(&self) -> f64 {
         (self.gap * 0.55).min(20.0)
     }
 
-    /// How event `at` is related to the selected one; `None` when no event is selected.
+    /// Returns the relation of event `at` to the selected event, or `None` if no event is selected.
     pub fn relation(&self, at: u32) -> Option<Relation> {
         self.focus.relation(at)
     }
 
-    /// The classes of event `at` that depend on where the reader is.
+    /// Appends the classes of event `at` that depend on the cursor and the selection.
     pub fn states(&self, class: &mut String, target: Target, at: u32, relation: Option<Relation>) {
         if at > self.past {
             class.push_str(" future");
@@ -205,7 +207,8 @@ impl<'t> Plot<'t> {
         self.focus.mark(class, target);
     }
 
-    /// How a message is related to the selected event: it carries what its end knows.
+    /// Returns the causal relation of a message to the selected event, derived from its send and
+    /// receive events.
     pub fn letter_relation(&self, letter: &Message) -> Option<Relation> {
         let sent = self.relation(letter.sent_by)?;
         let arrived = match letter.ending {
@@ -219,7 +222,8 @@ impl<'t> Plot<'t> {
         })
     }
 
-    /// How a lane is called where there is little room.
+    /// Returns a lane's label, truncated to fit, or `None` if the lanes are too close to label this
+    /// one.
     pub fn lane_name(&self, node: NodeId) -> Option<String> {
         let every = (NAME_GAP / self.gap).ceil().max(1.0) as u16;
         let shown = node.0.is_multiple_of(every);
@@ -229,7 +233,7 @@ impl<'t> Plot<'t> {
     }
 }
 
-/// The class of a relation to the selected event: `a` is the event, `b` the selected one.
+/// Returns the CSS class for an event's relation to the selected event.
 pub fn relation_class(relation: Option<Relation>) -> &'static str {
     match relation {
         Some(Relation::Before) => " past",
@@ -239,7 +243,7 @@ pub fn relation_class(relation: Option<Relation>) -> &'static str {
     }
 }
 
-/// The width of the drawing: what was asked for, if that can be drawn at all.
+/// Returns the requested width of the drawing, corrected if it is too small or not finite.
 pub fn width(options: &SpacetimeOptions) -> f64 {
     match options.width.is_finite() {
         true => options.width.max(160.0),
@@ -247,7 +251,7 @@ pub fn width(options: &SpacetimeOptions) -> f64 {
     }
 }
 
-/// The left and right end of the plot within the drawing.
+/// Returns the left and right edges of the plot within the drawing.
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     let ids = (0..).map(NodeId).take(trace.cast.len());
     let widest = ids
@@ -269,7 +273,7 @@ fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> 
     }
 }
 
-/// How many rows of chips have room above a lane when lanes are so far apart.
+/// Returns the number of chip rows that fit above a lane at this spacing.
 fn rows(gap: f64) -> u32 {
     match gap {
         gap if gap >= TWO_ROWS => 2,
@@ -278,15 +282,15 @@ fn rows(gap: f64) -> u32 {
     }
 }
 
-/// The distance between lanes at which a diagram of so many is as high as its room, as far as
-/// lanes can be read and are not torn apart.
+/// Returns the lane spacing at which `lanes` lanes fill the height `room`, clamped to a readable
+/// range.
 pub fn lane_height(lanes: usize, room: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
     let free = room - (RAIL + 12.0 + HANDLE + 2.0 + SPARE);
     let fit = |rows: f64| (free - rows * ROW) / (gaps + BELOW);
     let least = if room < LOW { 15.0 } else { 19.0 };
     match (fit(2.0), fit(1.0)) {
-        (two, _) if two >= TWO_ROWS => two.min(ROOMIEST),
+        (two, _) if two >= TWO_ROWS => two.min(GAP_MAX),
         (_, one) if one >= ONE_ROW => one.min(TWO_ROWS - 0.1),
         _ => ((free - BELOW_LEAST) / gaps.max(1.0)).clamp(least, ONE_ROW - 0.1),
     }
@@ -305,10 +309,10 @@ mod tests {
     use crate::link::Link;
     use crate::patterns::catalog;
 
-    /// The diagram fills its room as far as lanes may be moved apart, and is never cut when they
-    /// can be read.
+    /// The diagram fills the available height unless the spacing is at its maximum, and overflows
+    /// only at the minimum spacing.
     #[test]
-    fn a_diagram_is_as_high_as_its_room() {
+    fn a_diagram_fills_the_available_height() {
         let catalog = catalog();
         for lanes in 1..=9_usize {
             let link = Link::parse(&format!("quorum?n={lanes}"));
@@ -320,7 +324,7 @@ mod tests {
                 let least = if room < LOW { 15.0 } else { 19.0 };
                 assert!(height <= room || lane_height == least, "{lanes} in {room}: {height}");
                 let free = room - height;
-                let most = lane_height == ROOMIEST || lanes == 1;
+                let most = lane_height == GAP_MAX || lanes == 1;
                 assert!(free < 2.0 * ROW + SPARE || most, "{lanes} in {room}: {free} left");
             }
         }

@@ -1,9 +1,9 @@
 //! The space-time diagram: a lane per node, an arrow per message (Lamport 1978).
 //!
-//! Everything is drawn while there is room. As more of a run becomes visible the drawing gives up,
-//! in this order: labels and chips, single arrows and events; never the playhead and its event,
-//! crashes, partitions, flags and broken properties. So ten thousand events stay below
-//! [`ELEMENTS_MAX`] elements.
+//! The level of detail falls as more of a run becomes visible: first labels and chips are dropped,
+//! then individual arrows and events. The playhead and its event, crashes, partitions, flags and
+//! broken properties are always drawn. This keeps ten thousand events below [`ELEMENTS_MAX`]
+//! elements.
 
 mod arrow_labels;
 mod arrows;
@@ -41,72 +41,74 @@ use std::rc::Rc;
 use tags::{Placer, Space};
 use x_axis::Scale;
 
-/// At most so many elements; see [`Scene::elements`].
+/// Maximum number of elements in a diagram; see [`Scene::elements`].
 pub const ELEMENTS_MAX: usize = 4_500;
-/// What one event, one message and one tag cost when drawn with full care, and without.
+/// Number of elements per event, message and tag at full detail and, below, at plain detail.
 const COST_FULL: (usize, usize, usize) = (4, 9, 3);
 const COST_PLAIN: (usize, usize, usize) = (2, 2, 0);
-/// What a clock costs, with any care.
+/// Number of elements per logical clock, at any level of detail.
 const COST_CLOCK: usize = 2;
-/// What is left for lanes, axis, stretches and the playhead.
-const ROOM: usize = 3_600;
-/// At most so many of what is drawn one by one among the many.
+/// The element budget that decides the level of detail. The rest of the maximum is reserved for
+/// lanes, axis, fault intervals and the playhead.
+const ELEMENT_BUDGET: usize = 3_600;
+/// Maximum number of items of one kind that a dense diagram draws individually.
 const SINGLES_MAX: usize = 60;
 
-/// What the horizontal axis counts.
+/// The unit of the x-axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Axis {
-    /// Simulated time to scale.
+    /// Simulated time, to scale.
     #[default]
     Time,
     /// One step per event.
     Steps,
 }
 
-/// How the diagram is to be drawn.
+/// Options for drawing the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SpacetimeOptions {
-    /// Width in units.
+    /// The width, in drawing units.
     pub width: f64,
     /// Distance between lanes; the height of the drawing follows from it.
     pub lane_height: f64,
-    /// Whose lanes are shown, everybody else being folded into a band; `None`: all of them.
+    /// The nodes that get a lane, or `None` for all. The others are folded into a band.
     pub lanes: Option<Rc<[NodeId]>>,
-    /// What the horizontal axis counts.
+    /// The unit of the x-axis.
     pub axis: Axis,
-    /// Left end of the visible window, as a share (0 to 1) of the whole axis.
+    /// Left end of the visible window, as a fraction (0 to 1) of the whole axis.
     pub from: f64,
-    /// Right end of the visible window, as a share (0 to 1) of the whole axis.
+    /// Right end of the visible window, as a fraction (0 to 1) of the whole axis.
     pub to: f64,
-    /// What is selected; a selected event shades its past, future and what is concurrent.
+    /// The selected item. Selecting an event shades its causal past, its causal future and the
+    /// concurrent events.
     pub selected: Option<Target>,
-    /// What is pointed at.
+    /// The hovered item.
     pub hovered: Option<Target>,
-    /// Nothing that happens after this event is drawn; `None`: the whole run.
+    /// The last event to draw, or `None` for the whole run.
     pub until: Option<u32>,
-    /// Whether chips and flags of what is to come are kept back, while a question is open.
+    /// Whether to hide the chips and flags of future events, as is done while a question is open.
     pub discreet: bool,
-    /// Whether every event's logical clock is written beside it, where there is room.
+    /// Whether to show each event's logical clock beside it, where there is room.
     pub clocks: bool,
-    /// A second event, to be compared with a selected one; the chain of causes between the two is
-    /// marked when there is one.
+    /// A second event to compare with the selected one. The causal chain between them is
+    /// highlighted if there is one.
     pub compared: Option<u32>,
     /// A cut across the lanes.
     pub cut: Option<Cut>,
-    /// Another run of the same cluster, behind this one.
+    /// Another run of the same cluster, drawn behind this one.
     pub ghost: Option<Ghost>,
-    /// This message is shown as if it arrived at this time.
+    /// A message that is being dragged, and the arrival time to preview.
     pub dragged: Option<(u32, Time)>,
     /// The event at which this run first differs from another.
     pub differs: Option<u32>,
 }
 
-/// Another run, and the event from which on it is shown.
+/// Another run to draw in the background, and the first event to show of it.
 #[derive(Clone)]
 pub struct Ghost {
     /// The other run.
     pub trace: Rc<Trace>,
-    /// Up to here both runs are the same.
+    /// The first event at which the two runs differ.
     pub from: u32,
 }
 
@@ -146,12 +148,12 @@ impl Default for SpacetimeOptions {
     }
 }
 
-/// The run as a diagram, with the playhead at event `cursor`.
+/// Draws the run as a space-time diagram, with the playhead at event `cursor`.
 pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
     with_labels(trace, cursor, options, None)
 }
 
-/// Like [`spacetime`], and labels the messages that were sent between two events, both included.
+/// Like [`spacetime`], but also labels the messages sent in an inclusive range of events.
 pub fn with_labels(
     trace: &Trace,
     cursor: u32,
@@ -169,11 +171,11 @@ pub fn with_labels(
     let visible = Visible::new(&plot);
     let (mut placer, mut events) = (Placer::default(), Vec::new());
     match visible.detail {
-        Detail::Full => full(&plot, &visible, &mut placer, &mut events),
-        Detail::Plain => plain(&plot, &visible, &mut placer, &mut events),
-        Detail::Dense => crowd(&plot, &visible, &mut placer, &mut events),
+        Detail::Full => draw_full(&plot, &visible, &mut placer, &mut events),
+        Detail::Plain => draw_plain(&plot, &visible, &mut placer, &mut events),
+        Detail::Dense => draw_dense(&plot, &visible, &mut placer, &mut events),
     }
-    // Bars lie below, and their words go where flags have left room.
+    // Bars are drawn underneath, but their labels are placed after the flags.
     let bars = bars::drawn(&plot);
     shapes.extend(bars::bars(&plot, &bars, &mut placer));
     shapes.extend(overlaps::bands(&plot));
@@ -190,7 +192,7 @@ pub fn with_labels(
     shapes.extend(lanes::differs(&plot));
     shapes.extend(playhead(&plot));
     if options.clocks {
-        // Above the playhead, which would strike one of them out.
+        // Draw the clocks over the playhead, which would otherwise strike through one of them.
         clocks(&plot, &visible, &mut placer, &mut shapes);
     }
     shapes.extend(cuts::cut(&plot).map(Shape::Group));
@@ -204,7 +206,7 @@ pub fn with_labels(
         label: format!(
             "Space-time diagram: {} nodes and {} events{}. The playhead is at event {}{}.",
             trace.cast.len(),
-            // The start of a log is ours.
+            // An imported log's start event is synthetic, so it is not counted.
             trace.records.len() - usize::from(trace.is_recorded()),
             when(" until ", trace.last()),
             plot.cursor,
@@ -214,7 +216,8 @@ pub fn with_labels(
     }
 }
 
-/// The event whose place on the axis is nearest to `point`; of several at one place, the last.
+/// Returns the event nearest to `point` along the axis. Of several events at one position, returns
+/// the last.
 pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u32 {
     let scale = scale_of(trace, options);
     let value = scale.value(point.x.clamp(scale.left, scale.right)).max(0.0);
@@ -235,23 +238,23 @@ pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u3
     }
 }
 
-/// Where the left and the right end of the window `from..to` are, in units of the drawing.
+/// Returns the x-coordinates of both ends of the window `from..to`.
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()
 }
 
-/// The share (0 to 1) of the whole axis at which event `at` is.
+/// Returns the position of event `at` as a fraction (0 to 1) of the whole axis.
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     x_axis::share_of(trace, axis, at)
 }
 
-/// The horizontal of the drawing that these options ask for.
+/// Returns the x-axis for these options.
 pub fn scale_of(trace: &Trace, options: &SpacetimeOptions) -> Scale {
     let (left, right) = layout::sides(trace, options);
     Scale::new(trace, options.axis, (options.from, options.to), left, right)
 }
 
-/// With how much care a diagram can be drawn.
+/// A diagram's level of detail.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Detail {
     Full,
@@ -259,7 +262,7 @@ enum Detail {
     Dense,
 }
 
-/// What of a run is within the window.
+/// The part of a run that is within the window.
 struct Visible {
     events: Vec<u32>,
     letters: Vec<u32>,
@@ -270,7 +273,7 @@ struct Visible {
 impl Visible {
     fn new(plot: &Plot<'_>) -> Visible {
         let trace = plot.trace;
-        // What the reader looks at lies above what is only near.
+        // The current and the selected event come last, so that they are drawn on top.
         let all = plot.scale.events(trace).filter(|at| *at <= plot.known && fold::tells(plot, *at));
         let (above, mut events): (Vec<u32>, Vec<u32>) =
             all.partition(|at| dense::matters(plot, *at));
@@ -279,12 +282,12 @@ impl Visible {
             let (begin, end) = routes::span(plot, letter);
             begin <= plot.scale.right && end >= plot.scale.left
         };
-        let told = |id: u32, letter: &Message| {
+        let is_shown = |id: u32, letter: &Message| {
             fold::carries(plot, letter) || plot.focus.stands_out(Target::Letter(id))
         };
         let letters = (0..).zip(&trace.letters);
         let letters = letters.filter(|(id, letter)| {
-            letter.sent_by <= plot.known && told(*id, letter) && seen(letter)
+            letter.sent_by <= plot.known && is_shown(*id, letter) && seen(letter)
         });
         let letters: Vec<u32> = letters.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {
@@ -293,11 +296,12 @@ impl Visible {
         };
         let tags = events.iter().filter(tagged).count();
         let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::cost).sum();
-        let lasted = bars + overlaps::cost(trace) + local_clock::cost(plot);
-        let lanes = lasted + 4 * plot.lanes.shown + 4 * trace.stretches.len().min(SINGLES_MAX);
+        let interval_cost = bars + overlaps::cost(trace) + local_clock::cost(plot);
+        let lanes =
+            interval_cost + 4 * plot.lanes.shown + 4 * trace.stretches.len().min(SINGLES_MAX);
         let clocked = |event: &&u32| plot.options.clocks && trace.record(**event).clock.is_some();
         let clocks = COST_CLOCK * events.iter().filter(clocked).count();
-        let room = ROOM.saturating_sub(lanes);
+        let room = ELEMENT_BUDGET.saturating_sub(lanes);
         let fits = |(event, letter, tag): (usize, usize, usize)| {
             event * events.len() + letter * letters.len() + tag * tags + clocks <= room
         };
@@ -310,7 +314,7 @@ impl Visible {
     }
 }
 
-fn full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
+fn draw_full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let arrow = |id: &u32| arrows::arrow(plot, *id, Care::Full);
     shapes.extend(visible.letters.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
@@ -330,7 +334,7 @@ fn full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Ve
     }
 }
 
-fn plain(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
+fn draw_plain(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let arrow = |id: &u32| arrows::arrow(plot, *id, Care::Plain);
     shapes.extend(visible.letters.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
@@ -340,7 +344,7 @@ fn plain(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut V
     label(plot, visible, placer, shapes, |at| has_flag(plot, at));
 }
 
-fn crowd(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
+fn draw_dense(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let trace = plot.trace;
     let letters = visible.letters.iter().map(|id| &trace.letters[*id as usize]);
     shapes.extend(dense::density(plot, letters.filter(|letter| arrows::ends(plot, letter))));
@@ -349,18 +353,18 @@ fn crowd(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut V
     shapes.extend(singles.iter().filter_map(arrow).map(Shape::Group));
     shapes.extend(dense::ticks(plot, &visible.events));
     let fault = |at: u32| trace.record(at).kind == RecordKind::Fault;
-    let looked =
+    let is_focused =
         |at: &&u32| dense::matters(plot, **at) || plot.focus.stands_out(Target::Event(**at));
-    let faults = visible.events.iter().filter(|at| fault(**at) && !looked(at));
+    let faults = visible.events.iter().filter(|at| fault(**at) && !is_focused(at));
     let singles = faults.take(SINGLES_MAX);
-    for at in singles.chain(visible.events.iter().filter(looked)) {
+    for at in singles.chain(visible.events.iter().filter(is_focused)) {
         let label = labels::event(trace, *at);
         shapes.push(Shape::Group(events::event(plot, *at, &visible.turns, Some(label))));
     }
     label(plot, visible, placer, shapes, |at| has_flag(plot, at));
 }
 
-/// The messages that are drawn one by one among the many, the most telling last.
+/// Returns the messages that a dense diagram draws individually, the most important last.
 fn singles(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
     let trace = plot.trace;
     let current = trace.record(plot.cursor);
@@ -369,7 +373,7 @@ fn singles(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
             || letter.sent_by == plot.cursor
             || dense::matters(plot, letter.sent_by)
     };
-    let telling = |id: u32, letter: &Message| {
+    let is_important = |id: u32, letter: &Message| {
         plot.focus.stands_out(Target::Letter(id))
             || plot.focus.carries(letter)
             || plot.focus.is_orphan(id)
@@ -377,7 +381,7 @@ fn singles(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
     let (mut first, mut then) = (Vec::new(), Vec::new());
     for id in &visible.letters {
         let letter = &trace.letters[*id as usize];
-        if telling(*id, letter) {
+        if is_important(*id, letter) {
             first.push(*id);
         } else if now(*id, letter) {
             then.push(*id);
@@ -394,7 +398,8 @@ fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     dense::matters(plot, at) || notes.iter().any(|note| note.flag.is_some())
 }
 
-/// Chips and flags of the events that are wanted, what the reader looks at first; and what broke.
+/// Draws the markers of broken properties, and the chips and flags of the `wanted` events. The
+/// current and the selected event are placed first.
 fn label(
     plot: &Plot<'_>,
     visible: &Visible,
@@ -402,13 +407,13 @@ fn label(
     shapes: &mut Vec<Shape>,
     wanted: impl Fn(u32) -> bool,
 ) {
-    let told = |at: &&u32| !plot.options.discreet || **at <= plot.cursor;
-    let events = || visible.events.iter().filter(told);
+    let is_shown = |at: &&u32| !plot.options.discreet || **at <= plot.cursor;
+    let events = || visible.events.iter().filter(is_shown);
     shapes.extend(events().filter_map(|at| events::broken(plot, *at)).map(Shape::Group));
     let (first, mut rest): (Vec<u32>, Vec<u32>) =
         events().filter(|at| wanted(**at)).partition(|at| dense::matters(plot, **at));
     if visible.detail != Detail::Full && rest.len() > SINGLES_MAX {
-        // Of too many, those around the playhead.
+        // If there are too many, keep those nearest to the playhead.
         sort_by_key(&mut rest, |at| (at.abs_diff(plot.cursor), *at));
         rest.truncate(SINGLES_MAX);
     }
@@ -417,13 +422,13 @@ fn label(
     }
 }
 
-/// The clocks of events, after everything else that is written: of what the reader looks at first,
-/// and of nothing else when the events themselves cannot be told apart.
+/// Draws the events' logical clocks, after all other text. The current, selected and compared
+/// events come first, and a dense diagram shows only those.
 fn clocks(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
-    let looked = |at: u32| dense::matters(plot, at) || plot.focus.compares(at);
-    let told = |at: &u32| !plot.options.discreet || *at <= plot.cursor;
-    let events = visible.events.iter().copied().filter(told);
-    let (first, mut rest): (Vec<u32>, Vec<u32>) = events.partition(|at| looked(*at));
+    let is_focused = |at: u32| dense::matters(plot, at) || plot.focus.compares(at);
+    let is_shown = |at: &u32| !plot.options.discreet || *at <= plot.cursor;
+    let events = visible.events.iter().copied().filter(is_shown);
+    let (first, mut rest): (Vec<u32>, Vec<u32>) = events.partition(|at| is_focused(*at));
     if visible.detail == Detail::Dense {
         rest.clear();
     }

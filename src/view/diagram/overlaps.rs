@@ -1,5 +1,5 @@
-//! Where two of what only one may have were there at once: a hatched band from the bar of the one
-//! to the bar of the other.
+//! Violations of mutual exclusion: a hatched band between the bars of two nodes that held an
+//! exclusive resource at the same time.
 //!
 //! ```text
 //! A   ├──── holds, 33 ──╱╱╱╱┤
@@ -16,18 +16,18 @@ use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// At most so many are drawn.
+/// Maximum number of overlaps drawn.
 const MOST: usize = 40;
-/// How far apart the strokes of the hatching are.
+/// Spacing of the hatch lines.
 const HATCH: f64 = 5.0;
 const SIZE: f64 = SMALL;
 
-/// The most shapes that the overlaps of a run become.
+/// Returns an upper bound on the number of shapes for a run's overlaps.
 pub fn cost(trace: &Trace) -> usize {
     5 * trace.overlaps().len().min(MOST)
 }
 
-/// An overlap, and from where to where it is drawn.
+/// An overlap with its bounding box.
 struct Drawn {
     overlap: Overlap,
     left: f64,
@@ -36,7 +36,7 @@ struct Drawn {
     low: f64,
 }
 
-/// Every overlap of which something is within the window and may be told.
+/// Returns the revealed overlaps that are at least partly within the window.
 fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
     let known = if plot.options.discreet { plot.cursor } else { plot.known };
     let now = plot.trace.record(known).time;
@@ -57,7 +57,7 @@ fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
     plot.trace.overlaps().into_iter().map(until).filter_map(place).take(MOST).collect()
 }
 
-/// The bands.
+/// Draws the hatched bands.
 pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
     let (trace, now) = (plot.trace, plot.trace.record(plot.cursor).time);
     let one = |Drawn { overlap, left, right, top, low }: Drawn| {
@@ -81,7 +81,7 @@ pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
     drawn(plot).into_iter().map(one).collect()
 }
 
-/// How long each lasted, beside it where there is room.
+/// Labels each overlap with its duration, where there is room.
 pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     let now = plot.trace.record(plot.cursor).time;
     let mut shapes = Vec::new();
@@ -102,12 +102,12 @@ pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     shapes
 }
 
-/// Slanting strokes that fill a rectangle.
+/// Returns diagonal lines that fill a rectangle.
 fn hatching(left: f64, right: f64, top: f64, low: f64) -> Stroke {
     let high = low - top;
     let count = (((right - left + high) / HATCH) as usize).min(400);
     (1..=count).fold(Stroke::default(), |stroke, number| {
-        // From the left or the lower edge up to the right or the upper one.
+        // Each line runs from the left or bottom edge up to the top or right edge.
         let along = HATCH * number as f64;
         let (x, y) = if along <= high { (left, top + along) } else { (left + along - high, low) };
         let wide = right - left;

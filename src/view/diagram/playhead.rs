@@ -1,4 +1,4 @@
-//! The playhead: where the reader is in the run.
+//! The playhead, which marks the current event in the diagram.
 
 use super::Axis;
 use super::layout::{HANDLE, Plot, RAIL};
@@ -8,10 +8,10 @@ use crate::sim::time::Time;
 use crate::view::shapes::{Grip, Group, Motion, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// The handle is caught within this distance of its tip.
-const CATCH: f64 = 11.0;
+/// Hit radius of the handle, measured from its tip.
+const HIT_RADIUS: f64 = 11.0;
 
-/// The line at the cursor. While playing it moves to the next event.
+/// Draws the line at the cursor. During playback it moves toward the next event.
 pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
     let x = plot.scale.x_event(trace, plot.cursor);
@@ -19,7 +19,7 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
         return None;
     }
     let record = trace.record(plot.cursor);
-    // The handle is at the foot: at the head it would cover the times there.
+    // The handle is at the bottom, because at the top it would cover the time labels.
     let foot = plot.bottom();
     let handle = Stroke::default().moved(0.0, foot).to(6.0, foot + HANDLE).right(-12.0);
     Some(Shape::Group(Group {
@@ -34,7 +34,11 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
                 label: Some("drag the playhead to another event".into()),
                 grip: Some(Grip::Playhead),
                 shapes: vec![
-                    Shape::Circle { at: Point::new(0.0, foot), r: CATCH, class: "catch".into() },
+                    Shape::Circle {
+                        at: Point::new(0.0, foot),
+                        r: HIT_RADIUS,
+                        class: "catch".into(),
+                    },
                     Shape::path(handle.closed(), "playhead-handle"),
                 ],
                 ..Group::default()
@@ -44,12 +48,13 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
     }))
 }
 
-/// To scale, the playhead moves evenly from the event before to the one after, so that a step
-/// back and a step forward are both seen. One step per event, it moves only to the next.
+/// Returns the playhead's animation. On the time axis it moves linearly from the previous event to
+/// the next, so that steps in both directions are animated. On the event axis it moves only to the
+/// next event.
 pub fn motion(trace: &Trace, scale: &Scale, axis: Axis, cursor: u32) -> Option<Motion> {
     let next = (cursor + 1).min(trace.last());
     let (start, end) = match axis {
-        // Beyond the window it would leave the drawing: it goes as far as that.
+        // Clamp to the window, so that the playhead does not leave the drawing.
         Axis::Time => {
             let before = trace.record(cursor.saturating_sub(1)).time;
             let first = Time(scale.value(scale.left).max(0.0).ceil() as u64);
@@ -68,6 +73,6 @@ pub fn motion(trace: &Trace, scale: &Scale, axis: Axis, cursor: u32) -> Option<M
         start,
         end,
     };
-    // Two events at one moment: there is no time in which to move.
+    // Simultaneous events leave no time to move in.
     (motion.end > motion.start).then_some(motion)
 }

@@ -1,19 +1,19 @@
-//! Where messages go on the space-time diagram, and which part of a line is within a window.
+//! The paths of messages in the space-time diagram, and the clipping of polylines to a window.
 
 use super::layout::Plot;
 use crate::run::trace::{Ending, Message, Trace};
 use crate::sim::time::Span;
 use crate::view::shapes::Point;
 
-/// Where a message goes on the diagram.
+/// The path of a message in the diagram.
 pub struct Route {
-    /// On its way: straight lines, left to right.
+    /// The polylines along which it travels, from left to right.
     pub ways: Vec<Vec<Point>>,
-    /// Where it was held or waited.
+    /// The segment along which it was held or waited.
     pub wait: Option<[Point; 2]>,
 }
 
-/// Where message `letter` goes.
+/// Returns the path of a message.
 pub fn route(plot: &Plot<'_>, letter: &Message) -> Route {
     let (trace, scale) = (plot.trace, &plot.scale);
     let (begin, end) = span(plot, letter);
@@ -43,7 +43,7 @@ pub fn route(plot: &Plot<'_>, letter: &Message) -> Route {
     Route { ways, wait: Some([stop, leave]) }
 }
 
-/// From where to where on the axis a message lives; beyond the right end if it never ended.
+/// Returns the x-range of a message. If it never ends, the range extends beyond the right edge.
 pub fn span(plot: &Plot<'_>, letter: &Message) -> (f64, f64) {
     let (trace, scale) = (plot.trace, &plot.scale);
     let begin = scale.x_event(trace, letter.sent_by);
@@ -55,7 +55,8 @@ pub fn span(plot: &Plot<'_>, letter: &Message) -> (f64, f64) {
     (begin, end.max(begin))
 }
 
-/// How long a message usually takes; where nobody knows when one reached a closed door.
+/// Returns the mean message latency. It stands in for the unknown time at which an undelivered
+/// message reached its receiver.
 pub fn usual(trace: &Trace) -> Span {
     let took = |letter: &Message| match (letter.ending, letter.held) {
         (Ending::Arrived(event), None) => Some(trace.record(event).time.since(letter.sent).0),
@@ -69,7 +70,8 @@ pub fn usual(trace: &Trace) -> Span {
     Span(sum / count.max(1))
 }
 
-/// A message of a node to itself: an arc above the lane, or its first half when it is lost.
+/// Returns the arc above a lane for a message that a node sends to itself, or its first half if the
+/// message is lost.
 pub fn arc(plot: &Plot<'_>, start: Point, goal: Point, half: bool) -> Vec<Point> {
     const STEPS: u8 = 8;
     let until = if half { 0.5 } else { 1.0 };
@@ -82,7 +84,7 @@ pub fn arc(plot: &Plot<'_>, start: Point, goal: Point, half: bool) -> Vec<Point>
     (0..=STEPS).map(point).collect()
 }
 
-/// The part of a left-to-right polyline between two places on the axis.
+/// Clips a left-to-right polyline to the range from `left` to `right`.
 pub fn between(points: &[Point], left: f64, right: f64) -> Vec<Point> {
     let mut out: Vec<Point> = Vec::new();
     if left > right {

@@ -1,4 +1,4 @@
-//! Chips, flags and clocks: small texts at a lane, placed one by one so that none covers another.
+//! Chips, flags and clocks: small labels on a lane, placed greedily so that none overlap.
 
 use super::layout::{Plot, ROW};
 use crate::lesson::Tone;
@@ -11,29 +11,29 @@ const SIZE: f64 = SMALL;
 const CHIP_HIGH: f64 = 17.0;
 const CHIP_TEXT: f64 = 90.0;
 const FLAG_TEXT: f64 = 112.0;
-/// The middle of the lowest row, above its lane.
+/// Distance from a lane up to the center of its first row.
 const FIRST_ROW: f64 = 14.5;
-/// The middle of a clock, below its lane.
+/// Distance from a lane down to the center of a clock.
 const CLOCK_ROW: f64 = 14.5;
 const CLOCK_HIGH: f64 = 13.0;
-/// Lanes are at least so far apart, or a clock would cover what is on the next one.
+/// Minimum lane spacing for clocks. With less, they would cover the next lane.
 const CLOCK_LEAST: f64 = 26.0;
 
-/// A rectangle that is taken: left, top, right, bottom.
+/// An axis-aligned bounding box.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Space {
-    /// Left end.
+    /// Left edge.
     pub left: f64,
-    /// Upper end.
+    /// Top edge.
     pub top: f64,
-    /// Right end.
+    /// Right edge.
     pub right: f64,
-    /// Lower end.
+    /// Bottom edge.
     pub bottom: f64,
 }
 
 impl Space {
-    /// So wide and so high, around `middle`.
+    /// Returns a box of the given size, centered on `middle`.
     pub fn around(middle: Point, width: f64, height: f64) -> Space {
         Space {
             left: middle.x - width / 2.0,
@@ -43,7 +43,7 @@ impl Space {
         }
     }
 
-    /// Whether the two share more than an edge.
+    /// Whether the two boxes share more than an edge.
     pub fn overlaps(&self, other: &Space) -> bool {
         self.left < other.right
             && other.left < self.right
@@ -52,19 +52,19 @@ impl Space {
     }
 }
 
-/// Remembers what is taken.
+/// Greedy label placement, which tracks the occupied boxes.
 #[derive(Debug, Default)]
 pub struct Placer {
     taken: Vec<Space>,
 }
 
 impl Placer {
-    /// Takes `space`, free or not.
+    /// Marks `space` as occupied, even if it overlaps another box.
     pub fn take(&mut self, space: Space) {
         self.taken.push(space);
     }
 
-    /// Takes the first of `candidates` that is free; its number.
+    /// Occupies the first free box of `candidates` and returns its index.
     pub fn place(&mut self, candidates: impl IntoIterator<Item = Space>) -> Option<usize> {
         let free = |space: &Space| !self.taken.iter().any(|taken| taken.overlaps(space));
         let found = candidates.into_iter().enumerate().find(|(_, space)| free(space));
@@ -81,7 +81,7 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
     if plot.rows == 0 || !plot.scale.shows(x) {
         return;
     }
-    // The chip has its place first, and lies over the pole of a flag.
+    // The chip is placed first but drawn last, so that it covers a flag's pole.
     let chip = record.chip.as_ref().zip(record.node).and_then(|((text, tone), node)| {
         chip(plot, at, Point::new(x, plot.lane(node)), (text, *tone), placer)
     });
@@ -112,7 +112,7 @@ fn chip(
         return None;
     }
     let width = text_width(&text, SIZE, Face::Mono) + 11.0;
-    // At the ends of the plot a chip moves inwards rather than out of sight.
+    // At the edges of the plot, shift the chip inward to keep it visible.
     let x = foot.x.max(plot.scale.left + width / 2.0);
     let x = x.min(plot.scale.right - width / 2.0);
     let middle = |row: u32| Point::new(x, foot.y - FIRST_ROW - f64::from(row) * ROW);
@@ -169,7 +169,7 @@ fn flag(
     Some(tag(plot, at, at_cloth, format!("flag {}", labels::tone_class(tone)), shapes))
 }
 
-/// The logical clock of event `at` where there is room: below its lane, else above.
+/// Draws the logical clock of event `at` below its lane or else above it, if there is room.
 pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let node = plot.trace.record(at).node?;
     let x = plot.scale.x_event(plot.trace, at);
@@ -179,7 +179,7 @@ pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let text = plot.trace.clock_text(at)?;
     let width = text_width(&text, SIZE, Face::Mono) + 4.0;
     let (lane, half) = (plot.lane(node), width / 2.0);
-    // Below its dot; aside, the dot stays above one of its ends.
+    // Try below the event's marker: centered, then shifted so that one end stays under the marker.
     let mut places: Vec<Point> =
         [0.0, half - 6.0, 6.0 - half].map(|aside| Point::new(x + aside, lane + CLOCK_ROW)).into();
     places.extend((0..plot.rows).map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * ROW)));

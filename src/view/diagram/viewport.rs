@@ -1,7 +1,7 @@
-//! The visible window of the diagram: zoomed, panned, and what lies under a place of it.
+//! The diagram's visible window: zooming, panning, and mapping coordinates back to the run.
 //!
 //! ```text
-//! 0 ───────────[ from ══════ around ══════════ to ]──────── 1    shares of the whole axis
+//! 0 ───────────[ from ══════ around ══════════ to ]──────── 1    fractions of the whole axis
 //!                  [ from ══ around ════ to ]                    zoomed: `around` stays in place
 //! ```
 
@@ -10,20 +10,20 @@ use super::{Axis, SpacetimeOptions, scale_of};
 use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Time};
 
-/// About so many events can always be told apart by zooming in.
+/// Approximate number of events in the narrowest useful window.
 const EVENTS_LEAST: usize = 8;
-/// Closer than this there is nothing more to see, in microseconds.
+/// Minimum useful width of the window, in microseconds.
 const TIME_LEAST_US: u64 = 40;
 
-/// The window `factor` as wide (below 1: closer), with the share `around` of the axis where it was
-/// on the screen as far as the ends of the axis allow.
+/// Scales the window's width by `factor`, where less than 1 zooms in. The axis fraction `around`
+/// keeps its screen position, as far as the ends of the axis allow.
 ///
-/// For no closer than is useful, take `factor.max(least_width(…) / (to − from))`.
+/// To limit the zoom to a useful level, pass `factor.max(least_width(…) / (to − from))`.
 pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
     let old = (to - from).clamp(NARROWEST, 1.0);
     let factor = if factor.is_finite() { factor.max(0.0) } else { 1.0 };
     let width = (old * factor).clamp(NARROWEST, 1.0);
-    // What is around the middle of nothing stays in the middle.
+    // Without a finite anchor, zoom around the center.
     let place = match (around - from) / old {
         place if place.is_finite() => place.clamp(0.0, 1.0),
         _ => 0.5,
@@ -32,7 +32,7 @@ pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
     fitted(around - width * place, width)
 }
 
-/// The window moved by so much of the axis, to the right when positive; never beyond its ends.
+/// Moves the window right by the axis fraction `by`, stopping at the ends of the axis.
 pub fn panned((from, to): (f64, f64), by: f64) -> (f64, f64) {
     let by = if by.is_finite() { by } else { 0.0 };
     fitted(from + by, (to - from).clamp(NARROWEST, 1.0))
@@ -43,7 +43,8 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
     (from, from + width)
 }
 
-/// The narrowest useful window: about eight events where they are closest, or 40 µs.
+/// Returns the width of the narrowest useful window: about eight events where they are densest, or
+/// 40 µs.
 pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
     let whole = whole(trace, axis);
     let least = match axis {
@@ -57,18 +58,19 @@ pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
     (least / whole).clamp(NARROWEST, 1.0)
 }
 
-/// The share (0 to 1) of the whole axis that is at `x` in the drawing.
+/// Returns the fraction (0 to 1) of the whole axis at coordinate `x`.
 pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
     let scale = scale_of(trace, options);
     (value(&scale, x) / whole(trace, options.axis)).clamp(0.0, 1.0)
 }
 
-/// The time at `x` in the drawing; between two events one step apart, evenly between their times.
+/// Returns the time at coordinate `x`. On the event axis, it is interpolated linearly between
+/// events.
 pub fn time_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> Time {
     moment(trace, &scale_of(trace, options), options.axis, x)
 }
 
-/// The time at `x` of a horizontal.
+/// Returns the time at coordinate `x` of `scale`.
 pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
     let value = value(scale, x).max(0.0);
     match axis {
@@ -82,7 +84,7 @@ pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
     }
 }
 
-/// The last event of `node` at `x` or left of it; 0, the start, when it has none there.
+/// Returns the last event of `node` at or left of `x`, or 0 (the start) if there is none.
 pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
     let scale = scale_of(trace, options);
     let left = scale.events_until(trace, value(&scale, x));
@@ -90,7 +92,7 @@ pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f
     (0..left).rev().find(mine).unwrap_or(0)
 }
 
-/// The value of the axis at `x`, for places beside the drawing that of its nearest end.
+/// Returns the axis value at `x`, with `x` clamped to the drawing.
 fn value(scale: &Scale, x: f64) -> f64 {
     let x = if x.is_nan() { scale.left } else { x };
     scale.value(x.clamp(scale.left, scale.right))
@@ -106,18 +108,18 @@ mod tests {
     }
 
     #[test]
-    fn what_is_zoomed_at_stays_where_it_is() {
+    fn zooming_keeps_its_anchor_in_place() {
         check(zoomed((0.0, 1.0), 0.5, 0.5), (0.25, 0.75));
         check(zoomed((0.0, 1.0), 0.5, 0.2), (0.1, 0.6));
         check(zoomed((0.2, 0.6), 0.5, 0.2), (0.2, 0.4));
         check(zoomed((0.25, 0.75), 2.0, 0.5), (0.0, 1.0));
-        // The ends of the axis stop it.
+        // The window stops at the ends of the axis.
         check(zoomed((0.0, 0.2), 2.0, 0.15), (0.0, 0.4));
         check(zoomed((0.5, 1.0), 9.0, 0.5), (0.0, 1.0));
     }
 
     #[test]
-    fn a_window_is_moved_as_far_as_there_is_something() {
+    fn panning_stops_at_the_ends_of_the_axis() {
         check(panned((0.2, 0.4), 0.1), (0.3, 0.5));
         check(panned((0.2, 0.4), -0.9), (0.0, 0.2));
         check(panned((0.2, 0.4), 7.0), (0.8, 1.0));
@@ -125,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_numbers_give_a_window_all_the_same() {
+    fn extreme_inputs_still_give_a_valid_window() {
         let odd = [f64::NAN, -1.0, 0.0, 1e-300, 0.5, 1.0, 7.0, f64::INFINITY];
         for from in [0.0, 0.3, 1.0 - 1e-6] {
             for a in odd {

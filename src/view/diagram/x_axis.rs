@@ -1,8 +1,8 @@
-//! From a run to the horizontal: time to scale or one step per event, and the visible window.
+//! The diagram's x-axis: maps times or event numbers within the visible window to coordinates.
 //!
 //! ```text
-//! axis:    0 ──────────────[ from ════ window ════ to ]────────────── 1   shares of the whole run
-//! drawing:      left ── pad ───────────────────────── pad ── right        units of the scene
+//! axis:    0 ──────────────[ from ════ window ════ to ]────────────── 1   fractions of the run
+//! drawing:      left ── pad ───────────────────────── pad ── right        drawing units
 //! ```
 
 use super::Axis;
@@ -10,11 +10,11 @@ use crate::run::trace::Trace;
 use crate::sim::time::Time;
 use crate::view::labels::{Face, SMALL, text_width};
 
-/// Room beside the window, so that the first and the last event are not on the edge.
+/// Padding on both sides of the window, so that the first and last events are not on the edge.
 const PAD: f64 = 12.0;
-/// The narrowest window, as a share of the axis: 4 µs of an hour.
+/// The narrowest window, as a fraction of the axis: 4 µs of an hour.
 pub const NARROWEST: f64 = 1e-9;
-/// Ticks are at least so far apart.
+/// Minimum distance between ticks.
 const TICK_GAP: f64 = 64.0;
 const TICK_SIZE: f64 = SMALL;
 
@@ -33,8 +33,8 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// The axis of `trace`, of which the window `from..to` (shares) fills `left..right` but for
-    /// a little room at both ends, where what is next to the window is seen.
+    /// Maps the `window` of `trace`, given as fractions of the axis, to `left..right`. Some padding
+    /// at both ends shows what is next to the window.
     pub fn new(trace: &Trace, axis: Axis, window: (f64, f64), left: f64, right: f64) -> Scale {
         let whole = whole(trace, axis);
         let (from, to) = window_of(window);
@@ -43,36 +43,37 @@ impl Scale {
         Scale { axis, left, right, from: whole * (from - beside), to: whole * (to + beside) }
     }
 
-    /// The left and right end of the window itself.
+    /// Returns the coordinates of both ends of the window, without the padding.
     pub fn window(&self) -> (f64, f64) {
         (self.left + PAD, self.right - PAD)
     }
 
-    /// Where a value of the axis is; outside `left..right` when it is not visible.
+    /// Returns the coordinate of an axis value. It is outside `left..right` if the value is not
+    /// visible.
     pub fn x(&self, value: f64) -> f64 {
         let share = (value - self.from) / (self.to - self.from);
-        // Far outside is as good as just outside, and keeps coordinates small.
+        // The exact position of a far-off value does not matter, so keep the coordinates small.
         let share = share.clamp(-100.0, 100.0);
         self.left + (self.right - self.left) * share
     }
 
-    /// The value of the axis at a place.
+    /// Returns the axis value at coordinate `x`.
     pub fn value(&self, x: f64) -> f64 {
         let share = (x - self.left) / (self.right - self.left);
         self.from + (self.to - self.from) * share
     }
 
-    /// Where event `at` is.
+    /// Returns the coordinate of event `at`.
     pub fn x_event(&self, trace: &Trace, at: u32) -> f64 {
         self.x(value_of(trace, self.axis, at))
     }
 
-    /// Where a moment is; between two events on an axis of events.
+    /// Returns the coordinate of a time. On the event axis, it is interpolated between two events.
     pub fn x_time(&self, trace: &Trace, time: Time) -> f64 {
         self.x_after(trace, trace.event_at(time), time)
     }
 
-    /// Where a moment is that is after event `before` and not after the next.
+    /// Returns the coordinate of a time that lies between event `before` and the next event.
     pub fn x_after(&self, trace: &Trace, before: u32, time: Time) -> f64 {
         match self.axis {
             Axis::Time => self.x(time.0 as f64),
@@ -90,12 +91,12 @@ impl Scale {
         }
     }
 
-    /// Whether a place is within the drawing.
+    /// Whether `x` is within the drawing.
     pub fn shows(&self, x: f64) -> bool {
         (self.left..=self.right).contains(&x)
     }
 
-    /// The numbers of the first visible event and of the one after the last.
+    /// Returns the range of visible events.
     pub fn events(&self, trace: &Trace) -> std::ops::Range<u32> {
         let first = match self.axis {
             Axis::Time => trace.records.partition_point(|r| (r.time.0 as f64) < self.from) as u32,
@@ -104,7 +105,7 @@ impl Scale {
         first..self.events_until(trace, self.to).max(first)
     }
 
-    /// The number of the first event that lies after a value of the axis.
+    /// Returns the number of the first event after an axis value.
     pub fn events_until(&self, trace: &Trace, value: f64) -> u32 {
         match self.axis {
             Axis::Time => trace.records.partition_point(|r| r.time.0 as f64 <= value) as u32,
@@ -119,11 +120,11 @@ impl Scale {
         }
     }
 
-    /// From one tick to the next: in values of the axis (µs or events), and in the drawing.
+    /// Returns the tick interval, in axis values (µs or events) and in drawing units.
     pub fn step(&self) -> (i64, f64) {
         let width = self.right - self.left;
         let mut step = nice((self.to - self.from) * TICK_GAP / width);
-        // Deep in a long run the texts grow long; then the ticks stand further apart.
+        // Late in a long run the labels grow long, so widen the interval until they fit.
         for _ in 0..4 {
             let longest = self.values(step).map(|value| self.text(value).len()).max();
             let digits = "0".repeat(longest.unwrap_or(0));
@@ -136,7 +137,8 @@ impl Scale {
         (step as i64, width * step / (self.to - self.from))
     }
 
-    /// Places and texts of ticks at round values: 1, 2 or 5 times a power of ten.
+    /// Returns the coordinates and labels of the ticks. Their interval is 1, 2 or 5 times a power
+    /// of ten.
     pub fn ticks(&self) -> Vec<(f64, String)> {
         let values = self.values(self.step().0 as f64);
         values.map(|value| (self.x(value), self.text(value))).collect()
@@ -149,12 +151,13 @@ impl Scale {
     }
 }
 
-/// The share of the axis at which event `at` is: what a window must contain to show it.
+/// Returns the position of event `at` as a fraction of the axis. A window must contain it to show
+/// the event.
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     value_of(trace, axis, at) / whole(trace, axis)
 }
 
-/// A window made sensible: within 0 and 1, not empty, not backwards.
+/// Normalizes a window, so that it is within 0 to 1 and has a positive width.
 fn window_of((from, to): (f64, f64)) -> (f64, f64) {
     let share = |value: f64, otherwise: f64| match value.is_finite() {
         true => value.clamp(0.0, 1.0),
@@ -176,12 +179,12 @@ fn value_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     }
 }
 
-/// The value at the end of the whole axis; never zero.
+/// Returns the value at the end of the whole axis, which is never zero.
 pub fn whole(trace: &Trace, axis: Axis) -> f64 {
     value_of(trace, axis, trace.last()).max(1.0)
 }
 
-/// The least of 1, 2, 5, 10, 20, … that is not below `least`.
+/// Rounds `least` up to a value in the sequence 1, 2, 5, 10, 20, ….
 pub fn nice(least: f64) -> f64 {
     let mut power = 1.0;
     for _ in 0..18 {
@@ -220,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_found_again() {
+    fn values_round_trip_through_coordinates() {
         let scale = scale(-10.0, 990.0);
         for value in [0.0, 1.0, 250.5, 990.0] {
             assert!((scale.value(scale.x(value)) - value).abs() < 1e-9);

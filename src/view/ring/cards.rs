@@ -1,14 +1,14 @@
-//! What is written on a participant of the stage: name, badge, a short line, and a row of cells.
+//! The content of a node's card on the ring: name, badge, summary line and a row of cells.
 //!
 //! ```text
 //! ╭────────────────────────╮
-//! │ Server 1            v2 │     how wide a cell is follows from the start and the end of the
-//! │ two likes              │     run, so that nothing moves while it is played
+//! │ Server 1            v2 │     cell widths are computed from the first and last state of the
+//! │ two likes              │     run, so that nothing moves during playback
 //! │ [S1 2] [S2 0]          │
 //! ╰────────────────────────╯
 //! ```
 //!
-//! A row of grouped cells is drawn as a [`strip`], which is lower; a thing that a node keeps by
+//! Grouped cells are drawn as a more compact [`log_strip`], and a node's illustration by
 //! [`pictures`].
 
 use super::Stage;
@@ -30,9 +30,9 @@ pub const BADGE_SIZE: f64 = 12.0;
 const LINE_SIZE: f64 = SMALL;
 const LABEL_SIZE: f64 = SMALL;
 const VALUE_SIZE: f64 = SMALL;
-/// From the edge of a card to what is written on it.
+/// Padding between a card's edge and its text.
 const PAD: f64 = 12.0;
-/// No tag is wider for its strip.
+/// Maximum width of a tag with a log strip.
 const TAG_WIDE: f64 = 92.0;
 /// The radius of a dial.
 pub const DIAL: f64 = 5.5;
@@ -41,41 +41,41 @@ const GAUGE: f64 = 13.0;
 const CELL_HIGH: f64 = 20.0;
 const CELL_PAD: f64 = 5.0;
 const CELL_GAP: f64 = 3.0;
-/// No cell is wider.
+/// Maximum width of a cell.
 const CELL_WIDE: f64 = 112.0;
 
-/// What the cards of a run show below their name: all alike.
+/// The kind of content below the name. It is the same for all cards of a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Row {
-    /// Each with a label and a value.
+    /// Cells with a label and a value.
     Cells(Widths),
-    /// Entries of groups, so wide each.
+    /// A log strip, with the width of one entry.
     Strip(f64),
-    /// The thing that each keeps.
+    /// An illustration of the node's state.
     Picture,
 }
 
-/// How wide what is written on cells is.
+/// The text widths of the cells in a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Widths {
     label: f64,
     value: f64,
-    /// The most cells of a card.
+    /// The largest number of cells on one card.
     most: usize,
 }
 
 impl Row {
-    /// How large a card is to be for this row, and at most `most` wide.
+    /// Returns the card size that this row needs, with a width of at most `most`.
     pub fn card(&self, most: f64) -> Point {
         match self {
             Row::Cells(widths) => Point::new(widths.card(most), CARD_HIGH + CELLS_HIGH),
-            // What does not fit is folded.
+            // A strip needs no minimum width, because entries that do not fit are folded.
             Row::Strip(_) => Point::new(0.0, STRIP_CARD_HIGH),
             Row::Picture => pictures::CARD,
         }
     }
 
-    /// The same where there is less room.
+    /// Returns the size of the compact card, if this row has a compact form.
     pub fn low(&self) -> Option<Point> {
         match self {
             Row::Cells(_) => None,
@@ -84,7 +84,8 @@ impl Row {
         }
     }
 
-    /// How large a tag had better be for this row: for a fold and three entries, or a picture.
+    /// Returns the preferred tag size for this row: room for a fold and three entries, or for a
+    /// picture.
     pub fn tag(&self) -> Point {
         match self {
             Row::Cells(_) => Point::default(),
@@ -93,7 +94,7 @@ impl Row {
         }
     }
 
-    /// Whether there is room for it on tags of this height, too.
+    /// Whether this row also fits on tags of this height.
     pub fn fits_tags(&self, height: f64) -> bool {
         match self {
             Row::Cells(_) => false,
@@ -109,25 +110,25 @@ impl Widths {
         2.0 * CELL_PAD + label + self.value
     }
 
-    /// How many cells fit into so much room.
+    /// Returns the number of cells that fit into `room`.
     fn fits(&self, room: f64) -> usize {
         ((room + CELL_GAP) / (self.width() + CELL_GAP)) as usize
     }
 
-    /// How wide all of the cells of a card are together.
+    /// Returns the total width of the longest row of cells.
     fn whole(&self) -> f64 {
         self.most as f64 * (self.width() + CELL_GAP) - CELL_GAP
     }
 
-    /// How wide a card is to be, and at most `most`: with all labels, else without any; what even
-    /// then does not fit is cut.
+    /// Returns the card width, up to `most`. Labels are dropped if necessary, and cells that still
+    /// do not fit are cut off.
     fn card(&self, most: f64) -> f64 {
         let widths = [self.whole(), Widths { label: 0.0, ..*self }.whole()];
         let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
         widths.find(|width| *width <= most).unwrap_or(most)
     }
 
-    /// The same, without labels when only so everything is shown.
+    /// Drops the labels if all cells fit into `room` only without them.
     fn in_room(self, room: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
         match self.fits(room) < self.most && bare.fits(room) >= self.most {
@@ -137,14 +138,14 @@ impl Widths {
     }
 }
 
-/// How wide everybody's widest badge of the run is.
+/// Returns the width of each node's widest badge in the run.
 pub fn badges(trace: &Trace) -> Vec<f64> {
     let width = |badge: &String| text_width(badge, BADGE_SIZE, Face::Mono);
     trace.longest_badges().iter().map(width).collect()
 }
 
-/// How much room everybody's dial takes: of a node that ever waits all the time, so that nothing
-/// moves.
+/// Returns the width reserved for each node's countdown dial. A node that ever waits keeps that
+/// space throughout, so that nothing moves.
 pub fn dials(trace: &Trace) -> Vec<f64> {
     (0..).map(NodeId).take(trace.cast.len()).map(|id| dial_room(trace, id)).collect()
 }
@@ -153,14 +154,14 @@ pub fn dial_room(trace: &Trace, id: NodeId) -> f64 {
     if trace.waits(id) { 2.0 * DIAL + 7.0 } else { 0.0 }
 }
 
-/// How the cells of this run are drawn; `None` when no card has any.
+/// Returns the kind of row for this run's cards, or `None` if they have no cells.
 pub fn row(trace: &Trace) -> Option<Row> {
     let cards = || trace.ends().iter().flatten();
     let cells = || cards().flat_map(|card| &card.cells);
     if cards().any(pictures::fills) {
         return Some(Row::Picture);
     }
-    // A log may be empty at the start, and all in a snapshot at the end.
+    // A log may be empty at the start, and fully compacted into a snapshot at the end.
     if cards().any(|card| !card.marks.is_empty() || grouped(&card.cells)) {
         let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::written);
         let widest = written.map(|text| log_strip::cell_wide(&text)).fold(0.0, f64::max);
@@ -177,7 +178,8 @@ pub fn badge_class(card: &Card) -> String {
     format!("node-badge {}", labels::tone_class(card.badge_tone))
 }
 
-/// Name and badge above, a short line and the cells below; what stopped says so in words.
+/// Draws a card: name and badge, then the summary line and the cells. A stopped node shows when it
+/// stopped instead of its summary.
 pub fn card(
     stage: &Stage<'_>,
     id: NodeId,
@@ -204,7 +206,7 @@ pub fn card(
         Status::Paused => format!("paused at {}", labels::rounded(since)),
         Status::Down => format!("crashed at {}", labels::rounded(since)),
     };
-    // Where name, line and cells are.
+    // The baselines of the name and of the summary line. The cells follow below.
     let (top, low) = match stage.row {
         None | Some(Row::Picture) => (-7.0, 14.0),
         Some(Row::Cells(_)) => (-7.0 - CELLS_HIGH / 2.0, 14.0 - CELLS_HIGH / 2.0),
@@ -212,7 +214,7 @@ pub fn card(
         Some(Row::Strip(_)) if stage.ring.height < STRIP_CARD_HIGH => (-16.0, -13.5),
         Some(Row::Strip(_)) => (-22.5, -8.0),
     };
-    // Where name and badge do not fit side by side, the badge stands beside the short line.
+    // If name and badge do not fit side by side, the badge moves down to the summary line.
     let beside = room - taken - 8.0;
     let is_low = status == Status::Up
         && !badge.is_empty()
@@ -244,7 +246,7 @@ pub fn card(
             let left = Point::new(-half, low + 3.5 + log_strip::ABOVE);
             let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
             let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE + 6.0);
-            // On a low card the marks of others would be on the name.
+            // On a compact card, the marks of other nodes would overlap the name.
             let own = (stage.ring.height < STRIP_CARD_HIGH).then(|| with_own_marks(card));
             let card = own.as_ref().unwrap_or(card);
             shapes.extend(strip_of(card, old, status, (entry, room - taken), left));
@@ -275,13 +277,13 @@ pub fn card(
     shapes
 }
 
-/// The strip of `card` with its own marks alone.
+/// Returns the cells of `card` with only the node's own marks.
 pub fn with_own_marks(card: &Card) -> Card {
     let marks = card.marks.iter().filter(|mark| mark.whose.is_empty()).cloned().collect();
     Card { marks, cells: card.cells.clone(), ..Card::default() }
 }
 
-/// The strip of a node; of what is down only what survives is there.
+/// Draws a node's log strip. A crashed node shows only its durable entries.
 pub fn strip_of(
     card: &Card,
     old: &Card,
@@ -297,7 +299,7 @@ pub fn strip_of(
     log_strip::strip(&all, entry, room, left)
 }
 
-/// The cells of a card beside what they were. Of what is down only what survives is there.
+/// Pairs a card's cells with their previous values. A crashed node shows only its durable cells.
 pub fn shown<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<Beside<'c>> {
     let mut all = beside(old, &card.cells);
     all.retain(|one| {
@@ -306,7 +308,8 @@ pub fn shown<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<Beside<
     all
 }
 
-/// A row of cells from its upper left end; when there are too many, the last of them.
+/// Draws a row of cells from the top left corner `left`. If there are too many, only the last ones
+/// are drawn.
 fn cells(row: Widths, room: f64, left: Point, all: &[Beside<'_>]) -> Vec<Shape> {
     let wide = row.width();
     let mut x = left.x;
@@ -329,7 +332,7 @@ fn cells(row: Widths, room: f64, left: Point, all: &[Beside<'_>]) -> Vec<Shape> 
     shapes
 }
 
-/// How many cells have no room, when some have none and the row says so.
+/// Returns the number of cells to hide, allowing for the width of the "+N" label.
 fn hidden(row: Widths, room: f64, count: usize) -> usize {
     let fitting = |room: f64| row.fits(room).max(1);
     if count <= fitting(room) {
@@ -375,7 +378,7 @@ fn cell(row: Widths, at: Point, cell: &Cell, beside: &Beside<'_>) -> Group {
         shapes.push(Shape::text(end, Anchor::End, value, "cell-value"));
     }
     if cell.tone != Tone::Plain {
-        // Not by colour alone: the foot is thick, thin, dashed or dotted.
+        // Do not rely on color alone: the underline is thick, thin, dashed or dotted.
         let (from, to) =
             (Point::new(3.0, CELL_HIGH - 2.5), Point::new(wide - 3.0, CELL_HIGH - 2.5));
         shapes.push(Shape::line(from, to, "cell-foot"));
@@ -384,7 +387,7 @@ fn cell(row: Widths, at: Point, cell: &Cell, beside: &Beside<'_>) -> Group {
     Group { at, class: class.into(), label, shapes, ..Group::default() }
 }
 
-/// A cell in words, with what this step did to it.
+/// Returns a cell's accessible label, including how this step changed it.
 pub fn cell_words(beside: &Beside<'_>) -> String {
     let Some(cell) = beside.is.or(beside.was) else { return String::new() };
     let group = cell.group.map_or(String::new(), |group| format!(" ({group})"));

@@ -1,8 +1,8 @@
-//! What is written on a participant where there is little room: on a tag and on a disc.
+//! The compact forms of a node on the ring: tag and disc.
 //!
 //! ```text
-//! ╭──────╮   ╭──────────╮   with a strip code and badge are above it; of other cells only what is
-//! │  S1  │   │ N1    T3 │   durable is told
+//! ╭──────╮   ╭──────────╮   with a log strip, code and badge share the top line; other cells
+//! │  S1  │   │ N1    T3 │   only show whether they are durable
 //! │  v2  │   │ …9[3][3] │
 //! ╰──────╯   ╰──────────╯
 //! ```
@@ -21,8 +21,8 @@ use crate::view::shapes::{Anchor, Group, Point, Shape};
 /// The radius of a dial.
 const DIAL: f64 = 4.0;
 
-/// The code above, the badge below; on a small stage also the cells, too small for words. With a
-/// strip code and badge are above it.
+/// Draws a tag: the node's code above its badge and, on a small stage, miniature cells without
+/// text. With a log strip, code and badge share the line above it.
 pub fn tag(
     stage: &Stage<'_>,
     id: NodeId,
@@ -40,39 +40,39 @@ pub fn tag(
         let left = Point::new(-room / 2.0, -2.0);
         let taken = text_width(&code, NAME_SIZE, Face::Sans) + 3.0;
         let dial = if stage.trace.waits(id) { 2.0 * DIAL + 4.0 } else { 0.0 };
-        // A badge that is a word needs the whole line, so the dial goes beside the strip.
+        // A long badge needs the whole line, so the dial goes beside the strip.
         let is_low = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
         let (dial, below) = if is_low { (0.0, dial) } else { (dial, 0.0) };
         let end = Point::new(room / 2.0 - dial, -7.5);
         let mut shapes =
             vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
         let sign = Point::new(end.x - 4.5, end.y - 4.5);
-        shapes.push(standing(card, status, room - taken - dial, (sign, end, Anchor::End)));
+        shapes.push(badge_or_status(card, status, room - taken - dial, (sign, end, Anchor::End)));
         let turned =
             Point::new(room / 2.0 - DIAL, if is_low { left.y + HIGH / 2.0 } else { sign.y });
         shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
-        // Marks of others would be on the badge.
+        // The marks of other nodes would overlap the badge.
         shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
     }
     let strip = match stage.options.compact {
-        true => hint(card, status, room),
+        true => mini_cells(card, status, room),
         false => Vec::new(),
     };
     let top = Point::new(0.0, if strip.is_empty() { -4.0 } else { -6.0 });
     let low = Point::new(0.0, if strip.is_empty() { 8.0 } else { 4.0 });
     let mut shapes = vec![Shape::text(top, Anchor::Middle, code, "node-name")];
-    // Above the cells, if there are any.
+    // The badge goes above the cells, if there are any.
     let at = Point::new(0.0, if strip.is_empty() { 12.0 } else { 8.5 });
-    shapes.push(standing(card, status, room, (low, at, Anchor::Middle)));
+    shapes.push(badge_or_status(card, status, room, (low, at, Anchor::Middle)));
     shapes.extend(strip);
     let corner = Point::new(stage.ring.width / 2.0 - 8.0, -stage.ring.height / 2.0 + 8.0);
     shapes.extend(marks::dial(stage.trace, id, stage.cursor, corner, DIAL));
     shapes
 }
 
-/// The badge of a tag, or the sign of what has stopped.
-fn standing(
+/// Draws a tag's badge, or the crash or pause symbol.
+fn badge_or_status(
     card: &Card,
     status: Status,
     room: f64,
@@ -88,8 +88,8 @@ fn standing(
     }
 }
 
-/// The last cells of a card at the foot of a tag: what is durable and what is not.
-fn hint(card: &Card, status: Status, room: f64) -> Vec<Shape> {
+/// Draws a card's last cells in miniature at the bottom of a tag, showing which are durable.
+fn mini_cells(card: &Card, status: Status, room: f64) -> Vec<Shape> {
     const CELL: (f64, f64) = (9.0, 5.0);
     const APART: f64 = CELL.0 + 2.0;
     let all: Vec<&Cell> = shown(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
@@ -118,7 +118,7 @@ fn hint(card: &Card, status: Status, room: f64) -> Vec<Shape> {
     last.iter().enumerate().map(cell).collect()
 }
 
-/// The code where a disc is large enough to hold it; a dial around one that waits.
+/// Draws a disc's content: the node's code if it fits, and a countdown dial around a waiting node.
 pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
     let r = stage.ring.width / 2.0;
     let here = Point::default();
@@ -132,7 +132,7 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
             fits.then(|| Shape::text(at, Anchor::Middle, code.clone(), "node-name"))
         }
     };
-    // Among very many it would be as large as what it is around.
+    // On a very small disc, the dial would be as large as the disc itself.
     let dial = if r < 8.0 { None } else { marks::dial(stage.trace, id, stage.cursor, here, r) };
     inner.into_iter().chain(dial).collect()
 }
@@ -141,7 +141,7 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
 mod tests {
     use super::*;
 
-    /// A phone's stage has no room for words: it still shows what a crash would lose.
+    /// A phone's stage has no room for text, but still shows what a crash would lose.
     #[test]
     fn a_small_stage_shows_what_is_durable() {
         let (kept, open) = (Durability::Durable, Durability::Volatile);
@@ -152,7 +152,7 @@ mod tests {
                 Shape::Group(group) => group.class.split(' ').nth(1).map(str::to_string),
                 _ => None,
             };
-            hint(&card, status, room).iter().filter_map(class).collect()
+            mini_cells(&card, status, room).iter().filter_map(class).collect()
         };
         assert_eq!(shown(&[], Status::Up, 60.0), [""; 0]);
         assert_eq!(shown(&[open], Status::Up, 60.0), ["volatile"]);

@@ -1,9 +1,10 @@
-//! A crowd on the stage: discs too small for words, and the few that are looked at in words.
+//! Large clusters on the ring: discs too small for text, with labels only for the few nodes in
+//! focus.
 //!
 //! ```text
-//!    · · · · Member 17      names of who acts and of what is selected or pointed at
+//!    · · · · Member 17      names of the active, selected and hovered nodes
 //!  ·  ╭──────────╮  ·
-//!  ·  │ Member 4 │- -●      in the middle the card of one: selected, or else who acts
+//!  ·  │ Member 4 │- -●      in the center, the card of the selected or else the active node
 //!  ·  ╰──────────╯  ·
 //!    · · · · · · · ·
 //! ```
@@ -19,17 +20,17 @@ use crate::view::diagram::tags::{Placer, Space};
 use crate::view::labels::{self, Face, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
-/// More than so many are a crowd when they are discs.
+/// Maximum number of discs that is not yet a crowd.
 const FEW: usize = 24;
 const NAME_SIZE: f64 = 13.0;
 
 impl Stage<'_> {
-    /// Whether discs are too small for what is written on them.
+    /// Whether the discs are too small for their labels.
     pub fn crowded(&self) -> bool {
         self.ring.form == Form::Disc && self.ring.places.len() > FEW
     }
 
-    /// Of a crowd, the one that is looked at: selected, or else the one that acts.
+    /// Returns the node in focus: the selected one, or else the node of the current event.
     pub fn focus(&self) -> Option<NodeId> {
         match self.options.selected {
             Some(Target::Node(node)) => Some(node),
@@ -37,32 +38,34 @@ impl Stage<'_> {
         }
     }
 
-    /// Of a crowd, those whose names are told: who acts, what is looked at, and the two ends of a
-    /// message that is.
-    fn told(&self) -> Vec<NodeId> {
-        let mut told: Vec<NodeId> = self.focus().into_iter().chain(self.options.compared).collect();
-        told.extend(self.trace.record(self.cursor).node);
+    /// Returns the nodes of a crowd that get a name label: the current event's node, the selected,
+    /// compared and hovered nodes, and the nodes of a selected or hovered event or message.
+    fn named_nodes(&self) -> Vec<NodeId> {
+        let mut named_nodes: Vec<NodeId> =
+            self.focus().into_iter().chain(self.options.compared).collect();
+        named_nodes.extend(self.trace.record(self.cursor).node);
         for target in [self.options.selected, self.options.hovered].into_iter().flatten() {
             match target {
-                Target::Node(node) => told.push(node),
-                Target::Event(at) => told.extend(self.trace.record(at).node),
+                Target::Node(node) => named_nodes.push(node),
+                Target::Event(at) => named_nodes.extend(self.trace.record(at).node),
                 Target::Letter(id) => {
                     let letter = self.trace.letters.get(id as usize);
-                    told.extend(letter.into_iter().flat_map(|it| [it.name.from, it.name.to]));
+                    named_nodes
+                        .extend(letter.into_iter().flat_map(|it| [it.name.from, it.name.to]));
                 }
             }
         }
-        told.retain(|node| node.index() < self.ring.places.len());
-        told
+        named_nodes.retain(|node| node.index() < self.ring.places.len());
+        named_nodes
     }
 }
 
-/// A part of the stage as one shape.
+/// Groups one layer of the stage into a single shape.
 pub fn part(shapes: Vec<Shape>) -> Shape {
     Shape::Group(Group { class: "part".into(), shapes, ..Group::default() })
 }
 
-/// Of a crowd, the card of the one that is looked at, in the middle of the ring.
+/// Draws the card of a crowd's focused node in the center of the ring.
 pub fn focused(
     stage: &Stage<'_>,
     node: NodeId,
@@ -97,14 +100,14 @@ pub fn focused(
     }))
 }
 
-/// Of a crowd, the names of those that are looked at, beside them.
+/// Draws the name labels beside the highlighted nodes of a crowd.
 pub fn names(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if !stage.crowded() {
         return shapes;
     }
     let mut done = SortedSet::new();
-    for node in stage.told() {
+    for node in stage.named_nodes() {
         if !done.insert(node) {
             continue;
         }

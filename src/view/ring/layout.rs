@@ -1,106 +1,107 @@
-//! Where participants stand on the stage: a ring, kinds together, in the largest form that fits.
+//! Ring layout: places the nodes on an ellipse, grouped by kind, in the largest form that fits.
 //!
-//! Nothing here depends on the cursor, so nobody moves while a run is played.
+//! The layout does not depend on the cursor, so no node moves during playback.
 
 use crate::run::trace::Actor;
 use crate::view::labels::{Face, text_width};
 use crate::view::shapes::Point;
 use std::f64::consts::{PI, TAU};
 
-/// How a participant is drawn, from small to large.
+/// The form in which a node is drawn, from small to large.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Form {
     /// A disc, with its code when there is room.
     Disc,
     /// Code and badge.
     Tag,
-    /// Name, badge and a short line.
+    /// Name, badge and summary line.
     Card,
 }
 
-/// Everybody's place.
+/// The positions and the size of all nodes.
 #[derive(Clone, Debug)]
 pub struct Ring {
-    /// The middle of each participant, in order of ids.
+    /// The center of each node, in order of id.
     pub places: Vec<Point>,
-    /// How all of them are drawn.
+    /// The form of all nodes.
     pub form: Form,
-    /// The width of each; a disc is as wide as it is high.
+    /// The width of each node. A disc's width equals its height.
     pub width: f64,
-    /// The height of each.
+    /// The height of each node.
     pub height: f64,
-    /// The middle of the stage.
+    /// The center of the stage.
     pub middle: Point,
-    /// How far the ring reaches from there, to the side and up.
+    /// The horizontal and vertical radii of the ring.
     pub reach: Point,
-    /// Whether there is room for a row of cells on each.
+    /// Whether the cards have room for a row of cells.
     pub cells: bool,
 }
 
-/// What there has to be room for.
+/// The space requirements of a layout.
 #[derive(Copy, Clone, Debug)]
 pub struct Needs<'n> {
-    /// No form is larger than this.
+    /// The largest form allowed.
     pub largest: Form,
-    /// Whether there are messages of a node to itself.
+    /// Whether any node sends a message to itself.
     pub loops: bool,
-    /// How large a card has to be for its row of cells, if there are any.
+    /// The card size needed for the row of cells, if there is one.
     pub cells: Option<Point>,
-    /// The same where there is less room, if it can be drawn so.
+    /// The compact card size, if the row has a compact form.
     pub low: Option<Point>,
-    /// How wide everybody's widest badge is; nobody has one when this is empty.
+    /// The width of each node's widest badge. Empty if no node has a badge.
     pub badges: &'n [f64],
-    /// How wide everybody's dial is, beside the badge of a card; nobody has one when this is empty.
+    /// The width of each node's dial, which is beside the badge. Empty if no node has a dial.
     pub dials: &'n [f64],
-    /// How large a tag had better be for its strip or its picture; 0 without one.
+    /// The preferred tag size for a log strip or a picture, or 0 without one.
     pub tag: Point,
 }
 
-/// How wide a card is, at least and at most.
+/// The minimum and maximum width of a card.
 pub const CARD_WIDE: (f64, f64) = (132.0, 172.0);
 pub const CARD_HIGH: f64 = 54.0;
-/// Between any two, at least; between cards that have room for air.
+/// Minimum gap between any two nodes and, below, between cards without cells.
 const APART: f64 = 8.0;
 const CARDS_APART: f64 = 14.0;
 /// The height of a row of cells on a card.
 pub const CELLS_HIGH: f64 = 26.0;
-/// The height of a card with a strip.
+/// The height of a card with a log strip.
 pub const STRIP_CARD_HIGH: f64 = 72.0;
-/// The same without its short line: it fits wherever a card without a strip does.
+/// The height of a card with a log strip but no summary line. It fits wherever a plain card does.
 pub const STRIP_CARD_LOW: f64 = CARD_HIGH + CARDS_APART - APART;
 const TAG_HIGH: f64 = 38.0;
-/// Room above and below the ring for messages of a node to itself.
+/// Margin above and below the ring for messages that a node sends to itself.
 pub const LOOP_ROOM: f64 = 38.0;
 const MARGIN: f64 = 12.0;
-/// So many stand in two rows, one inside the other.
+/// Number of nodes from which they are staggered on two concentric rings.
 const CROWD: usize = 60;
-/// More than these need not be moved closer: they fit on no stage, or as discs.
+/// Maximum number of nodes for which even spacing is tried. More than that fit only as discs
+/// anyway.
 const SPREAD_MAX: usize = 32;
-/// The gap between kinds, in places.
+/// The gap between kinds of nodes, measured in node positions.
 const GAP: f64 = 0.5;
 
-/// The closed line on which everybody stands.
+/// The closed curve on which the nodes are placed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-enum Way {
+enum Curve {
     Ellipse,
-    /// |x|⁴ + |y|⁴ = 1 (Lamé 1818): hardly less round to the eye, with longer sides.
-    Squarer,
+    /// The curve |x|⁴ + |y|⁴ = 1 (Lamé 1818), which looks almost as round but has longer sides.
+    Superellipse,
 }
 
-impl Way {
-    /// Its point at this angle, when it reaches 1 to every side.
+impl Curve {
+    /// Returns the point at this angle on the curve of unit radius.
     fn at(self, angle: f64) -> (f64, f64) {
         let (x, y) = (libm::cos(angle), libm::sin(angle));
         match self {
-            Way::Ellipse => (x, y),
-            Way::Squarer => (x.abs().sqrt().copysign(x), y.abs().sqrt().copysign(y)),
+            Curve::Ellipse => (x, y),
+            Curve::Superellipse => (x.abs().sqrt().copysign(x), y.abs().sqrt().copysign(y)),
         }
     }
 }
 
 impl Ring {
-    /// The places of `cast` on a stage of this size, in the largest form that fits: a card rather
-    /// goes without its cells, and kinds without a gap between them, than it becomes a tag.
+    /// Lays out `cast` on a stage of this size, in the largest form that fits. Cells and the gaps
+    /// between kinds are given up before cards shrink to tags.
     pub fn new(cast: &[Actor], stage: Point, needs: Needs<'_>) -> Ring {
         let margin = Point::new(MARGIN, if needs.loops { LOOP_ROOM } else { MARGIN });
         let (card, tag) = (card_width(cast, &needs), tag_width(cast, needs.badges));
@@ -123,7 +124,7 @@ impl Ring {
                 return ring;
             }
             if (3..=SPREAD_MAX).contains(&cast.len()) {
-                for way in [Way::Ellipse, Way::Squarer] {
+                for way in [Curve::Ellipse, Curve::Superellipse] {
                     ring.spread(&angles(cast, 0.0), way, apart);
                     if ring.fits(stage, apart) {
                         return ring;
@@ -133,7 +134,7 @@ impl Ring {
         }
         let mut ring = Ring::of(cast, stage, margin, Form::Disc, (22.0, 22.0));
         if cast.len() >= CROWD {
-            ring.spread(&angles(cast, GAP), Way::Ellipse, 0.0);
+            ring.spread(&angles(cast, GAP), Curve::Ellipse, 0.0);
             ring.stagger();
         }
         let nearest = ring.nearest();
@@ -146,7 +147,7 @@ impl Ring {
         let middle = Point::new(stage.x / 2.0, stage.y / 2.0);
         let rx = (stage.x / 2.0 - w / 2.0 - margin.x).max(0.0);
         let ry = (stage.y / 2.0 - h / 2.0 - margin.y).max(0.0);
-        // On a very wide stage an ellipse as wide as the stage would tear the ring apart.
+        // Limit the aspect ratio, or a very wide stage would stretch the ring too far.
         let (rx, ry) = (rx.min(ry * 2.2 + w), ry.min(rx * 2.2 + h));
         let place = |angle: f64| match cast.len() {
             1 => middle,
@@ -163,7 +164,7 @@ impl Ring {
         }
     }
 
-    /// Whether all are on stage and nobody touches anybody.
+    /// Whether the nodes fit on the stage and are at least `apart` from each other.
     fn fits(&self, stage: Point, apart: f64) -> bool {
         let (w, h) = (self.width + apart, self.height + apart);
         let touch = |a: &Point, b: &Point| (a.x - b.x).abs() < w && (a.y - b.y).abs() < h;
@@ -172,10 +173,10 @@ impl Ring {
         alone && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
     }
 
-    /// Puts neighbours equally far apart: on a flat ellipse equal angles are crowded at its ends.
-    /// Two are as far apart as their boxes, `apart` from each other, could be moved before they
-    /// touch: above each other less will do than side by side.
-    fn spread(&mut self, angles: &[f64], way: Way, apart: f64) {
+    /// Spaces neighbors evenly along the curve, because equal angles crowd the ends of a flat
+    /// ellipse. Distance is measured relative to the box size plus `apart`, so vertical neighbors
+    /// need less of it than horizontal ones.
+    fn spread(&mut self, angles: &[f64], way: Curve, apart: f64) {
         const STEPS: usize = 720;
         let (wide, high) = (self.width + apart, self.height + apart);
         let at = |step: usize| {
@@ -200,7 +201,7 @@ impl Ring {
         self.places = angles.iter().map(place).collect();
     }
 
-    /// Puts every second of many a little further in, so that discs can be larger.
+    /// Moves every second node slightly inward, so that the discs can be larger.
     fn stagger(&mut self) {
         let middle = self.middle;
         for place in self.places.iter_mut().skip(1).step_by(2) {
@@ -218,14 +219,15 @@ impl Ring {
         least.min(60.0)
     }
 
-    /// Where a straight way from `from` to `to` leaves the first and enters the second, with
-    /// room for a mark of radius `pad`. Keeps to the right, so that two ways do not meet.
+    /// Returns the points where a straight line leaves node `from` and enters node `to`, with room
+    /// for a marker of radius `pad`. The line keeps to the right, so that opposite directions do
+    /// not overlap.
     pub fn way(&self, from: usize, to: usize, pad: f64) -> (Point, Point) {
         let (a, b) = (self.places[from], self.places[to]);
         let length = a.distance(b).max(0.01);
         let (dx, dy) = ((b.x - a.x) / length, (b.y - a.y) / length);
         let reach = self.reach(dx, dy, pad);
-        // Neighbours may be so close that there is nearly no way between them.
+        // Neighbors may be so close that there is almost no gap between them.
         let reach = reach.min(length * 0.45);
         let aside = match self.form {
             Form::Disc => (self.width * 0.15).min(2.0),
@@ -238,7 +240,8 @@ impl Ring {
         (at(reach), at(length - reach))
     }
 
-    /// How far the border, widened by `pad`, is from the middle in this direction.
+    /// Returns the distance from a node's center to its border, widened by `pad`, in this
+    /// direction.
     fn reach(&self, dx: f64, dy: f64, pad: f64) -> f64 {
         if self.form == Form::Disc {
             return self.width / 2.0 + pad;
@@ -250,14 +253,14 @@ impl Ring {
         across(self.width / 2.0, dx).min(across(self.height / 2.0, dy))
     }
 
-    /// Whether the way from `from` to `to` passes behind somebody else.
+    /// Whether the line from `from` to `to` passes behind a third node.
     pub fn passes(&self, from: usize, to: usize) -> bool {
         let (a, b) = (self.places[from], self.places[to]);
         let others = self.places.iter().enumerate();
         let mut others = others.filter(|(at, _)| *at != from && *at != to);
         others.any(|(_, place)| {
             let (half_wide, half_high) = (self.width / 2.0, self.height / 2.0);
-            // Clip the way by the four sides of the other's box (Liang & Barsky 1984).
+            // Clip the line against the four sides of that node's box (Liang & Barsky 1984).
             let (dx, dy) = (b.x - a.x, b.y - a.y);
             let (mut enter, mut leave) = (0.0_f64, 1.0_f64);
             for (step, gap) in [
@@ -281,8 +284,8 @@ impl Ring {
     }
 }
 
-/// The angle of everybody: kinds stand together with a gap between them, of so many places, the
-/// first at the top.
+/// Returns each node's angle. Nodes are grouped by kind, with `gap` positions between groups and
+/// the first group at the top.
 fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     let count = cast.len();
     let mut kinds: Vec<&'static str> = Vec::new();
@@ -300,13 +303,13 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
         Some(kind) if kinds.len() > 1 => (of_kind(kind) as f64 - 1.0) / 2.0,
         _ => 0.0,
     };
-    // Two look at each other across the stage, which is wider than high.
+    // Two nodes face each other horizontally, because the stage is wider than it is high.
     let start = if count == 2 { PI } else { -PI / 2.0 };
     for kind in kinds {
         for (at, _) in cast.iter().enumerate().filter(|(_, actor)| actor.kind == kind) {
             angles[at] = match count {
                 2 => start + PI * at as f64,
-                // Below the first one the other two stand side by side, and are read from the left.
+                // With three nodes, the two below the first are ordered from left to right.
                 3 => start - TAU * (slot - first) / slots,
                 _ => start + TAU * (slot - first) / slots,
             };

@@ -1,10 +1,10 @@
-//! A log on the stage: a strip of entries with the number of the group (the term) of each, and
-//! marks of how far who has come in it.
+//! A replicated log on a card: a strip of entries labeled with their group (term), and marks for
+//! the log positions of this node and its peers.
 //!
 //! ```text
-//!              BC  ›D          above, the others: what B and C have, and what D is sent next
+//!              BC  ›D          above, the peers: B's and C's last entry, and D's next one
 //! […184][2][2][3][3][3]        older entries are folded
-//! ━━━━━━━━━━━━━━━━━             below, its own: committed up to here,
+//! ━━━━━━━━━━━━━━━━━             below, the node's own marks: committed up to here,
 //! ─────────────                 applied up to here
 //! ```
 
@@ -18,31 +18,32 @@ use crate::view::svg::path::Stroke;
 
 /// The height of the entries.
 pub const HIGH: f64 = 15.0;
-/// The height of the marks of others, above the entries.
+/// The height of the peers' marks, above the entries.
 pub const ABOVE: f64 = 12.0;
 const TEXT_SIZE: f64 = SMALL;
 const PAD: f64 = 3.0;
 const CORNER: f64 = 2.0;
 const GAP: f64 = 1.5;
-/// Groups are told by so many colours, over and over; their numbers are written all the same.
-const COLOURS: u64 = 6;
-/// Marks of its own are drawn below each other, up to so many.
+/// Number of colors that groups cycle through. The group number is always shown as well.
+const COLORS: u64 = 6;
+/// Maximum number of the node's own marks, which are stacked below the entries.
 const RAILS: usize = 2;
 
-/// What a strip shows.
+/// The content of a strip.
 pub struct Shown<'c> {
-    /// Its cells; after them those that this step has cut off its end.
+    /// The cells, followed by those that this step truncated from the end.
     pub cells: Vec<Beside<'c>>,
-    /// How far who has come.
+    /// The log positions of the node and its peers.
     pub marks: &'c [Mark],
-    /// The same before this step.
+    /// The marks before this step.
     pub old: &'c [Mark],
 }
 
-/// The strip of what runs; what this step cut off is shown once more.
+/// Returns the strip of a running node. Entries that this step truncated are shown one last time.
 pub fn shown<'c>(card: &'c Card, old: &'c Card) -> Shown<'c> {
     let mut cells = beside(&old.cells, &card.cells);
-    // What went into a snapshot is gone from the front, and told by the cell that stands for it.
+    // Entries compacted into a snapshot vanish from the front, and the snapshot's cell represents
+    // them.
     let left = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
     let cut = old.cells.iter().rev().take_while(|cell| !left(cell)).count();
     let is = card.cells.len();
@@ -51,41 +52,41 @@ pub fn shown<'c>(card: &'c Card, old: &'c Card) -> Shown<'c> {
     Shown { cells, marks: &card.marks, old: &old.marks }
 }
 
-/// Where something is: its left and its right end.
+/// A horizontal extent: left and right edge.
 type Ends = (f64, f64);
 
-/// How wide an entry is on which `text` is written.
+/// Returns the width of an entry labeled `text`.
 pub fn cell_wide(text: &str) -> f64 {
     text_width(text, TEXT_SIZE, Face::Mono) + 2.0 * PAD
 }
 
-/// How wide a fold and so many entries are.
+/// Returns the width of a fold followed by `entries` entries.
 pub fn few(entry: f64, entries: u32) -> f64 {
     cell_wide(&fold_text(99)) + f64::from(entries) * (entry + GAP)
 }
 
-/// What is written on a cell: its group, or what it is called when it has none.
+/// Returns a cell's text: its group number, or its label if it has no group.
 pub fn written(cell: &Cell) -> String {
     cell.group.map_or_else(|| cell.label.clone(), |group| group.to_string())
 }
 
-/// The classes of the colour of a group.
+/// Returns the CSS class for a group's color.
 pub fn group_class(group: Option<u64>) -> &'static str {
-    const CLASSES: [&str; COLOURS as usize] =
+    const CLASSES: [&str; COLORS as usize] =
         ["group-0", "group-1", "group-2", "group-3", "group-4", "group-5"];
-    group.map_or("group-none", |group| CLASSES[(group % COLOURS) as usize])
+    group.map_or("group-none", |group| CLASSES[(group % COLORS) as usize])
 }
 
-/// Which cells have room, and where.
+/// The horizontal layout of a strip's cells.
 struct Layout {
-    /// The left and right end of every cell; of what is folded those of the fold.
+    /// The extent of each cell. A folded cell has the extent of the fold.
     places: Vec<Ends>,
     /// The cells that are folded into one.
     folded: std::ops::Range<usize>,
 }
 
-/// Cells in order from the left: first what has no group (a snapshot), then a fold when not all
-/// entries fit, then the last of them.
+/// Lays out the cells from the left: first those without a group (a snapshot), then a fold if not
+/// all entries fit, then the last entries.
 fn layout(cells: &[Beside<'_>], entry: f64, room: f64) -> Layout {
     let text = |one: &Beside<'_>| one.is.or(one.was).map(written).unwrap_or_default();
     let group = |one: &Beside<'_>| one.is.or(one.was).and_then(|cell| cell.group);
@@ -121,7 +122,7 @@ fn fold_text(count: usize) -> String {
     format!("…{count}")
 }
 
-/// The strip from its upper left end; `entry` is how wide an entry is.
+/// Draws the strip from the top left corner `left`. `entry` is the width of one entry.
 pub fn strip(strip: &Shown<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape> {
     let layout = layout(&strip.cells, entry, room);
     let mut shapes = Vec::new();
@@ -138,7 +139,7 @@ pub fn strip(strip: &Shown<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape
             shapes.push(Shape::Group(cell(at(k), to - from, one)));
         }
     }
-    // A cell that was cut off is no place any more.
+    // Marks cannot point at a truncated cell.
     let is = strip.cells.iter().filter(|one| one.is.is_some()).count();
     let places = Places { all: &layout.places[..is], left, room };
     shapes.extend(places.rails(strip));
@@ -172,7 +173,7 @@ fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
         Durability::Volatile => "volatile",
     };
     let mut class = format!("cell {keep} {}", group_class(shown.group));
-    // Colours tell the groups, so what stands out is round.
+    // Color already encodes the group, so a highlighted entry is rounded instead.
     let mut shapes =
         vec![cell_box(wide, if shown.tone == Tone::Plain { CORNER } else { HIGH / 2.0 })];
     if one.is.is_none() {
@@ -200,7 +201,7 @@ fn written_at(wide: f64, text: String) -> Shape {
     Shape::text(Point::new(wide / 2.0, HIGH - 3.4), Anchor::Middle, text, "cell-group")
 }
 
-/// Where marks stand.
+/// The cell positions at which marks are drawn.
 struct Places<'l> {
     all: &'l [Ends],
     left: Point,
@@ -208,7 +209,8 @@ struct Places<'l> {
 }
 
 impl Places<'_> {
-    /// The ends of the place of a mark; before the first and after the last there is none.
+    /// Returns the extent of the cell that a mark points at. It has zero width before the first
+    /// cell and after the last.
     fn of(&self, mark: &Mark) -> Ends {
         let end = self.all.last().map_or(0.0, |place| place.1);
         match (mark.at as usize).checked_sub(1) {
@@ -217,7 +219,8 @@ impl Places<'_> {
         }
     }
 
-    /// Its own marks: a line below everything up to there, the first thick, the next thin.
+    /// Draws the node's own marks, each as an underline up to its position: the first thick, the
+    /// second thin.
     fn rails(&self, strip: &Shown<'_>) -> Vec<Shape> {
         const CLASSES: [&str; RAILS] = ["rail-0", "rail-1"];
         let own = || strip.marks.iter().filter(|mark| mark.whose.is_empty());
@@ -243,8 +246,8 @@ impl Places<'_> {
         shapes
     }
 
-    /// Marks of others: whose they are, above the place. One that comes right after another of the
-    /// same owner is what is expected, and not written.
+    /// Draws the peers' marks as node codes above their positions. A mark directly after another of
+    /// the same peer is the normal case, and is omitted.
     fn others(&self, strip: &Shown<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());
@@ -283,7 +286,7 @@ impl Places<'_> {
     }
 }
 
-/// Marks of one name at one place.
+/// A label for the marks that share a name and a position.
 struct Tag<'m> {
     place: Ends,
     line: usize,
@@ -291,14 +294,14 @@ struct Tag<'m> {
 }
 
 impl Tag<'_> {
-    /// Codes of a letter are written in one word.
+    /// Returns the peers' codes. Single-letter codes are joined without spaces.
     fn text(&self) -> String {
         let apart = if self.marks.iter().all(|mark| mark.whose.len() == 1) { "" } else { " " };
         let codes: Vec<&str> = self.marks.iter().map(|mark| mark.whose.as_str()).collect();
         format!("{}{}", self.sign(), codes.join(apart))
     }
 
-    /// Only how many they are.
+    /// Returns the short form, which gives only the number of marks.
     fn short(&self) -> String {
         format!("{}×{}", self.sign(), self.marks.len())
     }
@@ -322,7 +325,7 @@ impl Tag<'_> {
     }
 }
 
-/// A strip in words: how much there is, the last of it, and how far who is.
+/// Returns a strip's accessible label: its length, its last entry and its marks.
 pub fn told(cells: &[Cell], marks: &[Mark]) -> String {
     let last = cells
         .last()

@@ -1,7 +1,7 @@
-//! Messages on the stage: each on its way at the cursor's time, and the one that just ended.
+//! Messages on the ring: those in flight at the cursor's time, and the one that just ended.
 //!
-//! The drawing does not tell the future: a message that will be lost looks like any other until
-//! it is. Only its movement ends where it is lost.
+//! The drawing does not reveal the future: a message that will be lost looks like any other until
+//! then. Only its animation ends at the point of loss.
 
 use super::Stage;
 use super::layout::{Form, LOOP_ROOM, Ring};
@@ -16,18 +16,18 @@ use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Motion, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// At most so many messages are drawn at once.
-const LETTERS_MAX: usize = 400;
-/// With more than these on their way, labels would hide what moves.
+/// Maximum number of in-flight messages drawn at once.
+const MESSAGES_MAX: usize = 400;
+/// Maximum number of messages that get labels. More labels would hide the movement.
 const LABELS_MAX: usize = 24;
 const LABEL_SIZE: f64 = SMALL;
 const LABEL_TEXT: f64 = 166.0;
-/// Half the width of the way that a message of a node to itself takes.
+/// Half the width of the loop for a message that a node sends to itself.
 const LOOP_WIDE: f64 = 20.0;
-/// How far beyond the border that way is.
+/// Distance of that loop from the node's border.
 const LOOP_FAR: f64 = 13.0;
 
-/// A message at the cursor.
+/// A message's position and state at the cursor.
 struct Flight<'t> {
     id: u32,
     letter: &'t Message,
@@ -38,31 +38,31 @@ struct Flight<'t> {
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum State {
-    OnItsWay,
+    InFlight,
     Held,
     Waiting,
     Landed,
     Lost,
 }
 
-/// What is drawn of messages.
+/// The shapes of all messages, in two layers.
 pub struct Letters {
-    /// Below the cards: what leaves and arrives does so behind their border.
+    /// The layer below the cards, so that messages leave and arrive behind a card's border.
     pub below: Vec<Shape>,
-    /// Above the cards: what would be hidden by somebody whom it passes.
+    /// The layer above the cards, for messages that a third node's card would hide.
     pub above: Vec<Shape>,
 }
 
-/// Every message on its way at the cursor, and those that ended there.
+/// Draws the messages in flight at the cursor, and those that ended there.
 pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
     let trace = stage.trace;
     let mut flights: Vec<Flight<'_>> = trace
         .in_flight(stage.cursor)
         .filter(|(_, letter)| stage.has_way(letter.name))
-        .take(LETTERS_MAX)
+        .take(MESSAGES_MAX)
         .map(|(id, letter)| flight(stage, id, letter, usual))
         .collect();
-    // A message may also end by a person's hand, in an event that is not its own.
+    // Scan all messages, because an intervention can end one in an event that is not its own.
     for (id, letter) in (0..).zip(&trace.letters) {
         let state = match letter.ending {
             Ending::Arrived(event) if event == stage.cursor => State::Landed,
@@ -72,7 +72,7 @@ pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
         if !stage.has_way(letter.name) {
             continue;
         }
-        let at = goal(stage, letter);
+        let at = end_point(stage, letter);
         let flight = flight(stage, id, letter, usual);
         flights.push(Flight { state, at, ..flight });
     }
@@ -107,20 +107,20 @@ fn flight<'t>(stage: &Stage<'_>, id: u32, letter: &'t Message, usual: Span) -> F
     let (motion, state) = match (letter.held, end_time) {
         (Some(held), _) => {
             let motion = motion(start.toward(end, 0.4), held);
-            let state = if held <= now { State::Held } else { State::OnItsWay };
+            let state = if held <= now { State::Held } else { State::InFlight };
             (motion, state)
         }
-        (None, Some(time)) => (motion(goal(stage, letter), time), State::OnItsWay),
+        (None, Some(time)) => (motion(end_point(stage, letter), time), State::InFlight),
         (None, None) => {
             let motion = motion(end, letter.sent.after(usual));
-            let state = if motion.end <= now { State::Waiting } else { State::OnItsWay };
+            let state = if motion.end <= now { State::Waiting } else { State::InFlight };
             (motion, state)
         }
     };
     Flight { id, letter, at: motion.at(now), motion, state }
 }
 
-/// The whole way of a message, from the sender's border to the receiver's.
+/// Returns the endpoints of a message's full path, from the sender's border to the receiver's.
 fn way(stage: &Stage<'_>, letter: &Message) -> (Point, Point) {
     let (from, to) = (letter.name.from.index(), letter.name.to.index());
     let ring = &stage.ring;
@@ -133,8 +133,8 @@ fn way(stage: &Stage<'_>, letter: &Message) -> (Point, Point) {
     (Point::new(place.x - wide, y), Point::new(place.x + wide, y))
 }
 
-/// Where a message ends: at the receiver's border, or where it is lost.
-fn goal(stage: &Stage<'_>, letter: &Message) -> Point {
+/// Returns the point where a message ends: at the receiver's border, or where it is lost.
+fn end_point(stage: &Stage<'_>, letter: &Message) -> Point {
     let (start, end) = way(stage, letter);
     match letter.ending {
         Ending::Lost(_, Loss::Weather | Loss::Cut | Loss::Dropped) => match letter.held {
@@ -145,7 +145,7 @@ fn goal(stage: &Stage<'_>, letter: &Message) -> Point {
     }
 }
 
-/// −1 when the outside of the ring is above this participant, 1 when it is below.
+/// Returns −1 if the outside of the ring is above this node, and 1 if it is below.
 fn outward(ring: &Ring, node: usize) -> f64 {
     match ring.places[node].y > ring.middle.y + 1.0 {
         true => 1.0,
@@ -175,7 +175,7 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
     let letter = flight.letter;
     let look = labels::look_class(letter.look);
     let mut class = match flight.state {
-        State::OnItsWay => format!("letter {look}"),
+        State::InFlight => format!("letter {look}"),
         State::Held => format!("letter {look} held"),
         State::Waiting => format!("letter {look} waiting"),
         State::Landed => format!("letter landed {look}"),
@@ -213,7 +213,7 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
             labels::letter_so_far(stage.trace, letter, stage.now(), waits)
         }
     };
-    // The one that has just ended is still seen to arrive, when a step is played by hand.
+    // A message that has just ended keeps its motion, so that single-stepping shows it arriving.
     let moving = !matches!(flight.state, State::Held | State::Waiting);
     Group {
         at: flight.at,
@@ -226,7 +226,8 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
     }
 }
 
-/// A label for each message where there is room; the same label at the same place once, "×2".
+/// Labels each message where there is room. Identical labels at the same position are merged into
+/// one, with "×2".
 fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec<Option<Shape>> {
     let mut labels = vec![None; flights.len()];
     if stage.ring.form == Form::Disc || flights.len() > LABELS_MAX {
@@ -236,7 +237,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     for flight in flights {
         placer.take(Space::around(flight.at, 2.0 * r, 2.0 * r));
     }
-    // Messages that nobody could tell apart: same way, same words, same place.
+    // Group indistinguishable messages: same link, same title and same position.
     let mut alike: SortedMap<(u16, u16, i64, &str), Vec<usize>> = SortedMap::new();
     for (number, flight) in flights.iter().enumerate().filter(|(_, it)| !it.letter.is_routine) {
         let name = flight.letter.name;
@@ -247,7 +248,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
         alike.entry(key).or_default().push(number);
     }
     let mut groups: Vec<&Vec<usize>> = alike.values().collect();
-    // What has just happened is labelled first, then what is in clear sight.
+    // Label the messages that have just ended first.
     sort_by_key(&mut groups, |group| {
         let state = flights[group[group.len() - 1]].state;
         (!matches!(state, State::Landed | State::Lost), group[0])
@@ -265,8 +266,9 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     labels
 }
 
-/// The first free place of: above, right, left, below; for upright ways right comes first.
-/// Places that pass below a card on the way from the event before to the one after come last.
+/// Places a label at the first free position around its message: above or below on a flat path, and
+/// beside it on a steep one. Positions that pass under a card between the previous and the next
+/// event come last.
 fn label(
     stage: &Stage<'_>,
     flight: &Flight<'_>,
@@ -284,7 +286,7 @@ fn label(
     let (from, to) = (flight.motion.from, flight.motion.to);
     let loops = flight.letter.name.from == flight.letter.name.to;
     let upright = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
-    // Behind a message on a flat way, but not on the way itself.
+    // On a flat path, these positions trail the message without covering the path.
     let (back, behind) = match to.x > from.x {
         true => (2.0, Anchor::End),
         false => (-2.0, Anchor::Start),
@@ -312,7 +314,7 @@ fn label(
             && space.top > 0.0
             && space.bottom < stage.options.height
     };
-    let spots = passed(stage, flight);
+    let spots = adjacent_positions(stage, flight);
     let clear = |candidate: &(Point, Anchor)| {
         spots.iter().all(|spot| !stage.covers(&space_at(*spot, candidate)))
     };
@@ -323,8 +325,8 @@ fn label(
     Some(Shape::text(at, anchor, text, "letter-label"))
 }
 
-/// Where a message is at the event before, and at the one after.
-fn passed(stage: &Stage<'_>, flight: &Flight<'_>) -> Vec<Point> {
+/// Returns a message's positions at the previous and the next event.
+fn adjacent_positions(stage: &Stage<'_>, flight: &Flight<'_>) -> Vec<Point> {
     if matches!(flight.state, State::Held | State::Waiting) {
         return Vec::new();
     }

@@ -1,4 +1,4 @@
-//! The stage: who is there, what they hold, and what is on its way between them.
+//! The ring view of a cluster: its nodes, their state, and the messages in flight between them.
 
 mod cards;
 mod compact;
@@ -26,29 +26,29 @@ use crate::view::svg::path::Stroke;
 use cards::Row;
 use layout::{CARD_WIDE, Form, Needs, Ring};
 
-/// With more pairs than these, links would be a grey disc.
+/// Maximum number of links drawn. More would merge into a gray disc.
 const LINKS_MAX: usize = 1_500;
-/// A stage is low below this height.
+/// Stage height below which compact cards are used.
 const LOW: f64 = 360.0;
-/// At most so many cut links are drawn one by one.
+/// Maximum number of cut links drawn.
 const CUTS_MAX: usize = 300;
 
-/// How the stage is to be drawn.
+/// Options for drawing the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TopologyOptions {
-    /// Width in units.
+    /// The width, in drawing units.
     pub width: f64,
-    /// Height in units.
+    /// The height, in drawing units.
     pub height: f64,
-    /// What is selected.
+    /// The selected item.
     pub selected: Option<Target>,
-    /// What is pointed at.
+    /// The hovered item.
     pub hovered: Option<Target>,
-    /// The node that the selected one is compared with.
+    /// The node that the selected node is compared with.
     pub compared: Option<NodeId>,
-    /// At most code and badge of each node; discs when even that is too much.
+    /// Whether to show at most each node's code and badge, or discs if even those do not fit.
     pub compact: bool,
-    /// Whether nodes that the story does not need yet are there, too.
+    /// Whether to include the nodes that the story does not need yet.
     pub whole: bool,
 }
 
@@ -66,24 +66,24 @@ impl Default for TopologyOptions {
     }
 }
 
-/// A stage at a moment.
+/// The context for drawing the ring at one event.
 pub struct Stage<'t> {
     /// The run.
     pub trace: &'t Trace,
-    /// The moment.
+    /// The current event.
     pub cursor: u32,
-    /// How it is to be drawn.
+    /// The drawing options.
     pub options: &'t TopologyOptions,
-    /// Where everybody is.
+    /// The layout of the nodes.
     pub ring: Ring,
-    /// How rows of cells are drawn, when there is room for them.
+    /// The kind of row on the cards, if there is room for one.
     pub row: Option<Row>,
-    /// Who stands side by side in this order; empty on a ring.
+    /// The nodes in order, if they are drawn in a line. Empty for a ring.
     pub line: Vec<NodeId>,
 }
 
 impl Stage<'_> {
-    /// The time of the cursor's event.
+    /// Returns the time of the current event.
     pub fn now(&self) -> Time {
         self.trace.record(self.cursor).time
     }
@@ -93,21 +93,21 @@ impl Stage<'_> {
         self.options.whole || self.trace.is_needed(node, self.cursor)
     }
 
-    /// Whether a message between these two is seen: in a line it is so between neighbours.
+    /// Whether this message is drawn. In a line, only messages between neighbors are.
     pub fn has_way(&self, name: MessageName) -> bool {
         let mut two = self.line.windows(2);
         self.line.is_empty() || two.any(|two| two.contains(&name.from) && two.contains(&name.to))
     }
 
-    /// Whether a card covers a part of this.
+    /// Whether any card overlaps `space`.
     pub fn covers(&self, space: &Space) -> bool {
         let (width, height) = (self.ring.width, self.ring.height);
         let mut cards = self.ring.places.iter();
         cards.any(|place| Space::around(*place, width, height).overlaps(space))
     }
 
-    /// Appends `selected` and `hovered` when `target` is. An event is shown by its node and its
-    /// message: what is pointed at in one view is marked in all.
+    /// Appends the classes `selected` and `hovered` if they apply to `target`. An event is
+    /// represented by its node and its message, so that a highlight in one view appears in all.
     pub fn mark(&self, class: &mut String, target: Target) {
         let shows = |of: Option<Target>| match of {
             Some(Target::Event(at)) if at <= self.trace.last() => {
@@ -123,7 +123,7 @@ impl Stage<'_> {
     }
 }
 
-/// The cluster after event `cursor`, and the messages then on their way.
+/// Draws the cluster after event `cursor`, with the messages then in flight.
 pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene {
     let cursor = cursor.min(trace.last());
     let options = &sized(options);
@@ -142,7 +142,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     let outlines = outlines::outlines(&stage, &mut placer);
     let letters = messages::letters(&stage, usual, &mut placer);
     let cards = trace.stage().glances(cursor);
-    // Only cells are compared with what they were; the start changed nothing.
+    // Only cells are diffed against the previous event, and the start has none.
     let before = cursor.checked_sub(1);
     let before = before.filter(|_| whole.is_some_and(|row| row != cards::Row::Picture));
     let before = before.map(|at| trace.stage().glances(at));
@@ -157,7 +157,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     for (((id, card), old), status) in ids.zip(&cards).zip(before).zip(&statuses) {
         down += usize::from(*status == Status::Down);
         if !stage.has(id) {
-            // Its place stays empty, also among the elements.
+            // An empty placeholder keeps the indexes of the other elements stable.
             nodes.push(crowd::part(Vec::new()));
             continue;
         }
@@ -168,8 +168,8 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     names.insert(0, crowd::part(outlines.words));
     let focus = focus.into_iter().collect();
     let parts = [links, letters.below, focus, nodes, letters.above, names];
-    // Each part has a place of its own: one message more would otherwise make every element that of
-    // its neighbour, with the focus of who uses the keyboard.
+    // Each layer gets its own group. Otherwise one more message would shift all later DOM elements
+    // by one, and the keyboard focus with them.
     let shapes = parts.map(crowd::part).into();
     let flying = trace.in_flight(cursor).count();
     Scene {
@@ -185,9 +185,9 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     }
 }
 
-/// Who stands left and who right of the endless line that is drawn from `a` to `b`, as seen by
-/// somebody who walks along it; on the line counts as left. Drawn downwards, left is where the
-/// reader's right is.
+/// Splits the nodes into those left and right of the infinite line from `a` to `b`, looking along
+/// the line. A node on the line counts as left. For a line drawn downward, left is the reader's
+/// right.
 pub fn sides_of_line(
     trace: &Trace,
     options: &TopologyOptions,
@@ -196,17 +196,17 @@ pub fn sides_of_line(
 ) -> (Vec<NodeId>, Vec<NodeId>) {
     let places = ring(trace, &sized(options)).places;
     let turn = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
-    // Downwards is positive here, so a turn to the right is.
+    // The y-axis points down, so a positive cross product is a right turn.
     let sides = (0..).map(NodeId).zip(places).partition(|(_, place)| turn(*place) <= 0.0);
     let ids = |some: Vec<(NodeId, Point)>| some.into_iter().map(|(id, _)| id).collect();
     let (left, right): (Vec<_>, Vec<_>) = sides;
     (ids(left), ids(right))
 }
 
-/// How many times as large as usual the cards of a stage of this size can be, and at most `most`:
-/// there is to be room for messages between them, and for everything that is written on them.
+/// Returns the largest zoom factor, up to `most`, at which a stage of this size still has room for
+/// full cards and for the messages between them.
 pub fn enlarged(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
-    /// Of the stage, the cards take at most this share.
+    /// Maximum fraction of the stage's area that the cards may cover.
     const SHARE: f64 = 0.2;
     const STEP: f64 = 0.1;
     let at = |times: f64| {
@@ -223,7 +223,7 @@ pub fn enlarged(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
     (1..=steps).rev().map(|step| 1.0 + STEP * f64::from(step)).find(fits).unwrap_or(1.0)
 }
 
-/// Options with a size that can be drawn.
+/// Returns `options` with a finite size that is large enough to draw.
 pub(super) fn sized(options: &TopologyOptions) -> TopologyOptions {
     let size = |size: f64| if size.is_finite() { size.max(40.0) } else { 40.0 };
     let (width, height) = (size(options.width), size(options.height));
@@ -236,7 +236,7 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let loops = trace.letters.iter().any(|letter| letter.name.from == letter.name.to);
     let row = cards::row(trace);
     let low = row.and_then(|row| row.low());
-    // A low stage has low cards, so that there is room beside them.
+    // A low stage uses compact cards, to leave room beside them.
     let high = row.map(|row| row.card(CARD_WIDE.1));
     let cells = if options.height < LOW { low.or(high) } else { high };
     Ring::new(
@@ -254,7 +254,7 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     )
 }
 
-/// Thin lines between all who talk to each other, and what is cut among them.
+/// Draws thin lines between the nodes that communicate, and marks the links that are cut.
 fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
     let pairs = &stage.trace.links;
     let cut = |a: NodeId, b: NodeId| (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
@@ -284,7 +284,7 @@ fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
 fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     let (from, to) = (stage.ring.places[a.index()], stage.ring.places[b.index()]);
     let (name, other) = (stage.trace.name(a), stage.trace.name(b));
-    // The cross of a one-way cut is at the end that does not hear.
+    // The cross of a one-way cut is nearer to the node that cannot receive.
     let (class, share, label) = match one_way {
         true => ("link cut one-way", 0.66, format!("cut: nothing gets from {name} to {other}")),
         false => ("link cut", 0.5, format!("cut: nothing gets between {name} and {other}")),
@@ -301,7 +301,7 @@ fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     })
 }
 
-/// A participant at its place.
+/// Draws a node at its position.
 pub(super) fn node(
     stage: &Stage<'_>,
     id: NodeId,
@@ -333,8 +333,8 @@ pub(super) fn node(
     if stage.options.compared == Some(id) {
         class.push_str(" compared");
     }
-    // Of a crowd only one is reached by the tab key and told to who does not see; the rest are
-    // named when they are pointed at, and chosen by key or by name.
+    // In a crowd, only one node is a tab stop and is announced by screen readers. The others are
+    // named on hover, and can be selected by key or by name.
     let small = stage.crowded() && stage.focus().unwrap_or(NodeId(0)) != id;
     if small {
         class.push_str(" small");
@@ -351,7 +351,7 @@ pub(super) fn node(
     }
 }
 
-/// The border of a participant, so much larger.
+/// Draws a node's border, enlarged by `grow`.
 pub fn border(ring: &Ring, grow: f64, class: &'static str) -> Shape {
     if ring.form == Form::Disc {
         return marks::disc(ring.width / 2.0 + grow, class);

@@ -1,5 +1,5 @@
-//! Groups of nodes on the stage: a round line around those that belong together, in words what they
-//! have in common, and who is in two groups at once.
+//! Groups of nodes on the ring, such as quorums: a rounded outline and a caption for each, and a
+//! caption for their intersection.
 //!
 //! ```text
 //!   ╭───────────────╮
@@ -20,38 +20,39 @@ use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// How far the first line is from its cards, and the second: what both have in common is seen.
+/// Padding of the first and the second outline. They differ, so that both stay visible around
+/// shared nodes.
 const PADS: [f64; 2] = [10.5, 6.0];
 const CORNER: f64 = 15.0;
 const SIZE: f64 = 13.0;
-/// Of so many discs nobody could tell groups apart.
-const MANY: usize = 24;
-/// Words stand at no shorter side.
-const SHORT: f64 = 60.0;
-/// At most so many names are told one by one.
-const NAMED: usize = 3;
+/// Maximum number of discs for which outlines are drawn. With more, groups are indistinguishable.
+const DISCS_MAX: usize = 24;
+/// Minimum length of an outline's edge for a caption to be placed at it.
+const EDGE_MIN: f64 = 60.0;
+/// Maximum number of nodes that a caption lists by name.
+const NAMES_MAX: usize = 3;
 
-/// What is drawn of groups.
+/// The shapes and the description of all groups.
 #[derive(Default)]
 pub struct Outlines {
-    /// The lines, to be drawn below everything else.
+    /// The outlines, to be drawn below everything else.
     pub areas: Vec<Shape>,
-    /// What is said of them, above everything.
+    /// The captions, to be drawn above everything else.
     pub words: Vec<Shape>,
-    /// The same as sentences.
+    /// The captions as sentences, for the accessible label.
     pub told: String,
 }
 
-/// Every group of the moment.
+/// Draws the groups at the current event.
 pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
     let all = stage.trace.outlines(stage.cursor);
     let mut drawn = Outlines::default();
-    if all.is_empty() || stage.ring.form == Form::Disc && stage.trace.cast.len() > MANY {
+    if all.is_empty() || stage.ring.form == Form::Disc && stage.trace.cast.len() > DISCS_MAX {
         return drawn;
     }
     let hulls: Vec<Vec<Point>> =
         all.iter().zip(PADS).map(|(group, pad)| around(stage, &group.nodes, pad)).collect();
-    // Who is in both groups is the point of drawing them, and has its place first.
+    // The intersection is the point of drawing the groups, so its caption is placed first.
     if let [one, other] = all.as_slice() {
         let (text, both) = in_both(stage, one, other);
         drawn.told.push_str(&format!(" {text}."));
@@ -73,7 +74,7 @@ pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
     drawn
 }
 
-/// "A and C are in both groups", and who they are.
+/// Returns the caption for the intersection, such as "A and C are in both groups", and its nodes.
 fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
     let both: Vec<NodeId> =
         one.nodes.iter().filter(|node| other.nodes.contains(node)).copied().collect();
@@ -82,7 +83,7 @@ fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<No
     let text = match codes.as_slice() {
         [] => "nobody is in both groups".to_string(),
         [one] => format!("{one} is in both groups"),
-        [all @ .., last] if codes.len() <= NAMED => {
+        [all @ .., last] if codes.len() <= NAMES_MAX => {
             format!("{} and {last} are in both groups", all.join(", "))
         }
         many => format!("{} are in both groups", many.len()),
@@ -90,7 +91,7 @@ fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<No
     (text, both)
 }
 
-/// The line around some participants: the convex hull of their boxes, which have round corners.
+/// Returns the outline of `nodes`: the convex hull of their rounded boxes.
 fn around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
     const STEPS: u32 = 4;
     let (half_wide, half_high) =
@@ -112,9 +113,9 @@ fn around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
     hull(points)
 }
 
-/// The convex hull of some points, in order (Andrew 1979).
+/// Returns the convex hull of `points` in order, by the monotone chain algorithm (Andrew 1979).
 fn hull(mut points: Vec<Point>) -> Vec<Point> {
-    // To a hundredth is exact enough for what is drawn to a tenth.
+    // Sorting by hundredths is precise enough, because coordinates are drawn to a tenth.
     sort_by_key(&mut points, |at| ((at.x * 100.0) as i64, (at.y * 100.0) as i64));
     points.dedup();
     let turns_left =
@@ -137,7 +138,7 @@ fn hull(mut points: Vec<Point>) -> Vec<Point> {
     all
 }
 
-/// Words at one of the long sides of a line, outside if there is room, else inside.
+/// Places a caption at one of an outline's long edges: outside if there is room, or else inside.
 fn beside(
     stage: &Stage<'_>,
     hull: &[Point],
@@ -148,8 +149,8 @@ fn beside(
     let count = hull.len();
     let mut sides: Vec<(Point, Point)> =
         (0..count).map(|at| (hull[at], hull[(at + 1) % count])).collect();
-    sides.retain(|(from, to)| from.distance(*to) >= SHORT);
-    // Those at the rim of the stage first: between the cards there are messages.
+    sides.retain(|(from, to)| from.distance(*to) >= EDGE_MIN);
+    // Prefer the edges that face the rim of the stage, because messages travel between the cards.
     let middle = stage.ring.middle;
     sort_by_key(&mut sides, |(from, to)| {
         let at = from.toward(*to, 0.5);
@@ -161,7 +162,7 @@ fn beside(
     for out in [1.0, -1.0] {
         for (from, to) in sides.iter().take(5) {
             let length = from.distance(*to).max(0.01);
-            // The outside is to the left of who walks along the hull.
+            // The outward normal points to the left of the edge's direction.
             let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
             let far = out * (half * x.abs() + 9.0 * y.abs() + 5.0);
             for share in [0.5, 0.3, 0.7] {
@@ -170,10 +171,10 @@ fn beside(
             }
         }
     }
-    written(stage, &places, placer, text, class)
+    place_caption(stage, &places, placer, text, class)
 }
 
-/// Words in the middle of those that they are about, or of the stage.
+/// Places a caption near the centroid of `nodes`, or else near the center of the stage.
 fn between(
     stage: &Stage<'_>,
     nodes: &[NodeId],
@@ -185,16 +186,16 @@ fn between(
     let count = nodes.len().max(1) as f64;
     let sum = nodes.iter().map(|node| stage.ring.places[node.index()]);
     let sum = sum.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
-    let centre = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
-    let near = [centre, centre.toward(middle, 0.5), middle];
+    let centroid = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
+    let near = [centroid, centroid.toward(middle, 0.5), middle];
     let moved = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];
     let places: Vec<Point> =
         near.into_iter().flat_map(|at| moved.map(|by| Point::new(at.x, at.y + by))).collect();
-    written(stage, &places, placer, text, class.to_string())
+    place_caption(stage, &places, placer, text, class.to_string())
 }
 
-/// The words at the first of these places that is free and on the stage.
-fn written(
+/// Places `text` at the first of `places` that is free and inside the stage.
+fn place_caption(
     stage: &Stage<'_>,
     places: &[Point],
     placer: &mut Placer,

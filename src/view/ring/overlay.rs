@@ -1,5 +1,4 @@
-//! Where on the stage a panel may lie without covering anybody: the corner or edge at which it
-//! covers least.
+//! Placement of a panel over the ring, at the corner or edge where it covers the nodes least.
 
 use super::layout::Ring;
 use super::{TopologyOptions, ring, sized};
@@ -8,7 +7,7 @@ use crate::sim::time::NodeId;
 use crate::view::diagram::tags::Space;
 use crate::view::shapes::Point;
 
-/// A place for a panel.
+/// A position for a panel.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Side {
     /// The upper left corner.
@@ -23,12 +22,12 @@ pub enum Side {
     Bottom,
     /// The middle of the upper edge.
     Top,
-    /// The middle of the stage.
+    /// The center of the stage.
     Middle,
 }
 
 impl Side {
-    /// Every side, the most usual first.
+    /// All positions, in order of preference.
     pub const ALL: [Side; 7] = [
         Side::TopLeft,
         Side::TopRight,
@@ -39,7 +38,7 @@ impl Side {
         Side::Middle,
     ];
 
-    /// Its word in style sheets.
+    /// Returns its name in style sheets.
     pub fn word(self) -> &'static str {
         match self {
             Side::TopLeft => "top-left",
@@ -52,7 +51,7 @@ impl Side {
         }
     }
 
-    /// What a panel of this size takes there.
+    /// Returns the bounding box of a panel of this size at this position.
     pub fn space(self, stage: Point, (width, height): (f64, f64)) -> Space {
         const EDGE: Point = Point { x: 12.0, y: 10.0 };
         let left = EDGE.x + width / 2.0;
@@ -72,7 +71,7 @@ impl Side {
     }
 }
 
-/// Where a panel of this size covers as little of the participants as can be.
+/// Returns the position at which a panel of this size covers the nodes least.
 pub fn aside(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Side {
     let options = &sized(options);
     let stage = Point::new(options.width, options.height);
@@ -87,11 +86,11 @@ pub fn aside(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Sid
     best.0
 }
 
-/// Where a panel of this size is near `node` and covers as little of the participants as can be:
-/// its upper left end.
+/// Returns the top left corner for a panel of this size that is near `node` and covers the nodes as
+/// little as possible.
 pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f64, f64)) -> Point {
     const APART: f64 = 10.0;
-    /// So much of a participant is as bad as a unit further away.
+    /// The covered area that costs as much as one unit of distance.
     const FAR: f64 = 8.0;
     let options = &sized(options);
     let ring = ring(trace, options);
@@ -118,7 +117,7 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     best.0
 }
 
-/// How much of everybody together is under `space`.
+/// Returns the total area of the nodes under `space`.
 fn covered(ring: &Ring, space: &Space) -> f64 {
     let under = |place: &Point| {
         let card = Space::around(*place, ring.width, ring.height);

@@ -1,14 +1,15 @@
-//! Things that nodes keep, drawn on their cards; `things` has each of them.
+//! Cards and tags with an illustration of the node's state. The illustrations themselves are in
+//! `illustrations`.
 //!
 //! ```text
 //! ╭──────╶██╴───────╮    ╭─────────────────╮
-//! │ ☻ Clinic A  v2A │    │ Server 1 [1, 0] │    what stopped says so in place of its thing
+//! │ ☻ Clinic A  v2A │    │ Server 1 [1, 0] │    a stopped node shows its status instead
 //! │ ╭─────────────╮ │    │                 │
 //! │ │ ⚠ penicillin│ │    │     ♥  1        │
 //! ╰─┴─────────────┴─╯    ╰─────────────────╯
 //! ```
 
-mod things;
+mod illustrations;
 
 use super::Stage;
 use super::cards::{BADGE_SIZE, DIAL, NAME_SIZE, badge_class, dial_room};
@@ -18,23 +19,25 @@ use crate::sim::world::Status;
 use crate::view::labels::{self, Face, fit, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Point, Shape};
-use things::Room;
+use illustrations::Room;
 
-pub use things::gauge;
+pub use illustrations::gauge;
 
-/// How large a card with a picture is, where there is less room, and a tag.
+/// The size of a card with a picture and, below, of a compact card and of a tag.
 pub const CARD: Point = Point::new(158.0, 90.0);
 pub const LOW: Point = Point::new(150.0, 68.0);
 pub const TAG: Point = Point::new(86.0, 58.0);
-/// From the edge of a card to what is on it.
+/// Padding between a card's edge and its content.
 const PAD: f64 = 10.0;
 
-/// Whether this is all that there is on a card; a gauge stands beside a log.
+/// Whether the card's picture is its only content. A gauge is not, because it is drawn beside a
+/// log.
 pub fn fills(card: &Card) -> bool {
     card.picture.as_ref().is_some_and(|picture| !matches!(picture, Picture::Gauge { .. }))
 }
 
-/// The picture on a card, with name and badge; what stopped says so in its place.
+/// Draws a card with name, badge and picture. A stopped node shows when it stopped instead of the
+/// picture.
 pub fn card(
     stage: &Stage<'_>,
     id: NodeId,
@@ -44,17 +47,17 @@ pub fn card(
 ) -> Vec<Shape> {
     let (half, top) = (stage.ring.width / 2.0 - PAD, -stage.ring.height / 2.0);
     let is_timed = matches!(picture, Picture::Price { .. });
-    // The time that is left for a price has a bar of its own.
+    // A price has its own countdown bar, so it needs no dial.
     let dial = if is_timed { 0.0 } else { dial_room(stage.trace, id) };
     let roomy = stage.ring.height >= CARD.y;
     let (first, below) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
     let is_chart = matches!(picture, Picture::Chart { .. });
     let name_left = if is_chart { 24.0 } else { 0.0 };
     let (name_at, end) = (Point::new(name_left - half, top + first), half - dial);
-    // What the name leaves free, and at least half.
+    // The badge gets the width that the name leaves free, and at least half of the card.
     let own = text_width(stage.trace.name(id), NAME_SIZE, Face::Sans);
     let spare = (end - name_at.x - own - 8.0).max(half);
-    // What the thing says is not said twice.
+    // Omit a badge that would repeat the picture.
     let badge = match picture {
         Picture::Money { amount, .. } if *amount == card.badge => String::new(),
         _ => fit(&card.badge, spare, BADGE_SIZE, Face::Mono),
@@ -63,8 +66,8 @@ pub fn card(
     let name = fit(stage.trace.name(id), end - taken - name_at.x, NAME_SIZE, Face::Sans);
     let mut shapes = Vec::new();
     if is_chart {
-        shapes.extend(things::clip(top, 17.0));
-        shapes.extend(things::person(Point::new(9.0 - half, top + first - 9.0)));
+        shapes.extend(illustrations::clip(top, 17.0));
+        shapes.extend(illustrations::person(Point::new(9.0 - half, top + first - 9.0)));
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
     if !is_timed {
@@ -84,7 +87,7 @@ pub fn card(
         Room { at: Point::new(-half, thing_top), wide: 2.0 * half, high: -top - below - thing_top };
     let word = match status {
         Status::Up => {
-            shapes.extend(things::thing(stage, id, picture, room));
+            shapes.extend(illustrations::thing(stage, id, picture, room));
             return shapes;
         }
         Status::Paused => "paused",
@@ -96,7 +99,7 @@ pub fn card(
     shapes
 }
 
-/// The same on a tag: the code, the badge, and the thing.
+/// Draws a tag with code, badge and picture.
 pub fn tag(
     stage: &Stage<'_>,
     id: NodeId,
@@ -108,14 +111,15 @@ pub fn tag(
     let code = fit(&stage.trace.cast[id.index()].code, half, NAME_SIZE, Face::Sans);
     let mut shapes = Vec::new();
     if matches!(picture, Picture::Chart { .. }) {
-        shapes.extend(things::clip(top, 12.0));
+        shapes.extend(illustrations::clip(top, 12.0));
     }
     let room = 2.0 * half - text_width(&code, NAME_SIZE, Face::Sans) - 6.0;
     shapes.push(Shape::text(Point::new(-half, baseline), Anchor::Start, code, "node-name"));
     let sign = Point::new(half - 5.0, baseline - 4.5);
     shapes.push(match status {
         Status::Up => {
-            // A part of a version says nothing, and money is not said twice.
+            // Omit the badge if it repeats the amount, or does not fit: a truncated version is
+            // meaningless.
             let fits = text_width(&card.badge, BADGE_SIZE, Face::Mono) <= room;
             let is_new = !matches!(picture, Picture::Money { amount, .. } if *amount == card.badge);
             let badge = if fits && is_new { card.badge.as_str() } else { "" };
@@ -126,7 +130,7 @@ pub fn tag(
     });
     if status == Status::Up {
         let room = Room { at: Point::new(-half, top + 25.0), wide: 2.0 * half, high: 26.0 };
-        shapes.extend(things::thing(stage, id, picture, room));
+        shapes.extend(illustrations::thing(stage, id, picture, room));
     }
     shapes
 }

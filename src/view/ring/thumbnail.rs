@@ -1,10 +1,9 @@
-//! Some nodes of a run side by side, with what they keep: a picture for a table of contents, or for
-//! the end of a story.
+//! Thumbnails: a few nodes of a run in a row, for a table of contents or the end of a story.
 //!
 //! ```text
 //!      3 have the write
 //!   ╭───────────────────╮
-//!   │  A     B     C    │  D     E       a line goes around neighbours of a group
+//!   │  A     B     C    │  D     E       an outline encloses adjacent members of a group
 //!   ╰───────────────────╯
 //! ```
 
@@ -23,22 +22,22 @@ use crate::view::ring;
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::view::svg::path::Stroke;
 
-/// No more nodes are drawn.
+/// Maximum number of nodes in a thumbnail.
 pub const MOST: usize = 5;
 const GAP: f64 = 10.0;
 const MARGIN: f64 = 12.0;
-/// A message is drawn where there is so much room between two nodes.
-const WAY: f64 = 40.0;
-/// How far the line around a group is from its nodes: the first, and the second.
+/// Minimum gap between two nodes for messages to be drawn.
+const MESSAGE_GAP_MIN: f64 = 40.0;
+/// Padding of the first and the second group outline.
 const PADS: [f64; 2] = [8.0, 4.0];
-const WORDS: f64 = 12.0;
+const CAPTION_SIZE: f64 = 12.0;
 
-/// The nodes of these codes at event `cursor`, drawn so wide and so high. Without codes it is those
-/// that keep something, as far as there is room.
+/// Draws a thumbnail of the nodes with these `codes` at event `cursor`. Without codes, it shows the
+/// nodes that have state to display, as many as fit.
 pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
     let cursor = cursor.min(trace.last());
     let line: Vec<NodeId> = match codes {
-        [] => keepers(trace, cursor),
+        [] => stateful_nodes(trace, cursor),
         _ => codes.iter().filter_map(|code| trace.node(code)).take(MOST).collect(),
     };
     let options = &TopologyOptions { width, height, ..TopologyOptions::default() };
@@ -55,7 +54,7 @@ pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64
         placer.take(Space::around(place, stage.ring.width, stage.ring.height));
     }
     let mut shapes = Vec::new();
-    if apart >= WAY {
+    if apart >= MESSAGE_GAP_MIN {
         shapes.push(links(&stage));
         shapes.extend(messages::letters(&stage, usual(trace), &mut placer).below);
     }
@@ -74,19 +73,19 @@ pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64
     Scene { width, height, label: trace.record(cursor).text.clone(), shapes }
 }
 
-/// Those that keep a thing or a row of cells, in the order of the cast.
-fn keepers(trace: &Trace, cursor: u32) -> Vec<NodeId> {
+/// Returns the nodes that have a picture or cells, in order of id.
+fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     let cards = trace.stage().glances(cursor);
     let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
     let keeps = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
-    let keepers: Vec<NodeId> = keeps.map(|(node, _)| node).take(MOST).collect();
-    match keepers.len() {
+    let stateful_nodes: Vec<NodeId> = keeps.map(|(node, _)| node).take(MOST).collect();
+    match stateful_nodes.len() {
         0 | 1 => all().map(|(node, _)| node).take(MOST).collect(),
-        _ => keepers,
+        _ => stateful_nodes,
     }
 }
 
-/// Nodes in a row, as large as there is room; all others are far outside.
+/// Lays out `line` as a row, as large as fits. All other nodes are placed far off the canvas.
 fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
     let room = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
@@ -96,7 +95,7 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
         false => (Form::Tag, pictures::TAG),
     };
     let width = room.min(largest.x);
-    // What is not needed for the nodes is between them, so that messages can be seen there.
+    // Spare width goes between the nodes, so that messages are visible there.
     let free = size.x - 2.0 * MARGIN - width * count;
     let step = width + (free / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
     let left = size.x / 2.0 - step * (count - 1.0) / 2.0;
@@ -109,7 +108,7 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     Ring { places, form, width, height: largest.y, middle, reach: middle, cells: is_card }
 }
 
-/// A thin line between neighbours.
+/// Draws thin lines between neighbors.
 fn links(stage: &Stage<'_>) -> Shape {
     let mut stroke = Stroke::default();
     for two in stage.line.windows(2) {
@@ -119,7 +118,7 @@ fn links(stage: &Stage<'_>) -> Shape {
     Shape::path(stroke, "links")
 }
 
-/// A box around each run of neighbours that are in the group, and its words at the first of them.
+/// Draws a box around each sequence of adjacent group members, with the caption at the first box.
 fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
     let (half_wide, half_high) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
     let look = look_class(group.look);
@@ -145,8 +144,8 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
     })];
     let Some((first, _)) = ends.first() else { return shapes };
     let room = stage.options.width - 8.0;
-    let text = fit(&group.words, room, WORDS, Face::Sans);
-    let wide = text_width(&text, WORDS, Face::Sans);
+    let text = fit(&group.words, room, CAPTION_SIZE, Face::Sans);
+    let wide = text_width(&text, CAPTION_SIZE, Face::Sans);
     let x = (first.x - half_wide).clamp(4.0, (room - wide).max(4.0));
     let y = if is_above { first.y - half_high - 5.0 } else { first.y + half_high + 13.0 };
     let class = format!("outline-words small {look}");
@@ -160,8 +159,8 @@ mod tests {
     use crate::link::Link;
     use crate::patterns::catalog;
 
-    /// Every pattern has a picture of a few of its nodes at every moment of its story, and all that
-    /// is drawn is inside.
+    /// At every event of every pattern's story, the thumbnail has a few nodes and all are inside
+    /// it.
     #[test]
     fn every_moment_of_every_story_fits_into_a_small_picture() {
         let catalog = catalog();

@@ -1,4 +1,4 @@
-//! The connections that are cut, in words.
+//! Describes the cut connections as text.
 
 use crate::run::Trace;
 use crate::sim::NodeId;

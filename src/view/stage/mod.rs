@@ -1,5 +1,5 @@
-//! The scene of a moment, ready to show: highlighted, with its messages placed, animated, and
-//! written as SVG. The patterns draw the scenes; everything here is shared by all of them.
+//! Displays a pattern's scene at one event: highlighting, message placement, animation and SVG
+//! output. The patterns draw the scenes; everything here is shared by all of them.
 
 mod cuts;
 mod markup;

@@ -5,7 +5,7 @@
 
 use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
 
-/// How far a new item drops while it fades in.
+/// Distance that a new item drops while it fades in.
 const DROP: f64 = 8.0;
 
 /// Returns the picture at `time`, from 0 (`from`) to 1 (`to`).
@@ -65,9 +65,9 @@ fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
 
 fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
     let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.share, old.opacity));
-    // A lost message breaks only when it gets there.
+    // A lost message is drawn as broken only once it reaches the point of loss.
     let look = old.filter(|old| share < 1.0 && old.track == new.track).unwrap_or(new);
-    // It appears as it leaves, and disappears only at the end of its way.
+    // A message fades in as it leaves, and fades out only at the end of its path.
     let fade = if new.is_absorbed() { 4.0 * share - 3.0 } else { 2.0 * share };
     Capsule {
         share: lerp(start, new.share, share),
@@ -161,7 +161,7 @@ fn lifted(item: &Item, by: f64) -> Item {
     item
 }
 
-/// Returns the text between two that differ only in their first whole number.
+/// Interpolates between two texts that differ only in their first integer.
 fn counted(from: &str, to: &str, share: f64) -> Option<String> {
     let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
     if (before, after) != (new_before, new_after) || start == end {
@@ -189,7 +189,7 @@ mod tests {
     use super::*;
     use crate::draw::{Cargo, Flight, Point, Progress, Rect, Room, Track};
 
-    /// A balance, and messages by id.
+    /// Returns a scene with a balance and the given messages.
     fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {
         let mut scene = Scene::new(Room::Wide);
         let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0).counting();

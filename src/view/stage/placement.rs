@@ -1,4 +1,4 @@
-//! Geometry for acting on a scene: where a menu goes, and which nodes a drawn line separates.
+//! Geometry for interacting with a scene: menu placement, and splitting the nodes by a drawn line.
 
 use crate::draw::{Point, Rect, Scene, Subject};
 use crate::sim::NodeId;
@@ -7,8 +7,8 @@ use crate::sim::sorted::sort_by_key;
 /// The gap between a menu and its subject.
 const GAP: f64 = 8.0;
 
-/// Returns the nodes on the left and on the right of the endless line from `a` to `b`, as seen
-/// when walking along it.
+/// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, looking
+/// along the line.
 pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<NodeId>) {
     let (mut left, mut right) = (Vec::new(), Vec::new());
     for item in &scene.items {
@@ -22,8 +22,8 @@ pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<Nod
     (left, right)
 }
 
-/// Returns the top left corner for a menu of this size about `subject`: inside `frame`, clear of
-/// the subject, near it, and covering as little else as possible.
+/// Returns the top left corner for the context menu of `subject`: inside `frame`, clear of the
+/// subject, near it, and covering as little else as possible.
 pub fn menu_position(scene: &Scene, subject: Rect, size: (f64, f64), frame: Rect) -> Point {
     let (width, height) = size;
     let center = subject.center();

@@ -1,15 +1,17 @@
-//! What `static/drawing.css` makes of an element, as attributes: a picture that is saved looks the
-//! same where style sheets, variables or selectors are not understood.
+//! A minimal CSS cascade that turns the rules of `static/drawing.css` into presentation attributes.
+//! An exported picture then looks the same in viewers that support no style sheets, variables or
+//! selectors.
 //!
 //! ```text
 //! .letter.lost > .arrow { opacity: .55 }     <g class="letter lost"><path class="arrow"
 //!                                                                         opacity=".55"/></g>
 //! ```
 //!
-//! A look depends on an element's name and classes and on those around it, nothing else, so that
-//! each is worked out once. States of a page (`:hover`) match nothing.
+//! A computed style depends only on the names and classes of an element and its ancestors, so it is
+//! memoized. Interactive states such as `:hover` match nothing.
 
-/// What can be said by an attribute of the same name. Everything else is for hands, not for eyes.
+/// The CSS properties that have a presentation attribute of the same name. The other properties
+/// only affect interaction.
 const ATTRIBUTES: [&str; 14] = [
     "fill",
     "fill-opacity",
@@ -26,64 +28,65 @@ const ATTRIBUTES: [&str; 14] = [
     "font-style",
     "text-decoration",
 ];
-/// From this weight on a text is bold: half of all viewers know no weight between.
+/// Minimum font weight that is exported as bold. Half of all viewers support no intermediate
+/// weights.
 const BOLD: u32 = 600;
 
-/// What a selector asks of one element.
+/// A compound selector: the conditions on a single element.
 #[derive(Debug, Default)]
 struct Compound<'c> {
-    /// How many things it asks, but for the name.
+    /// Number of conditions, not counting the element name.
     parts: usize,
     name: Option<&'c str>,
     classes: Vec<&'c str>,
-    /// A part of the text of its classes.
+    /// A substring that the `class` attribute must contain.
     within: Option<&'c str>,
     not: Vec<&'c str>,
-    /// Something that only a page has.
+    /// Whether it has a condition that only a live page can meet, such as `:hover`.
     never: bool,
 }
 
-/// One selector with what it says.
+/// One selector with its declarations.
 struct Rule<'c> {
-    /// From the outermost element to the one that is meant; whether each is directly in the one
-    /// before it.
+    /// The compound selectors, from the outermost ancestor to the subject. The flag marks a child
+    /// combinator (`>`) before the compound.
     steps: Vec<(bool, Compound<'c>)>,
-    /// How many classes and names it asks for: the more, the more it counts.
-    weight: (usize, usize),
+    /// The number of class-level conditions and of element names in the selector.
+    specificity: (usize, usize),
     says: Vec<(&'c str, &'c str)>,
 }
 
-/// An element with a look, and those in it that have been met.
+/// A node in the memoized element tree: its computed style, and the children seen so far.
 #[derive(Default)]
-struct Dressed {
+struct StyledElement {
     name: &'static str,
     class: String,
-    around: Option<usize>,
+    parent: Option<usize>,
     inner: Vec<usize>,
     look: Look,
 }
 
-/// How an element looks.
+/// The computed style of an element.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Look {
-    /// Whether it is not drawn at all.
+    /// Whether the element is hidden by `display: none`.
     pub gone: bool,
-    /// Its attributes, but for what its shape says itself.
+    /// Its presentation attributes, apart from those that its shape sets itself.
     pub says: Vec<(&'static str, String)>,
-    /// Those of a broader text in the colour of the ground, to be drawn below it.
+    /// The attributes of a text's halo: a thicker copy in the background color, drawn below it.
     pub halo: Option<Vec<(&'static str, String)>>,
-    /// What `currentColor` is here.
+    /// The value of `currentColor`.
     color: String,
 }
 
-/// Knows how every element of a picture looks.
+/// Computes and memoizes the style of each element in a picture.
 pub struct Dresser<'c> {
     rules: Vec<Rule<'c>>,
-    all: Vec<Dressed>,
+    all: Vec<StyledElement>,
 }
 
 impl<'c> Dresser<'c> {
-    /// By the rules of `css`, which has no variables.
+    /// Parses the rules of `css`, which must not contain variables.
     pub fn new(css: &'c str) -> Dresser<'c> {
         let mut rules: Vec<Rule> = Vec::new();
         for (selectors, block) in css.split('}').filter_map(|rule| rule.split_once('{')) {
@@ -92,51 +95,54 @@ impl<'c> Dresser<'c> {
             let says: Vec<_> = says.map(|(name, value)| (name.trim(), value.trim())).collect();
             for selector in split(selectors, |c| c == ',') {
                 let rule = Rule::new(selector, says.clone());
-                // Of two that count the same, the later one wins.
-                let place = rules.partition_point(|other| other.weight <= rule.weight);
+                // Of two rules with equal specificity, the later one wins.
+                let place = rules.partition_point(|other| other.specificity <= rule.specificity);
                 rules.insert(place, rule);
             }
         }
         Dresser { rules, all: Vec::new() }
     }
 
-    /// An element of this name and these classes, in another or in none: its number.
-    pub fn meet(&mut self, around: Option<usize>, name: &'static str, class: &str) -> usize {
-        let known = around.map(|around| self.all[around].inner.as_slice()).unwrap_or_default();
+    /// Returns the index of the element with this name and class inside the parent `parent`, adding
+    /// it if it is new.
+    pub fn meet(&mut self, parent: Option<usize>, name: &'static str, class: &str) -> usize {
+        let known = parent.map(|parent| self.all[parent].inner.as_slice()).unwrap_or_default();
         let same = |at: &&usize| self.all[**at].name == name && self.all[**at].class == class;
         if let Some(at) = known.iter().find(same) {
             return *at;
         }
         let at = self.all.len();
         let class = class.to_string();
-        self.all.push(Dressed { name, class, around, ..Dressed::default() });
-        self.all[at].look = self.work_out(at);
-        if let Some(around) = around {
-            self.all[around].inner.push(at);
+        self.all.push(StyledElement { name, class, parent, ..StyledElement::default() });
+        self.all[at].look = self.compute_style(at);
+        if let Some(parent) = parent {
+            self.all[parent].inner.push(at);
         }
         at
     }
 
-    /// How the element of this number looks.
+    /// Returns the computed style of the element with this index.
     pub fn look(&self, at: usize) -> &Look {
         &self.all[at].look
     }
 
-    fn work_out(&self, at: usize) -> Look {
-        let mut said: Vec<(&str, &str)> = Vec::new();
+    fn compute_style(&self, at: usize) -> Look {
+        let mut declared: Vec<(&str, &str)> = Vec::new();
         for rule in self.rules.iter().filter(|rule| self.matches(&rule.steps, at)) {
-            for (name, value) in rule.says.iter().flat_map(|(name, value)| long(name, value)) {
-                said.retain(|(other, _)| *other != name);
-                said.push((name, value));
+            for (name, value) in
+                rule.says.iter().flat_map(|(name, value)| expand_shorthand(name, value))
+            {
+                declared.retain(|(other, _)| *other != name);
+                declared.push((name, value));
             }
         }
         let find =
-            |name: &str| said.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
-        let around = self.all[at].around.map(|around| self.all[around].look.color.clone());
-        let color = find("color").map_or(around.unwrap_or_else(|| "#000".into()), str::to_string);
+            |name: &str| declared.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
+        let parent = self.all[at].parent.map(|parent| self.all[parent].look.color.clone());
+        let color = find("color").map_or(parent.unwrap_or_else(|| "#000".into()), str::to_string);
         let says = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
         let mut says: Vec<(&str, String)> =
-            says.map(|(name, value)| (name, plain(name, value, &color))).collect();
+            says.map(|(name, value)| (name, portable_value(name, value, &color))).collect();
         let outlined = find("paint-order").is_some_and(|order| order.starts_with("stroke"))
             && find("stroke").is_some_and(|stroke| stroke != "none");
         let halo = (self.all[at].name == "text" && outlined).then(|| {
@@ -150,7 +156,7 @@ impl<'c> Dresser<'c> {
         Look { gone: find("display") == Some("none"), says, halo, color }
     }
 
-    /// Whether the last of `steps` is the element of this number and the others are around it.
+    /// Whether the last of `steps` matches element `at`, and the others match its ancestors.
     fn matches(&self, steps: &[(bool, Compound)], at: usize) -> bool {
         let Some(((direct, last), before)) = steps.split_last() else {
             return true;
@@ -158,12 +164,12 @@ impl<'c> Dresser<'c> {
         if !last.is(&self.all[at]) {
             return false;
         }
-        let mut around = self.all[at].around;
-        while let Some(one) = around {
+        let mut parent = self.all[at].parent;
+        while let Some(one) = parent {
             if self.matches(before, one) {
                 return true;
             }
-            around = self.all[one].around.filter(|_| !direct);
+            parent = self.all[one].parent.filter(|_| !direct);
         }
         before.is_empty()
     }
@@ -180,16 +186,16 @@ impl<'c> Rule<'c> {
                 steps.push((std::mem::take(&mut direct), Compound::new(word)));
             }
         }
-        let weight = (
+        let specificity = (
             steps.iter().map(|(_, one)| one.parts).sum(),
             steps.iter().filter(|(_, one)| one.name.is_some()).count(),
         );
-        Rule { steps, weight, says }
+        Rule { steps, specificity, says }
     }
 }
 
 impl<'c> Compound<'c> {
-    /// `path.mark:not(.tick):hover`.
+    /// Parses a compound selector, such as `path.mark:not(.tick):hover`.
     fn new(word: &'c str) -> Compound<'c> {
         let mut one = Compound::default();
         let begins = |c: char| matches!(c, '.' | ':' | '[');
@@ -219,7 +225,7 @@ impl<'c> Compound<'c> {
         one
     }
 
-    fn is(&self, element: &Dressed) -> bool {
+    fn is(&self, element: &StyledElement) -> bool {
         let has = |class: &&str| element.class.split(' ').any(|one| one == *class);
         !self.never
             && self.name.is_none_or(|name| name == element.name)
@@ -229,7 +235,7 @@ impl<'c> Compound<'c> {
     }
 }
 
-/// `text` in pieces, between every such character that is in no brackets.
+/// Splits `text` at each matching character that is outside parentheses.
 fn split(text: &str, at: fn(char) -> bool) -> Vec<&str> {
     let mut depth = 0;
     let outside = |c: char| {
@@ -239,8 +245,9 @@ fn split(text: &str, at: fn(char) -> bool) -> Vec<&str> {
     text.split(outside).collect()
 }
 
-/// `font: 600 12px serif` is four things; everything else is what it is.
-fn long<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
+/// Expands the shorthand `font: 600 12px serif` into four properties. Other declarations are
+/// returned unchanged.
+fn expand_shorthand<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
     if name != "font" {
         return vec![(name, value)];
     }
@@ -254,8 +261,8 @@ fn long<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
     ]
 }
 
-/// A value as every viewer knows it.
-fn plain(name: &str, value: &str, color: &str) -> String {
+/// Converts a value to a form that every viewer supports.
+fn portable_value(name: &str, value: &str, color: &str) -> String {
     if name == "font-weight" {
         let bold = value == "bold" || value.parse::<u32>().is_ok_and(|weight| weight >= BOLD);
         return if bold { "bold" } else { "normal" }.to_string();
@@ -273,8 +280,8 @@ fn plain(name: &str, value: &str, color: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What `css` says of the innermost of these elements.
-    fn said(css: &str, elements: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
+    /// Returns the attributes that `css` gives the innermost of these nested elements.
+    fn declared(css: &str, elements: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
         let mut dresser = Dresser::new(css);
         let mut at = None;
         for (name, class) in elements {
@@ -284,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn rules_are_followed_as_a_browser_follows_them() {
+    fn the_cascade_matches_a_browser() {
         const IN: &[(&str, &str)] =
             &[("svg", "drawing"), ("g", "a b"), ("g", "c"), ("path", "x y")];
         for (css, fill) in [
@@ -308,18 +315,18 @@ mod tests {
             (".a { color: red } .c { color: blue } .x { fill: currentColor }", Some("blue")),
             (".x { fill: transparent }", Some("none")),
         ] {
-            let says = said(css, IN);
+            let says = declared(css, IN);
             let found = says.iter().find(|(name, _)| *name == "fill").map(|(_, it)| it.as_str());
             assert_eq!(found, fill, "{css}");
         }
     }
 
     #[test]
-    fn a_font_is_four_things() {
+    fn the_font_shorthand_expands_to_four_properties() {
         let text = &[("text", "t")];
         let own = |name, value: &str| (name, value.to_string());
         assert_eq!(
-            said(".t { font: 650 10.5px \"A B\", serif; font-style: italic }", text),
+            declared(".t { font: 650 10.5px \"A B\", serif; font-style: italic }", text),
             [
                 own("font-family", "'A B', serif"),
                 own("font-size", "10.5"),
@@ -327,7 +334,7 @@ mod tests {
                 own("font-style", "italic"),
             ]
         );
-        let plain = said(".t.t { font: 9px serif } .t { font-weight: 700 }", text);
+        let plain = declared(".t.t { font: 9px serif } .t { font-weight: 700 }", text);
         assert!(plain.contains(&own("font-weight", "normal")), "{plain:?}");
     }
 }

@@ -1,13 +1,13 @@
-//! A scene as an SVG file that stands alone: the same picture in any viewer, light, unmoving.
+//! Exports a scene as a standalone SVG file: static, in the light theme, and the same in any
+//! viewer.
 //!
 //! ```text
 //! <svg …><title>label</title><g class="diagram">
-//!   <rect class="paper" fill="#fffefb"/>shapes, each with its colours</g></svg>
+//!   <rect class="paper" fill="#fffefb"/>shapes, each with its colors</g></svg>
 //! ```
 //!
-//! Style sheets, `paint-order` and fonts that are not the first of their list are unknown to half
-//! of the programs that open such a file: all is said by attributes, and what lies around a text
-//! is a text of its own below it.
+//! Half of the programs that open SVG files support neither style sheets, `paint-order` nor font
+//! fallbacks. So all styling uses attributes, and a text's halo is a second text below it.
 
 mod cascade;
 pub(super) mod path;
@@ -18,7 +18,7 @@ use cascade::Dresser;
 use path::number;
 use std::fmt::{self, Write};
 
-/// Which drawing a scene is: the class under which `static/drawing.css` knows it.
+/// The kind of drawing, which selects its top-level class in `static/drawing.css`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sheet {
     /// The stage.
@@ -28,7 +28,7 @@ pub enum Sheet {
 }
 
 impl Sheet {
-    /// Its name, which is its class.
+    /// Returns its name, which is also its CSS class.
     pub fn word(self) -> &'static str {
         match self {
             Sheet::Stage => "stage",
@@ -37,39 +37,39 @@ impl Sheet {
     }
 }
 
-/// `scene` as the text of an SVG file, dressed by `css`: the text of `static/drawing.css`.
+/// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
 pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
     let (width, height) = (Number(scene.width), Number(scene.height));
     let css = resolved(css);
-    let mut pen = Pen { dresser: Dresser::new(&css), out: String::new() };
-    let root = pen.dresser.meet(None, "svg", "drawing");
-    let ground = pen.dresser.meet(Some(root), "g", sheet.word());
-    let paper = pen.dresser.meet(Some(ground), "rect", "paper");
-    let [root, worn, paper] = [root, ground, paper].map(|at| Worn(&pen.dresser.look(at).says));
+    let mut writer = SvgWriter { dresser: Dresser::new(&css), out: String::new() };
+    let root = writer.dresser.meet(None, "svg", "drawing");
+    let ground = writer.dresser.meet(Some(root), "g", sheet.word());
+    let paper = writer.dresser.meet(Some(ground), "rect", "paper");
+    let [root, style, paper] = [root, ground, paper].map(|at| Style(&writer.dresser.look(at).says));
     // Writing to a String cannot fail.
     let _ = write!(
-        pen.out,
+        writer.out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" width=\"{width}\" \
          height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\"{root}>\n\
-         <title>{}</title>\n<g class=\"{}\"{worn}>\n\
+         <title>{}</title>\n<g class=\"{}\"{style}>\n\
          <rect class=\"paper\" width=\"{width}\" height=\"{height}\"{paper}/>\n",
         Escaped(&scene.label),
         sheet.word(),
     );
-    scene.shapes.iter().for_each(|shape| pen.draw(shape, ground));
-    pen.out.push_str("</g>\n</svg>\n");
-    pen.out
+    scene.shapes.iter().for_each(|shape| writer.draw(shape, ground));
+    writer.out.push_str("</g>\n</svg>\n");
+    writer.out
 }
 
-/// Writes elements, each in its dress.
-struct Pen<'c> {
+/// Writes elements with their computed styles.
+struct SvgWriter<'c> {
     dresser: Dresser<'c>,
     out: String,
 }
 
-impl Pen<'_> {
-    /// `shape` in the group `around`.
-    fn draw(&mut self, shape: &Shape, around: usize) {
+impl SvgWriter<'_> {
+    /// Writes `shape` as a child of the element `parent`.
+    fn draw(&mut self, shape: &Shape, parent: usize) {
         let (name, class) = match shape {
             Shape::Line { class, .. } => ("line", class),
             Shape::Path { class, .. } => ("path", class),
@@ -82,45 +82,45 @@ impl Pen<'_> {
             },
             Shape::Group(group) => ("g", &group.class),
         };
-        let met = self.dresser.meet(Some(around), name, class);
-        let (look, out) = (self.dresser.look(met), &mut self.out);
-        // What is only there to be pointed at is not drawn either.
+        let index = self.dresser.meet(Some(parent), name, class);
+        let (look, out) = (self.dresser.look(index), &mut self.out);
+        // Skip hidden elements and invisible hit areas.
         if look.gone || class == "hit" {
             return;
         }
-        let (worn, class) = (Worn(&look.says), Escaped(class));
+        let (style, class) = (Style(&look.says), Escaped(class));
         let _ = match shape {
             Shape::Line { from, to, .. } => {
                 let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(Number);
                 writeln!(
                     out,
                     "<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" \
-                     class=\"{class}\"{worn}/>"
+                     class=\"{class}\"{style}/>"
                 )
             }
             Shape::Path { d, .. } => {
-                writeln!(out, "<path d=\"{}\" class=\"{class}\"{worn}/>", Escaped(d))
+                writeln!(out, "<path d=\"{}\" class=\"{class}\"{style}/>", Escaped(d))
             }
             Shape::Circle { at, r, .. } => {
                 let [x, y, r] = [at.x, at.y, *r].map(Number);
-                writeln!(out, "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\"{worn}/>")
+                writeln!(out, "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\"{style}/>")
             }
             Shape::Rect { at, width, height, r, .. } => {
                 let [x, y, width, height, r] = [at.x, at.y, *width, *height, *r].map(Number);
                 writeln!(
                     out,
                     "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{r}\" \
-                     class=\"{class}\"{worn}/>"
+                     class=\"{class}\"{style}/>"
                 )
             }
             Shape::Text { at, anchor, text, .. } => {
                 let ([x, y], text) = ([at.x, at.y].map(Number), Escaped(text));
                 let place = format!("x=\"{x}\" y=\"{y}\" text-anchor=\"{}\"", anchor_word(*anchor));
                 if let Some(halo) = &look.halo {
-                    let halo = Worn(halo);
+                    let halo = Style(halo);
                     let _ = writeln!(out, "<text {place} aria-hidden=\"true\"{halo}>{text}</text>");
                 }
-                writeln!(out, "<text {place} class=\"{class}\"{worn}>{text}</text>")
+                writeln!(out, "<text {place} class=\"{class}\"{style}>{text}</text>")
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
                 let [x, y, length, gone] =
@@ -128,7 +128,7 @@ impl Pen<'_> {
                 writeln!(
                     out,
                     "<path d=\"M{x} {y}h{length}\" class=\"{class}\" \
-                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{gone}\"{worn}/>"
+                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{gone}\"{style}/>"
                 )
             }
             Shape::Dial(dial) => {
@@ -138,20 +138,20 @@ impl Pen<'_> {
                     out,
                     "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\" \
                      transform=\"rotate(-90 {x} {y})\" stroke-dasharray=\"{length} {length}\" \
-                     stroke-dashoffset=\"{gone}\"{worn}/>"
+                     stroke-dashoffset=\"{gone}\"{style}/>"
                 )
             }
             Shape::Group(group) => {
-                open(group, worn, out);
-                group.shapes.iter().for_each(|shape| self.draw(shape, met));
+                open(group, style, out);
+                group.shapes.iter().for_each(|shape| self.draw(shape, index));
                 writeln!(self.out, "</g>")
             }
         };
     }
 }
 
-fn open(group: &Group, worn: Worn, out: &mut String) {
-    let _ = write!(out, "<g class=\"{}\"{worn}", Escaped(&group.class));
+fn open(group: &Group, style: Style, out: &mut String) {
+    let _ = write!(out, "<g class=\"{}\"{style}", Escaped(&group.class));
     if group.at != Point::default() {
         let _ =
             write!(out, " transform=\"translate({} {})\"", Number(group.at.x), Number(group.at.y));
@@ -163,16 +163,16 @@ fn open(group: &Group, worn: Worn, out: &mut String) {
     out.push('\n');
 }
 
-/// What a look says, as attributes.
-struct Worn<'l>(&'l [(&'static str, String)]);
+/// Formats a computed style as XML attributes.
+struct Style<'l>(&'l [(&'static str, String)]);
 
-impl fmt::Display for Worn<'_> {
+impl fmt::Display for Style<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.iter().try_for_each(|(name, value)| write!(f, " {name}=\"{}\"", Escaped(value)))
     }
 }
 
-/// Where a text is anchored, as SVG says it.
+/// Returns the SVG `text-anchor` value for `anchor`.
 pub fn anchor_word(anchor: Anchor) -> &'static str {
     match anchor {
         Anchor::Start => "start",
@@ -181,7 +181,7 @@ pub fn anchor_word(anchor: Anchor) -> &'static str {
     }
 }
 
-/// A length to a tenth.
+/// Formats a length with at most one decimal.
 struct Number(f64);
 
 impl fmt::Display for Number {
@@ -212,8 +212,8 @@ impl fmt::Display for Escaped<'_> {
     }
 }
 
-/// `css` with every `var(--name)` replaced by what its first block says, and without that block:
-/// many viewers know no variables.
+/// Replaces each `var(--name)` in `css` with its value from the first block, and drops that block.
+/// Many viewers do not support variables.
 fn resolved(css: &str) -> String {
     let (palette, mut rest) = css.split_once('}').unwrap_or(("", css));
     let lines = palette.split_once('{').map_or("", |cut| cut.1).split(';');
@@ -244,10 +244,10 @@ mod tests {
         assert_eq!(resolved(""), "");
     }
 
-    /// What is drawn is dressed from the palette alone: a colour that only the page knows would be
-    /// lost in every picture that is saved.
+    /// Drawings use only colors from the palette. A color defined only by the page would be lost in
+    /// every exported picture.
     #[test]
-    fn every_colour_of_the_drawings_is_in_the_palette() {
+    fn every_color_of_the_drawings_is_in_the_palette() {
         let palette = CSS.split_once('}').expect("a palette").0;
         for part in CSS.split("var(").skip(1) {
             let Some((name, _)) = part.split_once(')') else { continue };
@@ -262,9 +262,9 @@ mod tests {
         }
     }
 
-    /// What a person sees of a text is the same where nothing is known of style sheets.
+    /// An exported picture looks the same in a viewer without style sheet support.
     #[test]
-    fn a_picture_is_dressed_by_attributes_alone() {
+    fn a_picture_is_styled_by_attributes_alone() {
         let lost = Group {
             class: "letter look-request lost".into(),
             shapes: vec![
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn words_of_a_link_stay_words() {
+    fn text_is_escaped() {
         let mut scene = Scene { width: 10.04, height: 5.0, ..Scene::default() };
         scene.label = "<&\">\u{1}".to_string();
         scene.shapes = vec![

@@ -1,11 +1,11 @@
-//! Lengths to a tenth of a unit, and SVG paths made of them.
+//! Formats lengths to a tenth of a unit, and builds SVG path data from them.
 //!
-//! Written by hand: the general way of writing floating-point numbers is slower, and it would be
-//! the only use of it in the page.
+//! The formatting is hand-written, because general floating-point formatting is slower and the page
+//! would have no other use for it.
 
 use crate::view::shapes::Point;
 
-/// A length to a tenth: `12`, `-0.5`.
+/// Formats a length with at most one decimal: `12`, `-0.5`.
 pub fn number(x: f64) -> String {
     let mut text = String::with_capacity(6);
     push_number(&mut text, x);
@@ -32,19 +32,19 @@ fn push_whole(text: &mut String, whole: u64) {
     text.push(char::from(b'0' + (whole % 10) as u8));
 }
 
-/// An SVG path in the making.
+/// A builder for SVG path data.
 #[derive(Clone, Debug, Default)]
 pub struct Stroke {
     d: String,
 }
 
 impl Stroke {
-    /// A path of about so many commands.
+    /// Returns an empty path with capacity for about `commands` commands.
     pub fn with_capacity(commands: usize) -> Stroke {
         Stroke { d: String::with_capacity(commands * 12) }
     }
 
-    /// A path through these places.
+    /// Returns a polyline through `points`.
     pub fn through(points: &[Point]) -> Stroke {
         let mut stroke = Stroke::with_capacity(points.len());
         for (k, point) in points.iter().enumerate() {
@@ -53,48 +53,48 @@ impl Stroke {
         stroke
     }
 
-    /// A curve to `end` that leaves towards `first` and arrives from `last`.
+    /// Adds a cubic Bézier curve to `end`, with the control points `first` and `last`.
     pub fn curve(self, first: Point, last: Point, end: Point) -> Stroke {
         self.point('C', first.x, first.y).point(' ', last.x, last.y).point(' ', end.x, end.y)
     }
 
-    /// Starts anew at this place.
+    /// Starts a new subpath at this point.
     pub fn moved(self, x: f64, y: f64) -> Stroke {
         self.point('M', x, y)
     }
 
-    /// A straight line to this place.
+    /// Adds a straight line to this point.
     pub fn to(self, x: f64, y: f64) -> Stroke {
         self.point('L', x, y)
     }
 
-    /// A straight line so far to the right.
+    /// Adds a horizontal line of length `by` to the right.
     pub fn right(mut self, by: f64) -> Stroke {
         self.d.push('h');
         push_number(&mut self.d, by);
         self
     }
 
-    /// A straight line so far down.
+    /// Adds a vertical line of length `by` downward.
     pub fn down(mut self, by: f64) -> Stroke {
         self.d.push('v');
         push_number(&mut self.d, by);
         self
     }
 
-    /// Back to where it started.
+    /// Closes the current subpath.
     pub fn closed(mut self) -> Stroke {
         self.d.push('Z');
         self
     }
 
-    /// This path and then another.
+    /// Appends another path.
     pub fn and(mut self, other: Stroke) -> Stroke {
         self.d.push_str(&other.d);
         self
     }
 
-    /// Whether nothing is drawn.
+    /// Whether the path has no commands.
     pub fn is_empty(&self) -> bool {
         self.d.is_empty()
     }

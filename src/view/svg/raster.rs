@@ -1,25 +1,25 @@
-//! How large a picture in pixels may be: a browser's canvas holds only so many.
+//! The pixel size of a rasterized picture, within the canvas limits of browsers.
 
-/// A picture has so many pixels for a unit of its drawing, to each side…
+/// Preferred number of pixels per drawing unit, in each dimension.
 const SCALE: f64 = 2.0;
-/// …unless it had more pixels than these, which is what a canvas holds on iOS…
+/// Maximum number of pixels, which is the canvas limit on iOS.
 const AREA: f64 = 16_777_216.0;
-/// …or more than these to a side, which is what one holds in Chromium.
+/// Maximum side length in pixels, which is the canvas limit in Chromium.
 const SIDE: f64 = 16_384.0;
 
 /// The size of a picture in pixels.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Pixels {
-    /// To the right.
+    /// The width in pixels.
     pub width: u32,
-    /// Down.
+    /// The height in pixels.
     pub height: u32,
-    /// Whether they are fewer than the drawing would have where there is room.
+    /// Whether the resolution was reduced to fit the canvas limits.
     pub fewer: bool,
 }
 
 impl Pixels {
-    /// For a drawing of this size.
+    /// Returns the pixel size for a drawing of this size.
     pub fn of(width: f64, height: f64) -> Pixels {
         let (width, height) = (width.max(1.0), height.max(1.0));
         let room = (AREA / width / height).sqrt().min(SIDE / width).min(SIDE / height);
@@ -53,16 +53,16 @@ mod tests {
         ] {
             let pixels = Pixels::of(width, height);
             let (across, down) = (f64::from(pixels.width), f64::from(pixels.height));
-            let told = format!("{width} × {height}: {pixels:?}");
-            assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA, "{told}");
-            assert!(across <= SIDE && down <= SIDE, "{told}");
+            let context = format!("{width} × {height}: {pixels:?}");
+            assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA, "{context}");
+            assert!(across <= SIDE && down <= SIDE, "{context}");
             let whole = across >= width * SCALE && down >= height * SCALE;
-            assert_eq!(pixels.fewer, !whole, "{told}: whoever gets less is told");
-            // As much as there is room for, and no distortion beyond a pixel.
+            assert_eq!(pixels.fewer, !whole, "{context}: a reduced resolution is reported");
+            // The picture is as large as the limits allow, and distorted by at most a pixel.
             let full = across * down > 0.98 * AREA || across.max(down) > SIDE - 2.0;
-            assert!(whole || full, "{told}");
+            assert!(whole || full, "{context}");
             let (width, height) = (width.max(1.0), height.max(1.0));
-            assert!((across / width - down / height).abs() * width.min(height) <= 1.5, "{told}");
+            assert!((across / width - down / height).abs() * width.min(height) <= 1.5, "{context}");
         }
     }
 }

@@ -1,7 +1,7 @@
-//! Clocks and what they count, drawn: ticks that are bent, windows as each side believes in them,
-//! and where two of what one may have were there at once.
+//! Tests of how clocks are drawn: skewed ticks, each side's view of a lease, and overlapping
+//! holders.
 
-use super::paper::{check, class_of, groups};
+use super::invariants::{check, class_of, groups};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::view::diagram::{Axis, ELEMENTS_MAX, SpacetimeOptions, scale_of, spacetime};
@@ -17,7 +17,7 @@ fn wide() -> SpacetimeOptions {
     SpacetimeOptions { width: 1200.0, lane_height: 60.0, ..SpacetimeOptions::default() }
 }
 
-/// The ticks of a lane, from left to right: where, and how long.
+/// Returns the x-coordinate and length of each tick on a lane, from left to right.
 fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
     let lane = lane(trace, scene, code);
     let mut found = Vec::new();
@@ -40,7 +40,7 @@ fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
     found
 }
 
-/// The height of a lane.
+/// Returns the y-coordinate of a lane.
 fn lane(trace: &Trace, scene: &Scene, code: &str) -> f64 {
     let node = crate::view::shapes::Target::Node(trace.node(code).expect("on stage"));
     let all = groups(&scene.shapes);
@@ -78,15 +78,15 @@ fn a_fast_clock_ticks_closer_and_a_slow_one_further_apart() {
         assert!(step > 0);
         for (gap, expected) in [(gaps(&b), width / 5.0), (gaps(&a), width / 5.0 / times)] {
             assert!(gap.len() > 20, "{skew}: {gap:?}");
-            // Drawn to a tenth.
+            // Coordinates are rounded to a tenth.
             assert!(gap.iter().all(|gap| (gap - expected).abs() < 0.11), "{skew}: {gap:?}");
         }
-        // Every fifth is long, and one of a true clock is under each line of the axis.
+        // Every fifth tick is long, and a true clock has a long tick at each grid line.
         let long: Vec<f64> = b.iter().filter(|tick| tick.1 > 6.0).map(|tick| tick.0).collect();
         let grid: Vec<f64> = scale_of(&trace, &wide()).ticks().iter().map(|tick| tick.0).collect();
         assert_eq!(long.len(), grid.len());
         assert!(long.iter().zip(&grid).all(|(a, b)| (a - b).abs() < 0.06), "{long:?} {grid:?}");
-        // Only of a clock that is not true it is written what it shows.
+        // Only a skewed clock has its readings labeled.
         assert_eq!(texts(&scene, "local-time").is_empty(), skew == "0%");
         assert!(ticks(&trace, &scene, "L").len() == b.len());
         assert!(ticks(&trace, &scene, "S").is_empty(), "no time matters to the store");
@@ -94,16 +94,16 @@ fn a_fast_clock_ticks_closer_and_a_slow_one_further_apart() {
 }
 
 #[test]
-fn what_is_set_jumps_and_what_is_paused_leaves_a_gap() {
+fn a_set_clock_jumps_and_a_pause_leaves_a_gap() {
     let trace =
         run("lease?latency=constant&skip=all&do=2.1s.clock.A.2.3s,100%~5s.pause.B~8s.resume.B");
     let scene = spacetime(&trace, trace.last(), &wide());
     let scale = scale_of(&trace, &wide());
     let x = |seconds: f64| scale.x(seconds * 1e6);
-    let told = texts(&scene, "local-time jump");
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert!(told[0].1 == "+2.3\u{a0}s" && (told[0].0.x - x(2.1)).abs() < 0.1, "{told:?}");
-    // From then on a long tick is 0.3 s before a line of the axis.
+    let jumps = texts(&scene, "local-time jump");
+    assert_eq!(jumps.len(), 1, "{jumps:?}");
+    assert!(jumps[0].1 == "+2.3\u{a0}s" && (jumps[0].0.x - x(2.1)).abs() < 0.1, "{jumps:?}");
+    // After the jump, each long tick is 0.3 s before a grid line.
     let (step, _) = scale.step();
     let a = ticks(&trace, &scene, "A");
     let after = a.iter().filter(|tick| tick.1 > 6.0 && tick.0 > x(2.11)).map(|tick| tick.0);
@@ -116,7 +116,7 @@ fn what_is_set_jumps_and_what_is_paused_leaves_a_gap() {
     let inside = b.iter().filter(|tick| (x(5.0) + 0.2..x(8.0) - 0.2).contains(&tick.0)).count();
     assert_eq!(inside, 0, "B does not look at its clock");
     assert!(b.iter().any(|tick| tick.0 > x(8.0)) && b.iter().any(|tick| tick.0 < x(5.0)));
-    // One step per event, equal distances are not equal times.
+    // The event axis has no ticks, because equal distances are not equal times there.
     let steps = SpacetimeOptions { axis: Axis::Steps, ..wide() };
     assert!(ticks(&trace, &spacetime(&trace, 0, &steps), "A").is_empty());
 }
@@ -158,7 +158,7 @@ fn two_holders_are_shaded_and_one_is_not() {
     let bands = |scene: &Scene| -> Vec<String> {
         let all = groups(&scene.shapes).into_iter();
         let bands = all.filter(|group| group.class.starts_with("overlap"));
-        bands.map(|group| group.label.clone().expect("it is told")).collect()
+        bands.map(|group| group.label.clone().expect("a label")).collect()
     };
     assert_eq!(
         bands(&scene),
@@ -168,7 +168,7 @@ fn two_holders_are_shaded_and_one_is_not() {
     for query in [
         "lease",
         "lease?latency=constant&skip=all&do=1s.cut.A-L",
-        // A sleeps past its lease: its count is over, though it cannot say so.
+        // A is paused past its lease, which expires by its own clock although it cannot react.
         "lease?latency=constant&skip=all&do=1s.pause.A~8s.resume.A",
     ] {
         let trace = run(query);
@@ -177,13 +177,13 @@ fn two_holders_are_shaded_and_one_is_not() {
 }
 
 #[test]
-fn a_window_is_drawn_until_when_its_node_believes_in_it() {
+fn a_lease_is_drawn_until_its_node_expects_it_to_end() {
     let trace = run("lease?latency=constant&skip=all&do=1s.pause.A~8s.resume.A");
     let bar = trace.bars.iter().find(|bar| bar.what.words == "holds, token 33").expect("held");
-    // Its count is over at 3.3 s, and it finds out when it wakes.
+    // The lease expires at 3.3 s by A's clock, and A notices when it resumes.
     assert_eq!(bar.end(&trace).map(|end| end.0), Some(3_300_000));
     assert_eq!(trace.record(bar.to.expect("it wakes")).time.0, 8_000_000);
-    // At every event before that both sides say until when they count.
+    // Before that, both sides show when they expect the lease to end.
     let holds = trace.event_at(crate::sim::time::Time(40_000));
     let scene = spacetime(&trace, holds, &wide());
     let ends: Vec<f64> = groups(&scene.shapes)

@@ -130,7 +130,7 @@ fn a_second_start_waits_for_the_running_build() {
         let mut second = None;
         let first = fixture.start_with(|copy, _| {
             second = Some(scope.spawn(|| fixture.start()));
-            // Time for the second start to go wrong, if it does not wait.
+            // Gives the second start time to fail if it does not wait.
             thread::sleep(Duration::from_millis(200));
             write(&copy.join("dist/index.html"), "first");
             Ok(())

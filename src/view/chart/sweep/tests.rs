@@ -1,4 +1,4 @@
-//! Where lines, bands, theory and ticks of a graph are.
+//! Tests of the layout of a graph's lines, bands, theoretical curves and ticks.
 
 use super::*;
 use crate::view::shapes::Shape;
@@ -84,7 +84,7 @@ fn a_line_has_a_band_theory_and_a_mark_for_each_mean() {
     let points = |d: &str| d.matches(['M', 'L']).count();
     assert_eq!(paths(scene, 0, "band").iter().map(|d| points(d)).collect::<Vec<_>>(), [6]);
     assert_eq!(paths(scene, 0, "curve-theory").iter().map(|d| points(d)).sum::<usize>(), 3);
-    // Theory that is met lies on the line of what was measured.
+    // A prediction that matches the measurements coincides with their line.
     assert_eq!(paths(scene, 0, "curve-theory"), paths(scene, 0, "curve-line"));
     assert_eq!(paths(scene, 1, "curve-theory"), [""]);
     assert_eq!(points(paths(scene, 1, "curve-line")[0]), 2);
@@ -95,7 +95,7 @@ fn a_line_has_a_band_theory_and_a_mark_for_each_mean() {
 }
 
 #[test]
-fn a_logarithmic_vertical_goes_from_decade_to_decade() {
+fn a_logarithmic_y_axis_spans_whole_decades() {
     let mut log = Graph { upward: Spacing::Log, ..example() };
     log.lines[1].dots[0] = (seen(0.02, 0.03), None);
     log.lines[1].dots[2] = (seen(0.0, 0.0), None);
@@ -110,9 +110,9 @@ fn a_logarithmic_vertical_goes_from_decade_to_decade() {
     assert!((at(1, 0) - (floor - (floor - ROOF) * 2.0_f64.log10() / 4.0)).abs() < 0.01);
 }
 
-/// On a narrow graph some values are not written, and none is written over another.
+/// A narrow graph omits some value labels, so that none overlap.
 #[test]
-fn values_do_not_touch() {
+fn value_labels_do_not_overlap() {
     let mut many = example();
     let value = |at: u32| (format!("{at}.25s"), Some(f64::from(at)));
     many.values = (1..=12).map(value).collect();

@@ -1,4 +1,4 @@
-//! Where everybody stands, and in which form.
+//! Tests of the positions and forms of nodes on the ring.
 
 use super::*;
 
@@ -25,7 +25,7 @@ fn cast(kinds: &[(&'static str, u16)]) -> Vec<Actor> {
 }
 
 #[test]
-fn nobody_touches_anybody_and_all_are_on_stage() {
+fn nodes_are_in_bounds_and_do_not_overlap() {
     for count in (1..=20).chain([40, 80, 200]) {
         for kinds in [vec![("clinic", count)], vec![("client", 2), ("server", count)]] {
             for (width, height) in [(760.0, 380.0), (360.0, 320.0), (320.0, 560.0)] {
@@ -59,7 +59,7 @@ fn check(ring: &Ring, stage: Point) {
 }
 
 #[test]
-fn the_form_follows_from_the_room() {
+fn the_form_depends_on_the_available_space() {
     let form = |count, width, height| {
         let stage = Point::new(width, height);
         let needs = PLAIN;
@@ -78,7 +78,7 @@ fn the_form_follows_from_the_room() {
 }
 
 #[test]
-fn room_for_cells_is_taken_where_there_is_some_and_never_costs_the_card() {
+fn cells_are_shown_if_they_fit_but_never_shrink_cards_to_tags() {
     let stage = Point::new(760.0, 380.0);
     let ring = |count, cells| {
         let needs = Needs { cells, ..PLAIN };

@@ -1,9 +1,9 @@
-//! What is done by hand: messages, the past, cuts, comparisons, free play, keys.
+//! Tests of direct manipulation: messages, editing the past, cuts, comparisons, free play and keys.
 
 use super::*;
 
 #[test]
-fn a_message_let_go_is_seen_to_arrive() {
+fn releasing_a_message_moves_to_its_arrival() {
     let catalog = catalog();
     let act = |text: &str| Action::AddAct(text.to_string());
     let session = after(
@@ -19,7 +19,7 @@ fn a_message_let_go_is_seen_to_arrive() {
 }
 
 #[test]
-fn an_arrow_is_dragged_to_another_time_again_and_again() {
+fn dragging_an_arrow_again_replaces_its_delay() {
     let catalog = catalog();
     let mut session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let arrival = |session: &Session| {
@@ -41,7 +41,7 @@ fn an_arrow_is_dragged_to_another_time_again_and_again() {
 }
 
 #[test]
-fn a_clock_is_turned_again_and_again_at_one_moment() {
+fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
     let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(3)]);
     let (node, time) = (crate::sim::time::NodeId(1), session.act_time());
@@ -57,7 +57,7 @@ fn a_clock_is_turned_again_and_again_at_one_moment() {
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
         assert_eq!(session.trace.record(session.cursor).time, time);
     }
-    // At another moment, and of another node, it is another intervention.
+    // Setting the clock at another moment, or on another node, adds a separate intervention.
     session = session.update(&catalog, Action::End);
     session = session.update(&catalog, Action::SetClock(node, 0, 1_000_000));
     session = session.update(&catalog, Action::SetClock(crate::sim::time::NodeId(2), 7, 500_000));
@@ -85,19 +85,19 @@ fn the_past_is_edited_from_the_present() {
 }
 
 #[test]
-fn what_cannot_be_read_is_listed_to_be_mended() {
+fn an_invalid_intervention_is_listed_and_can_be_fixed() {
     let catalog = catalog();
     let session = open("quorum?do=12ms.crash.Z~40ms.restart.E");
     let unread = session.trace.acts.iter().find(|act| act.unread.is_some()).expect("listed");
     assert_eq!(unread.text, "12ms.crash.Z");
-    let mended = session.update(&catalog, Action::EditAct(0, "12ms.crash.E".to_string()));
-    assert_eq!(mended.complaints().count(), 0);
+    let fixed = session.update(&catalog, Action::EditAct(0, "12ms.crash.E".to_string()));
+    assert_eq!(fixed.complaints().count(), 0);
     let removed = session.update(&catalog, Action::RemoveAct(0));
     assert_eq!(removed.link.acts, ["40ms.restart.E"]);
 }
 
 #[test]
-fn two_events_are_told_how_they_are_related() {
+fn comparing_two_events_reports_their_relation() {
     use crate::run::trace::Relation;
     let catalog = catalog();
     let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
@@ -141,9 +141,9 @@ fn a_cut_is_part_of_the_link_and_of_no_run() {
 #[test]
 fn the_order_of_the_story_gives_nothing_away() {
     let titles = |text: &str| -> Vec<&'static str> {
-        open(text).beats_now().iter().map(|told| told.title).collect()
+        open(text).beats_now().iter().map(|part| part.title).collect()
     };
-    // With nobody to confirm it, the write is refused; at the start nobody knows.
+    // The write is refused for lack of acknowledgments, but the start must not reveal that.
     let (usual, refused) = ("quorum?seed=1", "quorum?do=3ms.split.A,B.C,D,E");
     assert_eq!(titles(usual), titles(refused));
     let end = format!("{refused}&at=9999");
@@ -151,11 +151,11 @@ fn the_order_of_the_story_gives_nothing_away() {
 }
 
 #[test]
-fn a_question_is_asked_only_when_what_it_assumes_is_so() {
+fn a_question_is_asked_only_if_its_premise_holds() {
     for (text, asked) in [("quorum?seed=1", true), ("quorum?n=1", false), ("quorum?skip=1~2", true)]
     {
         let session = open(text);
-        let down = session.trace.beats.iter().filter_map(|told| told.predict.as_ref());
+        let down = session.trace.beats.iter().filter_map(|part| part.predict.as_ref());
         let about_down = down.filter(|puzzle| puzzle.question.contains("is down")).count();
         let crashed = session
             .trace
@@ -182,9 +182,9 @@ fn free_play_asks_nothing_and_leads_back() {
     let back = free.update(&catalog, Action::BackToStory);
     assert_eq!(back.link, tour.link);
     assert_eq!((back.cursor, back.story), (tour.cursor, None));
-    let told = free.update(&catalog, Action::Tell);
-    assert!(told.link.same_experiment(&free.link) && told.story.is_none());
-    assert!(told.page().number > 0, "it has a story, too");
+    let narrated = free.update(&catalog, Action::Tell);
+    assert!(narrated.link.same_experiment(&free.link) && narrated.story.is_none());
+    assert!(narrated.page().number > 0, "it has a story, too");
 }
 
 #[test]
@@ -221,26 +221,27 @@ fn the_change_of_a_step_is_a_sentence() {
     assert!(changed > 3, "{changed} {quiet}");
 }
 
-/// What does not come moves out of the way when the story has passed it, and no sooner.
+/// A part that does not occur moves to the end of the list once the story has passed it, and no
+/// sooner.
 #[test]
 fn a_part_that_was_passed_over_is_no_longer_announced() {
     let link = "two-phase-commit?seed=1";
     let session = open(link);
     let trace = &session.trace;
-    let absent: Vec<_> = trace.beats.iter().filter(|told| told.at.is_none()).collect();
+    let absent: Vec<_> = trace.beats.iter().filter(|part| part.at.is_none()).collect();
     assert!(!absent.is_empty(), "a story in which nothing is left out shows nothing");
     for at in 0..=trace.last() {
         let session = open(&format!("{link}&at={at}"));
-        for told in &absent {
+        for part in &absent {
             let later = trace
                 .beats
                 .iter()
-                .any(|other| other.place > told.place && other.at.is_some_and(|there| there <= at));
+                .any(|other| other.place > part.place && other.at.is_some_and(|there| there <= at));
             let known = at == trace.last() || later && !session.asked();
-            assert_eq!(session.missed(told), known, "event {at}: {}", told.title);
+            assert_eq!(session.missed(part), known, "event {at}: {}", part.title);
         }
         let order = session.beats_now();
-        let first = order.iter().position(|told| session.missed(told)).unwrap_or(order.len());
-        assert!(order[first..].iter().all(|told| session.missed(told)), "event {at}");
+        let first = order.iter().position(|part| session.missed(part)).unwrap_or(order.len());
+        assert!(order[first..].iter().all(|part| session.missed(part)), "event {at}");
     }
 }

@@ -1,4 +1,5 @@
-//! Each thing that a node may keep, drawn into the room that its card has for it.
+//! The illustrations of node state, such as a patient chart, money or crates, each fitted into its
+//! card.
 
 use crate::lesson::Picture;
 use crate::sim::time::NodeId;
@@ -9,11 +10,11 @@ use crate::view::svg::path::Stroke;
 use std::f64::consts::{PI, TAU};
 
 const NOTE_SIZE: f64 = 13.0;
-/// How large a number is: where there is room, on a low card, and on a tag.
+/// Font size and class of a number on a full card, on a compact card and on a tag.
 const SIZES: [(f64, &str); 3] =
     [(28.0, "node-number"), (20.0, "node-number low"), (15.0, "node-number small")];
 
-/// The room for a thing, from its upper left end.
+/// The box available for an illustration, given by its top left corner and size.
 #[derive(Copy, Clone, Debug)]
 pub struct Room {
     pub at: Point,
@@ -34,7 +35,7 @@ impl Room {
         self.at.y + self.high
     }
 
-    /// Whether there is a second line below a thing.
+    /// Whether there is room for a second line of text.
     fn has_two_lines(&self) -> bool {
         self.high >= 42.0
     }
@@ -44,7 +45,7 @@ impl Room {
     }
 }
 
-/// What `node` keeps.
+/// Draws the illustration of `node`.
 pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> Vec<Shape> {
     match picture {
         Picture::Chart { note: text, is_blank } => {
@@ -57,13 +58,14 @@ pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> 
         }
         Picture::Pulse { missed, level, alert } => pulse(*missed, *level, *alert, room),
         Picture::Crates { piles } => crates(piles, room),
-        Picture::Price { price, time } => cost(stage, node, (price, time.as_deref()), room),
+        Picture::Price { price, time } => price_tag(stage, node, (price, time.as_deref()), room),
         Picture::Gauge { .. } => gauge(picture, room.middle(), room.high.min(30.0) / 2.0),
         Picture::Data { value, about } => data((value, about), room),
     }
 }
 
-/// The largest of these that fits into so much room, from the left; `large` where there may be.
+/// Draws a number in the largest font size that fits into `room`. The first size is tried only if
+/// `large` is set.
 fn numeral(text: &str, at: Point, room: f64, large: bool, anchor: Anchor) -> Shape {
     let sizes = if large { &SIZES[..] } else { &SIZES[1..] };
     let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= room;
@@ -72,7 +74,7 @@ fn numeral(text: &str, at: Point, room: f64, large: bool, anchor: Anchor) -> Sha
     Shape::text(Point::new(at.x, at.y + size * 0.36), anchor, text, *class)
 }
 
-/// The clip that holds a chart, half as wide as twice `half`.
+/// Draws the clip of a clipboard. `half` is half its width.
 pub fn clip(top: f64, half: f64) -> Vec<Shape> {
     vec![Shape::Rect {
         at: Point::new(-half, top - 5.0),
@@ -96,18 +98,19 @@ pub fn person(at: Point) -> Vec<Shape> {
     ]
 }
 
-/// What is noted, so wide and so high; with a sign where that leaves the words whole.
+/// Draws a patient chart's note at the given size, with a warning sign if the text still fits
+/// beside it.
 fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> Shape {
     const SIGN: f64 = 24.0;
     let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
     let room = width - 12.0;
     let long = text_width(note, size, Face::Sans);
     let text = match is_blank && long > room {
-        // "allergies: none" is "none" where there is no room.
+        // Shorten "allergies: none" to "none" if it does not fit.
         true => note.rsplit(": ").next().unwrap_or(note).to_string(),
         false => fit(note, room, size, Face::Sans),
     };
-    // Where there is no room for the words, the sign stands for them.
+    // If the text does not fit, show only the warning sign.
     let alone = !is_blank && long > room;
     let signed = alone || !is_blank && long + SIGN <= room;
     let text = if alone { String::new() } else { text };
@@ -131,7 +134,7 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
     })
 }
 
-/// A heart, and how many there are beside it.
+/// Draws a heart with the number of likes beside it.
 fn likes(count: i64, room: Room) -> Vec<Shape> {
     let (middle, high) = (room.middle(), (room.high * 0.78).clamp(22.0, 30.0));
     let number = count.to_string().replace('-', "−");
@@ -153,12 +156,12 @@ fn likes(count: i64, room: Room) -> Vec<Shape> {
     vec![Shape::path(path, class), Shape::text(beside, Anchor::End, number, large)]
 }
 
-/// Money, what is to become of it, and a lock while nobody else may touch it.
+/// Draws an amount of money, its pending change, and a padlock while it is locked.
 fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Room) -> Vec<Shape> {
     const LOCK: f64 = 20.0;
     let change = change.filter(|_| room.has_two_lines());
     let middle = room.middle().y - if change.is_some() { 8.0 } else { 0.0 };
-    // On a tag the lock is above the amount, at the end of the line with the code.
+    // On a tag, the padlock is above the amount, at the end of the line with the node's code.
     let is_above = room.is_tag();
     let wide = room.wide - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
     let mut shapes =
@@ -190,8 +193,8 @@ fn lock(at: Point) -> Vec<Shape> {
     ]
 }
 
-/// The last four heartbeats that were due, of which some did not come, and above two thresholds
-/// how far suspicion has grown: it alerts at `alert` and acts at 100.
+/// Draws the last four expected heartbeats, with the missed ones flat, above a bar for the
+/// suspicion level. The bar marks two thresholds: the node alerts at `alert` and acts at 100.
 fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
     const BEATS: u8 = 4;
     const BAR: f64 = 6.0;
@@ -230,8 +233,8 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
     shapes
 }
 
-/// One crate for ten pieces, or for a hundred where there are many; side by side what is in
-/// conflict.
+/// Draws stock as crates of ten items, or of a higher power of ten if there are many. Conflicting
+/// versions are drawn as separate piles.
 fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
     const SIDE: f64 = 9.0;
     const STEP: f64 = SIDE + 1.5;
@@ -259,7 +262,7 @@ fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
             let (from, to) = (Point::new(x, room.at.y), Point::new(x, room.low()));
             shapes.push(Shape::line(from, to, "thing-line"));
         }
-        // Those of a row stand beside each other, and the rows are full from below.
+        // Fill the rows from the bottom up.
         let crates = (stock.max(&0) + each - 1) / each;
         let row = across.min(7.0) as i64;
         let row = if crates > row * up as i64 { across as i64 } else { row };
@@ -277,14 +280,14 @@ fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
     shapes
 }
 
-/// A price, and a bar of the time for which its node may change it.
-fn cost(
+/// Draws a price, and a bar for the time left in which its node may change it.
+fn price_tag(
     stage: &Stage<'_>,
     node: NodeId,
     (price, time): (&str, Option<&str>),
     room: Room,
 ) -> Vec<Shape> {
-    // Where there is one line only, the price has it, and the bar goes without words.
+    // If there is only one line, the price takes it and the bar has no label.
     let is_thin = room.is_tag() || !room.has_two_lines();
     let bar = if is_thin { 6.0 } else { 13.0 };
     let with_bar = time.is_some();
@@ -320,10 +323,10 @@ fn cost(
     shapes
 }
 
-/// A half circle with a needle, and red from a limit on.
+/// Draws a gauge: a half circle with a needle, red above its limit.
 pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
     let Picture::Gauge { value, limit, words } = picture else { return Vec::new() };
-    /// From the lower left over the top to the lower right.
+    /// The arc runs from the lower left over the top to the lower right.
     const FROM: f64 = 0.85 * PI;
     const TO: f64 = 2.15 * PI;
     let angle = |share: u8| FROM + (TO - FROM) * f64::from(share.min(100)) / 100.0;
@@ -348,13 +351,13 @@ pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
     })]
 }
 
-/// A drum of data, what it says, and how old that is.
+/// Draws a database cylinder with its value and the value's age.
 fn data((value, about): (&str, &str), room: Room) -> Vec<Shape> {
     let r = (room.high * 0.42).clamp(10.0, 17.0);
     let at = Point::new(room.at.x + r, room.middle().y);
     let left = room.at.x + 2.0 * r + 8.0;
     let wide = room.right() - left;
-    let mut shapes = drum(at, r);
+    let mut shapes = cylinder(at, r);
     let both = !value.is_empty() && !about.is_empty() && room.high >= 30.0;
     let lines = match (both, value.is_empty()) {
         (true, _) => vec![(value, "thing-value", -3.0), (about, "thing-note", 13.0)],
@@ -368,12 +371,12 @@ fn data((value, about): (&str, &str), room: Room) -> Vec<Shape> {
     shapes
 }
 
-/// A drum that is as high as twice `r`.
-fn drum(at: Point, r: f64) -> Vec<Shape> {
+/// Draws a cylinder of height `2 * r`.
+fn cylinder(at: Point, r: f64) -> Vec<Shape> {
     let (wide, rim) = (r * 0.92, r * 0.36);
     let (top, low) = (at.y - r + rim, at.y + r - rim);
     let place = |x: f64, y: f64| Point::new(at.x + x * wide, y);
-    // Half an ellipse, over or under the line between its ends.
+    // Control points of a half ellipse above or below the line between its ends.
     let over = |from: f64, y: f64, by: f64| (place(from, y + by), place(-from, y + by));
     let by = rim * 4.0 / 3.0;
     let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));

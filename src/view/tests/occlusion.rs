@@ -1,4 +1,4 @@
-//! What lies over the stage covers nobody: among three there is always a place for it. Words of the
+//! Occlusion tests. With up to three nodes, a panel over the stage never covers one. Labels in the
 //! diagram do not cover each other.
 
 use super::runs;
@@ -11,7 +11,7 @@ use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
 const PANEL: (f64, f64) = (400.0, 46.0);
 
-/// The box of each participant, as it is drawn.
+/// Returns the drawn box of each node.
 fn boxes(groups: &[&Group]) -> Vec<Space> {
     let nodes = groups.iter().filter(|group| matches!(group.target, Some(Target::Node(_))));
     let drawn = nodes.filter_map(|group| {
@@ -26,8 +26,8 @@ fn boxes(groups: &[&Group]) -> Vec<Space> {
 }
 
 #[test]
-fn the_panel_of_what_is_selected_covers_nobody() {
-    let mut looked = 0;
+fn the_selection_panel_covers_no_node() {
+    let mut cases = 0;
     for (link, trace) in runs() {
         if trace.cast.len() > 3 {
             continue;
@@ -37,7 +37,7 @@ fn the_panel_of_what_is_selected_covers_nobody() {
             let side = aside(&trace, &options, PANEL);
             let panel = side.space(Point::new(width, height), PANEL);
             let scene = topology(&trace, 0, &options);
-            let boxes = boxes(&super::paper::groups(&scene.shapes));
+            let boxes = boxes(&super::invariants::groups(&scene.shapes));
             assert_eq!(boxes.len(), trace.cast.len(), "{link}");
             let covers = boxes.iter().any(|card| card.overlaps(&panel));
             assert!(!covers, "{link} at {width} × {height}: {side:?}");
@@ -49,14 +49,14 @@ fn the_panel_of_what_is_selected_covers_nobody() {
                 let covers = boxes.iter().any(|card| card.overlaps(&panel));
                 assert!(!covers, "{link} at {width} × {height}: beside {node:?}");
             }
-            looked += 1;
+            cases += 1;
         }
     }
-    assert!(looked > 20, "{looked}");
+    assert!(cases > 20, "{cases}");
 }
 
-/// What is written among shapes that are moved by `by`: where, and how wide it is.
-fn written(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) -> Vec<Space> {
+/// Returns the bounding boxes of the texts with class `wanted`, offset by `by`.
+fn text_boxes(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) -> Vec<Space> {
     let space = |shape: &Shape| match shape {
         Shape::Text { at, anchor, text, class } if *class == wanted => {
             let width = text_width(text, size, face);
@@ -73,32 +73,32 @@ fn written(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) -> 
     shapes.iter().filter_map(space).collect()
 }
 
-/// A strand's words give way to flags and chips of the lane below, however close it is.
+/// A strand's label avoids the flags and chips of the lane below, however close that lane is.
 #[test]
-fn words_of_strands_are_not_covered() {
+fn strand_labels_are_not_covered() {
     let catalog = crate::patterns::catalog();
-    let mut told = 0;
+    let mut checked = 0;
     for query in ["version-vector", "version-vector?skip=8", "version-vector?warehouses=4&skip=8"] {
         let link = crate::link::Link::parse(query);
         let trace = catalog.get(&link.pattern).expect("a pattern").run(&link);
         for lane_height in [60.0, 64.0, 70.0, 76.0, 84.0] {
             let options = SpacetimeOptions { lane_height, width: 1_100.0, ..Default::default() };
             let scene = spacetime(&trace, trace.last(), &options);
-            let all = super::paper::groups(&scene.shapes);
+            let all = super::invariants::groups(&scene.shapes);
             let tags = all.iter().flat_map(|group| {
-                let of = |class| written(group.at, &group.shapes, class, SMALL, Face::Mono);
+                let of = |class| text_boxes(group.at, &group.shapes, class, SMALL, Face::Mono);
                 of("chip-text").into_iter().chain(of("flag-text"))
             });
             let tags: Vec<Space> = tags.collect();
             let forks = all.iter().filter(|group| group.class.starts_with("bar fork"));
             let words =
-                |fork: &&Group| written(fork.at, &fork.shapes, "bar-text", SMALL, Face::Sans);
+                |fork: &&Group| text_boxes(fork.at, &fork.shapes, "bar-text", SMALL, Face::Sans);
             for words in forks.flat_map(words) {
-                told += 1;
+                checked += 1;
                 let covered = tags.iter().any(|tag| tag.overlaps(&words));
                 assert!(!covered, "{query}, {lane_height}: {words:?}");
             }
         }
     }
-    assert!(told > 20, "{told} words");
+    assert!(checked > 20, "{checked} words");
 }

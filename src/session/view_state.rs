@@ -1,4 +1,4 @@
-//! Looking: the view half of a link, what is selected and compared, what is marked everywhere.
+//! View state: parsing the view half of a link, selection, comparison and linked highlighting.
 
 use super::chapters::split_part;
 use super::experiments::SETUP;
@@ -12,16 +12,16 @@ use crate::run::trace::Ending;
 use crate::sim::time::NodeId;
 use crate::view::Target;
 
-/// How a thing is marked in every view.
+/// The highlight of an item, which is the same in every view.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Lit {
-    /// It is selected, or the end of a selected message.
+    /// The item is selected, or is an end of the selected message.
     Selected,
-    /// It is pointed at, or belongs to what is pointed at.
+    /// The item is hovered, or belongs to the hovered item.
     Hovered,
 }
 
-/// The part of the page that a frame in another page shows.
+/// The part of the page that is shown when it is embedded in an iframe.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Embed {
     /// Stage, caption and diagram.
@@ -35,7 +35,7 @@ pub enum Embed {
 }
 
 impl Embed {
-    /// Every part with its word in links.
+    /// Each variant with its keyword in links.
     const WORDS: [(&str, Embed); 4] = [
         ("1", Embed::Run),
         ("story", Embed::Story),
@@ -43,28 +43,28 @@ impl Embed {
         ("chart", Embed::Chart),
     ];
 
-    /// Its word in links.
+    /// Returns its keyword in links.
     pub fn word(self) -> &'static str {
         let own = Embed::WORDS.iter().find(|(_, part)| *part == self);
         own.map_or("1", |(word, _)| word)
     }
 }
 
-/// What a step changed on a node's card.
+/// A change that one step made to a node's card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The row.
+    /// The name of the row.
     pub name: String,
-    /// Its value before; `None` for a row that was not there.
+    /// The old value, or `None` if the row was added.
     pub was: Option<String>,
-    /// Its value now; `None` for a row that is gone.
+    /// The new value, or `None` if the row was removed.
     pub is: Option<String>,
 }
 
-/// `link` in exact words, as far as its run (which is `trace`) has shown what is meant. What cannot
-/// be used stays as it was typed.
+/// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
+/// as typed.
 pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: Link) -> Link {
-    let mut link = seen(trace, link);
+    let mut link = canonical_view(trace, link);
     link.params = params.exactly(&link.params);
     for text in link.acts.iter_mut().take(ACTS_MAX) {
         *text = intervention::exactly(commands, &trace.cast, text);
@@ -72,8 +72,8 @@ pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: L
     link
 }
 
-/// The same for what is looked at.
-fn seen(trace: &Trace, mut link: Link) -> Link {
+/// Canonicalizes the view half of `link`.
+fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     let event = |text: &str| {
         let number = text.trim_matches(|c: char| !c.is_ascii_digit());
         (!text.contains(['-', '−'])).then(|| number.to_string())
@@ -101,13 +101,13 @@ fn seen(trace: &Trace, mut link: Link) -> Link {
 }
 
 impl Session {
-    /// Reads the view half of the link; what cannot be read is complained about.
-    pub(super) fn looked(mut self) -> Session {
+    /// Applies the view half of the link, and records a complaint for each invalid part.
+    pub(super) fn with_view_state(mut self) -> Session {
         let last = self.trace.last();
-        self.link = seen(&self.trace, self.link);
+        self.link = canonical_view(&self.trace, self.link);
         (self.cursor, self.from) = (self.opening(), self.opening());
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
-        self.untold = 0;
+        self.pending_parts = 0;
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let why = "this pattern has no exercise of this name";
@@ -132,7 +132,7 @@ impl Session {
                 }
                 Err(_) if text == END => self.cursor = last,
                 Err(_) => match self.read_part(text) {
-                    Some(moment) => (self.cursor, self.untold) = moment,
+                    Some(moment) => (self.cursor, self.pending_parts) = moment,
                     None => {
                         let why = "that is not the number of an event; the start is shown";
                         self.complaints.push(Complaint::new(&part, why));
@@ -202,7 +202,7 @@ impl Session {
         self
     }
 
-    pub(super) fn putting_beside(self, node: NodeId, other: Option<NodeId>) -> Session {
+    pub(super) fn comparing_nodes(self, node: NodeId, other: Option<NodeId>) -> Session {
         let mut next = self.selecting(Some(Target::Node(node))).comparing(None);
         next.beside = other.filter(|other| *other != node);
         let target = next.beside.map(Target::Node);
@@ -210,14 +210,14 @@ impl Session {
         next
     }
 
-    pub(super) fn writing_clocks(mut self, written: bool) -> Session {
+    pub(super) fn showing_clocks(mut self, written: bool) -> Session {
         let written = written && !self.trace.counters().is_empty();
         self.link.clocks = written.then(|| "1".to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("clocks="));
         self
     }
 
-    /// Whether the diagram writes logical clocks.
+    /// Whether the diagram shows logical clocks.
     pub fn clocks(&self) -> bool {
         self.link.clocks.as_deref() == Some("1") && !self.trace.counters().is_empty()
     }
@@ -229,7 +229,7 @@ impl Session {
         self
     }
 
-    /// Selects the one after the selected one, and after the last the first.
+    /// Selects the next item of this kind, wrapping around after the last.
     pub(super) fn next(self, kind: Kind) -> Session {
         let all: Vec<Target> = match kind {
             Kind::Letter => {
@@ -245,18 +245,18 @@ impl Session {
         }
     }
 
-    /// What is shown when the page is part of another page: the run, and one thing beside it.
+    /// Returns the part to show if the page is embedded: the run and one panel beside it.
     pub fn embed(&self) -> Option<Embed> {
         let word = self.link.embed.as_deref()?;
         Embed::WORDS.iter().find(|(known, _)| *known == word).map(|(_, part)| *part)
     }
 
-    /// Whether the page is part of another page.
+    /// Whether the page is embedded in another page.
     pub fn embedded(&self) -> bool {
         self.embed().is_some()
     }
 
-    /// How `target` is to be marked, so that the same thing is marked in every view.
+    /// Returns the highlight of `target`, so that every view highlights the same items.
     pub fn lit(&self, target: Target) -> Option<Lit> {
         let shows = |of: Option<Target>| of.is_some_and(|of| self.belongs(target, of));
         let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
@@ -266,7 +266,7 @@ impl Session {
         shows(self.hovered).then_some(Lit::Hovered)
     }
 
-    /// Whether `target` is `of`, or a part of it: the ends of a message, an event's node and
+    /// Whether `target` is `of` or belongs to it, as a message's ends do, or an event's node and
     /// message.
     fn belongs(&self, target: Target, of: Target) -> bool {
         let letter = |letter: u32, event: u32| {
@@ -292,7 +292,7 @@ impl Session {
         }
     }
 
-    /// What the event that is looked at changed on the card of `node`.
+    /// Returns the changes that the current event made to the card of `node`.
     pub fn changes(&self, node: NodeId) -> Vec<Change> {
         let Some(before) = self.cursor.checked_sub(1) else {
             return Vec::new();
@@ -327,7 +327,7 @@ impl Session {
         changes
     }
 
-    /// What this step changed on the card of `node`, as a sentence.
+    /// Describes the current event's changes to the card of `node` in a sentence.
     pub fn change_words(&self, node: NodeId) -> String {
         let one = |change: &Change| {
             let name = &change.name;
@@ -348,15 +348,16 @@ impl Session {
     }
 }
 
-/// At most so many cells of a row are told one by one.
-const CELLS_TOLD: usize = 3;
+/// Maximum number of changed cells in a row that are listed individually.
+const CELLS_LISTED_MAX: usize = 3;
 
-/// What changed in a row of cells: cells and marks, or only that it did when there are many.
+/// Returns the changed cells and marks of a row, or a single change for the whole row if there are
+/// many.
 fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
     let beside = inspect::beside(&old.cells, &new.cells);
     let changed: Vec<_> = beside.iter().filter(|one| one.changed()).collect();
     let moved: Vec<_> = new.marks.iter().filter(|mark| mark.moved(&old.marks)).collect();
-    if changed.len() + moved.len() == 0 || changed.len() > CELLS_TOLD {
+    if changed.len() + moved.len() == 0 || changed.len() > CELLS_LISTED_MAX {
         return vec![Change { name: new.name.clone(), was: None, is: None }];
     }
     let value = |cell: &inspect::Cell| cell.value.clone();
@@ -365,7 +366,7 @@ fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
         was: one.was.map(value),
         is: one.is.map(value),
     });
-    let marks = moved.into_iter().take(CELLS_TOLD).map(|mark| Change {
+    let marks = moved.into_iter().take(CELLS_LISTED_MAX).map(|mark| Change {
         name: mark.title(),
         was: mark.among(&old.marks).map(|was| was.value.clone()),
         is: Some(mark.value.clone()),

@@ -1,4 +1,4 @@
-//! An exercise that is being solved: what may be done, what is done, and whether it is solved.
+//! The session's exercise: allowed interventions, the current attempt, and whether it is solved.
 
 use super::Session;
 use super::progress::Progress;
@@ -19,7 +19,7 @@ pub(super) enum Authorship {
 }
 
 impl Session {
-    /// What has come of the exercise so far, if the run belongs to one.
+    /// Evaluates the current attempt, if the run belongs to an exercise.
     pub fn attempt(&self) -> Option<Attempt> {
         let exercise = self.exercise.as_ref()?;
         let (params, commands) = (&self.declared.params, &self.declared.commands);
@@ -81,8 +81,9 @@ impl Session {
         if self.progress_name().is_some() { least } else { usual }
     }
 
-    /// Why this session may not become `next`: an exercise does not allow it. Who has come by a
-    /// link that goes too far may go on, and so take it back.
+    /// Returns the reason why the exercise forbids changing this session into `next`. If the
+    /// current link already breaks the rules, every change is allowed, so that the user can undo
+    /// the violation.
     pub(super) fn refuses(&self, next: &Session) -> Option<String> {
         let refused = |session: &Session| {
             let attempt = session.attempt()?;
@@ -91,12 +92,12 @@ impl Session {
         refused(next).filter(|_| refused(self).is_none())
     }
 
-    /// Whether to offer an intervention with this word: an exercise may have locked it.
+    /// Whether to offer an intervention with this verb. An exercise may have locked it.
     pub fn offers(&self, verb: &str) -> bool {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
 
-    /// The link as the address says it: what an exercise says itself is left out.
+    /// Returns the link for the address bar, without anything that the exercise itself defines.
     pub fn address(&self) -> Link {
         match &self.exercise {
             Some(exercise) => exercise.brief(&self.link),
@@ -104,7 +105,7 @@ impl Session {
         }
     }
 
-    /// The exercise and what was done, and nothing else: what is handed in.
+    /// Returns the hand-in link, which holds only the exercise and the learner's changes.
     pub fn hand_in(&self) -> Link {
         let Link { pattern, exercise, params, given, acts, skips, goal, may, task, .. } =
             self.address();
@@ -112,8 +113,8 @@ impl Session {
         Link { pattern, exercise, params, given, acts, skips, goal, may, task, ..rest }
     }
 
-    /// The link with a setting, or with its default. What the link of an exercise does not say is
-    /// as the exercise has it, so there the default is said, too.
+    /// Returns the link with a setting changed or reset to its default. In an exercise, an omitted
+    /// setting takes the exercise's value, so the default is written explicitly.
     pub(super) fn with_setting(&self, name: &str, text: Option<&str>) -> Link {
         let declared = &self.declared;
         let param = declared.params.get(name).filter(|_| self.exercise.is_some());
@@ -121,17 +122,17 @@ impl Session {
         self.link.clone().with_param(name, text.or(default.as_deref()))
     }
 
-    /// The exercise before anything was done.
-    pub(super) fn begun_again(&self) -> Option<Link> {
+    /// Returns the link to the exercise's starting state.
+    pub(super) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;
         let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
         let at = None;
         Some(exercise.run(&Link { params, acts, skips, at, ..self.link.clone() }))
     }
 
-    /// Takes back everything that was done in the exercise, and rewinds to its opening.
+    /// Undoes all changes in the exercise, and rewinds to its opening.
     pub(super) fn restarted(&self, catalog: &Catalog) -> Session {
-        let Some(link) = self.begun_again() else { return self.clone() };
+        let Some(link) = self.starting_link() else { return self.clone() };
         let next = self.rerun(catalog, link);
         let opening = next.opening();
         next.moved(opening)
@@ -166,7 +167,7 @@ impl Session {
                 RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
                     record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
                 }
-                // An order about a message acts on the run later, and shows nothing by itself.
+                // A message fault takes effect later, and shows nothing by itself.
                 RecordKind::Fate => false,
                 _ => record.act.is_some_and(is_given),
             };
@@ -177,8 +178,8 @@ impl Session {
         setup.last().copied().unwrap_or(0)
     }
 
-    /// The same run without its exercise, to be played with freely.
-    pub(super) fn set_free(&self) -> Link {
+    /// Returns the same run without its exercise, for free play.
+    pub(super) fn without_exercise(&self) -> Link {
         let Link { given, acts, .. } = self.link.clone();
         let acts = given.into_iter().chain(acts).collect();
         let (exercise, goal, may, task) = (None, None, None, None);

@@ -1,10 +1,11 @@
-//! What must hold of a drawing whatever it shows: finite, inside, apart, and told in words.
+//! Invariants of any drawing: coordinates are finite and in bounds, boxes do not overlap, and
+//! groups are labeled.
 
 use crate::view::diagram::tags::Space;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 
-/// Everything at once; `place` says where it failed.
+/// Checks all invariants. `place` identifies the case in failure messages.
 pub fn check(scene: &Scene, place: &str) {
     finite(scene, place);
     let mut spots = Vec::new();
@@ -29,14 +30,14 @@ pub fn check(scene: &Scene, place: &str) {
                 assert!(inside, "{place}: moves to {spot:?}");
             }
         }
-        // A part of the drawing, or who is in the middle of a crowd: what is in them says it.
+        // Layers and a crowd's focus card are only containers, so they need no label.
         let holds = ["part", "focus"].contains(&&*group.class) || group.class.contains("focused");
         let words = holds || group.label.is_some() || group.target.is_some();
         assert!(words, "{place}: a group of which nothing is said: {:?}", group.class);
     }
 }
 
-/// No coordinate is missing, and the drawing is told in words.
+/// Checks that all coordinates are finite, and that the drawing has a label.
 pub fn finite(scene: &Scene, place: &str) {
     assert!(scene.width.is_finite() && scene.height.is_finite(), "{place}");
     assert!(!scene.label.is_empty(), "{place}");
@@ -56,7 +57,7 @@ fn apart(spaces: &[Space], place: &str) {
     }
 }
 
-/// What the boxes of nodes, and the texts of chips and flags, cover.
+/// Returns the bounding boxes of nodes, or of the texts of chips and flags.
 fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
     let mut found = Vec::new();
     for group in groups(&scene.shapes) {
@@ -88,7 +89,7 @@ fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
     found
 }
 
-/// Every group, the inner ones too.
+/// Returns all groups, including nested ones.
 pub fn groups(shapes: &[Shape]) -> Vec<&Group> {
     let mut found = Vec::new();
     for shape in shapes {
@@ -100,7 +101,7 @@ pub fn groups(shapes: &[Shape]) -> Vec<&Group> {
     found
 }
 
-/// The classes of a shape.
+/// Returns the classes of a shape.
 pub fn class_of(shape: &Shape) -> &str {
     match shape {
         Shape::Line { class, .. }
@@ -113,7 +114,7 @@ pub fn class_of(shape: &Shape) -> &str {
     }
 }
 
-/// Every place a shape reaches.
+/// Collects the extreme points of a shape.
 fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
     let place = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
     match shape {
@@ -147,7 +148,7 @@ fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
     }
 }
 
-/// The places a path goes through; it uses M, L, C, H, V, h, v, l and Z.
+/// Returns the points of a path that uses the commands M, L, C, H, V, h, v, l and Z.
 fn path_places(d: &str) -> Vec<Point> {
     let mut places = Vec::new();
     let mut at = Point::default();
@@ -162,7 +163,7 @@ fn path_places(d: &str) -> Vec<Point> {
             .collect();
         match (command, numbers.as_slice()) {
             ('M' | 'L', [x, y]) => at = Point::new(*x, *y),
-            // A curve stays among the places that draw it.
+            // A Bézier curve stays within the convex hull of its control points.
             ('C', [a, b, c, d, x, y]) => {
                 places.extend([Point::new(*a, *b), Point::new(*c, *d)]);
                 at = Point::new(*x, *y);

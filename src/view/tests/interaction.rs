@@ -1,6 +1,6 @@
-//! What a reader looks at and takes in hand: comparisons, cuts, other runs, handles.
+//! Tests of selection and direct manipulation: comparisons, cuts, ghost runs and drag handles.
 
-use super::paper::{check, class_of, groups, texts};
+use super::invariants::{check, class_of, groups, texts};
 use super::runs;
 use crate::run::cut::Cut;
 use crate::run::trace::{Ending, Relation, StretchKind, Trace};
@@ -15,7 +15,7 @@ fn short_runs() -> Vec<(String, Trace)> {
     runs().into_iter().filter(|(_, trace)| trace.records.len() < 120).collect()
 }
 
-/// The first group of this class.
+/// Returns the first group with this class.
 fn find<'s>(scene: &'s Scene, class: &str) -> Option<&'s Group> {
     groups(&scene.shapes).into_iter().find(|group| has(group, class))
 }
@@ -34,7 +34,7 @@ fn group_of(scene: &Scene, class: &str, target: Target) -> Option<Group> {
 fn a_drawing_with_everything_at_once_is_sound() {
     let runs = runs();
     for (number, (link, trace)) in runs.iter().enumerate() {
-        // No run is its own ghost here.
+        // Use a different run as the ghost.
         let other = &runs[(number + 1) % runs.len()].0;
         let lesson = crate::patterns::catalog();
         let other = lesson
@@ -72,7 +72,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
 }
 
 #[test]
-fn two_events_are_told_apart_and_joined_by_their_chain() {
+fn compared_events_are_marked_and_joined_by_their_chain() {
     for (link, trace) in short_runs() {
         let (a, b) = (trace.last() / 4, trace.last() - 1);
         let options = SpacetimeOptions {
@@ -100,7 +100,7 @@ fn two_events_are_told_apart_and_joined_by_their_chain() {
 }
 
 #[test]
-fn a_cut_passes_between_what_is_inside_and_what_is_not() {
+fn a_cut_separates_the_events_inside_from_those_outside() {
     for (link, trace) in short_runs() {
         let cut = Cut::at(&trace, trace.last() / 2).with(NodeId(1), trace.last() / 3);
         let judged = cut.judge(&trace);
@@ -127,7 +127,7 @@ fn a_cut_passes_between_what_is_inside_and_what_is_not() {
                 let left = event.at.x < x + 1e-6;
                 assert_eq!(left, cut.contains(&trace, at), "{link}: event {at} of {node:?}");
             }
-            // Catching the handle without moving it changes nothing inside.
+            // Grabbing the handle without moving it does not change the cut.
             let again = cut.with(node, frontier_at(&trace, &options, node, x)).judge(&trace);
             assert_eq!(again.orphans, judged.orphans, "{link}: {node:?}");
         }
@@ -142,7 +142,7 @@ fn a_cut_passes_between_what_is_inside_and_what_is_not() {
 }
 
 #[test]
-fn only_what_differs_of_another_run_is_its_ghost() {
+fn a_ghost_shows_only_the_differences() {
     let runs = short_runs();
     let (link, first) = &runs[0];
     let lessons = crate::patterns::catalog();
@@ -164,7 +164,7 @@ fn only_what_differs_of_another_run_is_its_ghost() {
 }
 
 #[test]
-fn the_head_of_every_message_that_arrived_can_be_caught() {
+fn every_delivered_message_has_a_draggable_head() {
     for (link, trace) in short_runs() {
         let scene = spacetime(&trace, trace.last() / 2, &SpacetimeOptions::default());
         let all = groups(&scene.shapes);
@@ -195,7 +195,7 @@ fn a_dragged_message_is_shown_where_it_would_arrive() {
 }
 
 #[test]
-fn what_belongs_to_what_is_pointed_at_is_marked() {
+fn hovering_highlights_linked_items() {
     for (link, trace) in short_runs() {
         let drawn = |hovered| {
             let options = SpacetimeOptions { hovered, ..SpacetimeOptions::default() };
@@ -251,7 +251,7 @@ fn places_times_and_shares_agree() {
 }
 
 #[test]
-fn a_line_across_the_stage_parts_the_nodes() {
+fn a_line_across_the_stage_splits_the_nodes() {
     for (link, trace) in short_runs() {
         let options = TopologyOptions::default();
         let scene = topology(&trace, 0, &options);
@@ -260,7 +260,7 @@ fn a_line_across_the_stage_parts_the_nodes() {
             group.at
         };
         let (top, low) = (Point::new(380.1, 0.0), Point::new(380.1, 10.0));
-        // Down the page, left is the reader's right.
+        // For a line drawn downward, left is the reader's right.
         let (left, right) = sides_of_line(&trace, &options, top, low);
         assert_eq!(left.len() + right.len(), trace.cast.len(), "{link}");
         assert!(left.iter().all(|node| place(node).x >= 380.1), "{link}: {left:?}");
@@ -274,7 +274,7 @@ fn a_line_across_the_stage_parts_the_nodes() {
 }
 
 #[test]
-fn what_is_cut_one_way_only_says_so() {
+fn one_way_cuts_are_marked() {
     for (link, trace) in runs() {
         let scene = spacetime(&trace, trace.last(), &SpacetimeOptions::default());
         for stretch in &trace.stretches {
@@ -288,10 +288,10 @@ fn what_is_cut_one_way_only_says_so() {
     }
 }
 
-/// Versions side by side are strands: each told by name, the lane parted from where they begin and
-/// met again where they end.
+/// Concurrent versions are labeled strands that branch off the lane where they begin and rejoin it
+/// where they end.
 #[test]
-fn what_stands_side_by_side_is_a_fork_of_the_lane() {
+fn concurrent_versions_fork_the_lane() {
     let catalog = crate::patterns::catalog();
     let link = crate::link::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
@@ -306,7 +306,7 @@ fn what_stands_side_by_side_is_a_fork_of_the_lane() {
             group.class.contains("fork") && group.target == Some(Target::Event(fork.from))
         });
         let drawn = drawn.expect("it is drawn");
-        let label = drawn.label.as_deref().expect("it is told");
+        let label = drawn.label.as_deref().expect("a label");
         assert!(label.contains("2 versions (130 by Warehouse A: A.2 [2, 0, 0]; 60 by"), "{label}");
         let strands = drawn.shapes.iter().filter(|shape| class_of(shape).contains("strand"));
         assert_eq!(strands.count(), paths, "at {cursor}: past and future are two paths");

@@ -1,21 +1,21 @@
-//! The text of a file that people have, however an editor or a spreadsheet has saved it.
+//! Decodes text files in the encodings that editors and spreadsheets write.
 
-/// What Windows-1252 says with the bytes from 0x80 on, where Latin-1 has no letters; five of them
-/// say nothing.
-const WINDOWS: [char; 32] = [
+/// The Windows-1252 characters for the bytes 0x80 to 0x9f, where Latin-1 has control codes. Five of
+/// these bytes are unassigned.
+const WINDOWS_1252: [char; 32] = [
     '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}',
     '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
 ];
 
-/// The text in `bytes`: UTF-8, UTF-16 with or without a mark, or else Windows-1252, in which
-/// spreadsheets of Western Europe save.
+/// Decodes `bytes` as UTF-8, or as UTF-16 with or without a byte order mark. Falls back to
+/// Windows-1252, which Western European spreadsheets write.
 pub fn text_of(bytes: &[u8]) -> String {
     let wide = |bytes: &[u8], number: fn([u8; 2]) -> u16| {
         let (pairs, _) = bytes.as_chunks::<2>();
         let units: Vec<u16> = pairs.iter().map(|pair| number(*pair)).collect();
         String::from_utf16_lossy(&units)
     };
-    // Latin letters in UTF-16 without a mark have a zero in every pair.
+    // Without a byte order mark, detect UTF-16 by the zero byte in each Latin character.
     let zero = |at: usize| bytes.iter().skip(at).step_by(2).take(8).all(|byte| *byte == 0);
     match bytes {
         [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
@@ -27,13 +27,13 @@ pub fn text_of(bytes: &[u8]) -> String {
         [0, _, 0, _, ..] if zero(0) => wide(bytes, u16::from_be_bytes),
         _ => match std::str::from_utf8(bytes) {
             Ok(text) => text.to_string(),
-            Err(_) => bytes.iter().copied().map(letter).collect(),
+            Err(_) => bytes.iter().copied().map(decode_windows_1252).collect(),
         },
     }
 }
 
-fn letter(byte: u8) -> char {
-    match byte.checked_sub(0x80).and_then(|at| WINDOWS.get(usize::from(at))) {
+fn decode_windows_1252(byte: u8) -> char {
+    match byte.checked_sub(0x80).and_then(|at| WINDOWS_1252.get(usize::from(at))) {
         Some(letter) => *letter,
         None => char::from(byte),
     }
@@ -46,7 +46,7 @@ mod tests {
     const TEXT: &str = "Zoë,“5 € – so”\n";
 
     #[test]
-    fn a_text_is_the_same_however_it_was_saved() {
+    fn every_encoding_decodes_to_the_same_text() {
         let low = || TEXT.encode_utf16().flat_map(u16::to_le_bytes);
         let high = || TEXT.encode_utf16().flat_map(u16::to_be_bytes);
         let windows = b"Zo\xeb,\x935 \x80 \x96 so\x94\n".to_vec();

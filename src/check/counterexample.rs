@@ -1,19 +1,22 @@
-//! A path of the checker, which knows no time, as a link that takes it.
+//! Converts a counterexample, which is an untimed path of the model checker, into a link.
 //!
 //! ```text
 //! checker   write.A · WRITE arrives at B · read.C · READ arrives at B · HAS arrives at C
 //! link      1ms.write.A.x~0.delay.A-B.1.1ms~3ms.read.C~0.delay.C-B.1.1ms~0.delay.B-C.1.1ms
-//!           ~0.hold.A-C.1 …      every move has a moment, and what does not arrive is held
+//!           ~0.hold.A-C.1 …      each move gets a time; undelivered messages are held
 //! ```
 //!
-//! A move takes some milliseconds, unless it waits for a timer or a disk. A timer that would go off
-//! before its turn, or a write that would be durable, is made to wait: until then that node's clock
-//! or disk is slow. Where that is in vain (two timers of one node keep the order of its clock) they
-//! come when they come, and the run may differ from the path in between. In a path that counts time
-//! nothing is made to wait, and a move takes some microseconds, so that what happens within a tick
-//! happens in order. What is sent is known only when it runs, so the link is made step by step: run
-//! what there is up to this move, look at what was sent, say when it arrives. In the end the run
-//! must break the property, or there is no link.
+//! Each move takes a few milliseconds, unless it waits for a timer or an fsync. A timer or fsync
+//! that would complete before its turn is postponed by slowing down the node's clock or disk. That
+//! does not always work, because the timers of one node fire in the order of its clock. Such events
+//! then happen early, and the run may deviate from the path along the way.
+//!
+//! In a path of the timed checker, nothing is postponed. A move takes a few microseconds, so that
+//! the moves within a tick stay in order.
+//!
+//! Messages are known only once they are sent, so the link is built incrementally: run the link up
+//! to the current move, find the message, and set its arrival time. The link is returned only if
+//! its run violates the property.
 
 use crate::link::Link;
 use crate::run::recorder::{Glimpse, Letter, Rest};
@@ -25,139 +28,140 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::world::Event;
 
-/// A move of a path, as a link can say it: nodes by their codes, messages by their labels.
+/// A type-erased move, with nodes named by their codes and messages by their labels.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Way {
-    /// The next command is given.
+pub(crate) enum LinkMove {
+    /// The next command is issued.
     Command,
-    /// A message with this label arrives.
+    /// A message is delivered: sender, receiver and label.
     Deliver(String, String, String),
-    /// A message is lost.
+    /// A message is dropped: sender, receiver and label.
     Drop(String, String, String),
-    /// A message is doubled; what arrives says so.
+    /// A message is duplicated. This needs no action, because the second delivery implies it.
     Duplicate,
-    /// A node's timer goes off, or a write of its is durable.
-    Own(String, RecordKind),
-    /// `crash` or `restart` and of whom.
+    /// A node's timer fires, or one of its fsyncs completes.
+    Local(String, RecordKind),
+    /// A fault's verb, such as `crash`, and the code of the affected node.
     Fault(&'static str, String),
-    /// A clock is set before anything happens: `A.0,60%`.
+    /// A clock setting that applies from the start: `A.0,60%`.
     Clock(String),
-    /// It is this time.
+    /// Time advances to this tick.
     Tick(Time),
 }
 
-impl Way {
-    pub(crate) fn of<P: Protocol>(way: &Move<P>, code: impl Fn(NodeId) -> String) -> Way {
-        match way {
-            Move::Drop(from, to, message) => Way::Drop(code(*from), code(*to), message.to_string()),
-            Move::Duplicate(..) => Way::Duplicate,
-            Move::Tick(time) => Way::Tick(*time),
+impl LinkMove {
+    pub(crate) fn of<P: Protocol>(mv: &Move<P>, code: impl Fn(NodeId) -> String) -> LinkMove {
+        match mv {
+            Move::Drop(from, to, message) => {
+                LinkMove::Drop(code(*from), code(*to), message.to_string())
+            }
+            Move::Duplicate(..) => LinkMove::Duplicate,
+            Move::Tick(time) => LinkMove::Tick(*time),
             Move::Event(event) => match event {
                 Event::Deliver { from, to, message } => {
-                    Way::Deliver(code(*from), code(*to), message.to_string())
+                    LinkMove::Deliver(code(*from), code(*to), message.to_string())
                 }
-                Event::Timer { node, .. } => Way::Own(code(*node), RecordKind::Timer),
-                Event::Forced { node, .. } => Way::Own(code(*node), RecordKind::Forced),
-                Event::Fault(Fault::Crash(node)) => Way::Fault("crash", code(*node)),
-                Event::Fault(Fault::Restart(node)) => Way::Fault("restart", code(*node)),
-                Event::Fault(Fault::Pause(node)) => Way::Fault("pause", code(*node)),
-                Event::Fault(Fault::Resume(node)) => Way::Fault("resume", code(*node)),
+                Event::Timer { node, .. } => LinkMove::Local(code(*node), RecordKind::Timer),
+                Event::Forced { node, .. } => LinkMove::Local(code(*node), RecordKind::Forced),
+                Event::Fault(Fault::Crash(node)) => LinkMove::Fault("crash", code(*node)),
+                Event::Fault(Fault::Restart(node)) => LinkMove::Fault("restart", code(*node)),
+                Event::Fault(Fault::Pause(node)) => LinkMove::Fault("pause", code(*node)),
+                Event::Fault(Fault::Resume(node)) => LinkMove::Fault("resume", code(*node)),
                 Event::Fault(Fault::Clock(node, offset_us, rate_ppm)) => {
                     let (sign, offset) = (if *offset_us < 0 { "-" } else { "" }, offset_us);
                     let (offset, rate) = (Span(offset.unsigned_abs()), f64::from(*rate_ppm));
                     let offset = offset.exact();
-                    Way::Clock(format!("{}.{sign}{offset},{}%", code(*node), rate / 10_000.0))
+                    LinkMove::Clock(format!("{}.{sign}{offset},{}%", code(*node), rate / 10_000.0))
                 }
-                Event::Command { .. } => Way::Command,
+                Event::Command { .. } => LinkMove::Command,
                 Event::Start | Event::Fault(_) => unreachable!("the checker does not do that"),
             },
         }
     }
 }
 
-/// How a message is named in a link: `A-B.3`.
+/// The name of a message in a link: `A-B.3`.
 type Name = String;
 
-/// The runs of a pattern, for who does not know its types.
-pub(crate) trait Runs {
-    /// Who is on stage.
+/// A type-erased interface for running the links of one pattern.
+pub(crate) trait Runner {
+    /// Returns the nodes.
     fn cast(&self) -> &[Actor];
-    /// Plays `link` as long as `see` wants more; what was sent until then.
+    /// Runs `link` until `see` returns false, and returns the messages sent so far.
     fn glimpse(&self, link: &Link, rest: Rest, see: &mut dyn FnMut(Glimpse) -> bool)
     -> Vec<Letter>;
-    /// How the properties stand at the end of the run.
+    /// Runs `link` to the end and returns its verdicts.
     fn verdicts(&self, link: &Link) -> Vec<Verdict>;
 }
 
-/// A link on its way.
-struct Draft<'d> {
+/// A link under construction.
+struct LinkBuilder<'d> {
     base: Link,
-    runs: &'d dyn Runs,
-    /// What is done and when; at one time, in order.
-    done: Vec<(Time, String)>,
-    /// When each message was sent, and when it arrives, the copy included.
+    runner: &'d dyn Runner,
+    /// Interventions with their times. Simultaneous ones keep their order.
+    interventions: Vec<(Time, String)>,
+    /// The send time and arrival times of each message. A duplicated message arrives twice.
     arrivals: SortedMap<Name, (Time, Vec<Time>)>,
-    /// Messages that are lost.
     lost: SortedSet<Name>,
-    /// Whose disk or clock is slow, so that a write or a timer waits for its turn.
+    /// The disks and clocks that are slowed down to postpone an fsync or a timer.
     slow: SortedSet<(String, RecordKind)>,
-    early: Early,
+    early: EarlyPolicy,
     now: Time,
-    /// The last tick and this one, in counted time.
+    /// The previous and the current tick, in a timed path.
     ticks: Option<(Time, Time)>,
     step_us: u64,
 }
 
-/// How a node is kept from a write (or else from a timer) before its turn: slow, and as usual.
-fn settings(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
+/// Returns the verb that postpones events of `kind`, with its slow and its normal setting.
+fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     match kind {
         RecordKind::Forced => ("disk", ["10s", "normal"]),
         _ => ("clock", ["0,10%", "0,100%"]),
     }
 }
 
-/// What becomes of writes and timers that would come before their turn.
+/// The policy for fsyncs and timers that would complete before their turn.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-enum Early {
-    /// They wait, and the run takes the very path.
-    Waits,
-    /// They come, which may not matter.
-    Comes,
+enum EarlyPolicy {
+    /// Postpone them, so that the run follows the path exactly.
+    Postpone,
+    /// Let them happen. The run may still violate the property.
+    Allow,
 }
 
-/// What a crash leaves of the writes under way is chance, so some of it is tried. The first seed is
-/// the one that links need not say.
+/// Seeds to try, because the seed decides which pending writes survive a crash. The first is the
+/// default, which links omit.
 const SEEDS: std::ops::RangeInclusive<u32> = 1..=8;
 
-/// How long a move is, in microseconds; the longest with which no timer comes in between.
+/// Durations of a move to try, in microseconds. The longest that lets no timer interfere is used.
 const STEPS_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
-/// The same in counted time, where ticks are long.
-const TICKING_US: [u64; 2] = [100, 10];
+/// Durations of a move to try in a timed path, where ticks are long.
+const TIMED_STEPS_US: [u64; 2] = [100, 10];
 
-/// The link whose run takes this path and breaks `property`, the event at which, and what is wrong;
-/// `None` when there is none.
-pub(crate) fn link_of(
-    runs: &dyn Runs,
+/// Builds a link whose run follows `path` and violates `property`. Returns the link, the violating
+/// event and the reason, or `None` if no such link is found.
+pub(crate) fn build_link(
+    runner: &dyn Runner,
     base: &Link,
     commands: &[&str],
-    ways: &[Way],
+    path: &[LinkMove],
     property: &str,
 ) -> Option<(Link, u32, String)> {
-    let counts = ways.iter().any(|way| matches!(way, Way::Tick(_)));
-    let steps = if counts { &TICKING_US[..] } else { &STEPS_US };
+    let is_timed = path.iter().any(|mv| matches!(mv, LinkMove::Tick(_)));
+    let steps = if is_timed { &TIMED_STEPS_US[..] } else { &STEPS_US };
     let all = |early| {
         SEEDS.flat_map(move |seed| steps.iter().map(move |step_us| (early, seed, *step_us)))
     };
-    let waiting = all(Early::Waits).filter(|_| !counts);
-    waiting.chain(all(Early::Comes)).find_map(|(early, seed, step_us)| {
+    let waiting = all(EarlyPolicy::Postpone).filter(|_| !is_timed);
+    waiting.chain(all(EarlyPolicy::Allow)).find_map(|(early, seed, step_us)| {
         let mut base = Link { skips: vec!["all".to_string()], ..base.clone() };
         if seed != *SEEDS.start() {
             base.params.push(("seed".to_string(), seed.to_string()));
         }
-        let draft = Draft {
+        let builder = LinkBuilder {
             base,
-            runs,
-            done: Vec::new(),
+            runner,
+            interventions: Vec::new(),
             arrivals: SortedMap::new(),
             lost: SortedSet::new(),
             slow: SortedSet::new(),
@@ -166,26 +170,26 @@ pub(crate) fn link_of(
             ticks: None,
             step_us,
         };
-        drafted(draft, commands, ways, property)
+        try_path(builder, commands, path, property)
     })
 }
 
-fn drafted(
-    mut draft: Draft<'_>,
+fn try_path(
+    mut builder: LinkBuilder<'_>,
     commands: &[&str],
-    ways: &[Way],
+    path: &[LinkMove],
     property: &str,
 ) -> Option<(Link, u32, String)> {
     let mut commands = commands.iter();
-    for way in ways {
-        draft.take(way, &mut commands)?;
+    for mv in path {
+        builder.add_move(mv, &mut commands)?;
     }
-    for (code, kind) in std::mem::take(&mut draft.slow) {
-        let (verb, [_, usual]) = settings(kind);
-        draft.done.push((draft.now, format!("{verb}.{code}.{usual}")));
+    for (code, kind) in std::mem::take(&mut builder.slow) {
+        let (verb, [_, usual]) = slowdown(kind);
+        builder.interventions.push((builder.now, format!("{verb}.{code}.{usual}")));
     }
-    let link = draft.whole();
-    let verdicts = draft.runs.verdicts(&link);
+    let link = builder.finish();
+    let verdicts = builder.runner.verdicts(&link);
     let broken = verdicts.into_iter().find(|verdict| verdict.name == property)?;
     match broken.standing {
         Standing::Broken(event, why) => Some((link, event, why)),
@@ -193,71 +197,73 @@ fn drafted(
     }
 }
 
-impl Draft<'_> {
-    fn take<'c>(
+impl LinkBuilder<'_> {
+    fn add_move<'c>(
         &mut self,
-        way: &Way,
+        mv: &LinkMove,
         commands: &mut impl Iterator<Item = &'c &'c str>,
     ) -> Option<()> {
         let next = Time(self.now.0 + self.step_us);
-        let own = match way {
-            Way::Duplicate => return Some(()),
-            Way::Own(code, kind) => {
+        let own = match mv {
+            LinkMove::Duplicate => return Some(()),
+            LinkMove::Local(code, kind) => {
                 if self.slow.remove(&(code.clone(), *kind)) {
-                    let (verb, [_, usual]) = settings(*kind);
-                    self.done.push((next, format!("{verb}.{code}.{usual}")));
+                    let (verb, [_, usual]) = slowdown(*kind);
+                    self.interventions.push((next, format!("{verb}.{code}.{usual}")));
                 }
                 Some((code.as_str(), *kind))
             }
             _ => None,
         };
-        let (next, letters) = self.in_turn(own, next)?;
-        match way {
-            Way::Command => self.done.push((next, commands.next()?.to_string())),
-            Way::Fault(verb, code) => self.done.push((next, format!("{verb}.{code}"))),
-            Way::Clock(setting) => {
-                self.done.push((Time(0), format!("clock.{setting}")));
+        let (next, messages) = self.schedule(own, next)?;
+        match mv {
+            LinkMove::Command => self.interventions.push((next, commands.next()?.to_string())),
+            LinkMove::Fault(verb, code) => {
+                self.interventions.push((next, format!("{verb}.{code}")))
+            }
+            LinkMove::Clock(setting) => {
+                self.interventions.push((Time(0), format!("clock.{setting}")));
                 return Some(());
             }
-            Way::Tick(time) => {
+            LinkMove::Tick(time) => {
                 self.ticks = Some((self.ticks.map_or(Time(0), |(_, last)| last), *time));
                 self.now = self.now.max(*time);
                 return Some(());
             }
-            Way::Deliver(from, to, label) => {
-                let (name, sent) = self.open(&letters, from, to, label)?;
+            LinkMove::Deliver(from, to, label) => {
+                let (name, sent) = self.find_pending(&messages, from, to, label)?;
                 self.arrivals.entry(name).or_insert((sent, Vec::new())).1.push(next);
             }
-            Way::Drop(from, to, label) => {
-                let (name, _) = self.open(&letters, from, to, label)?;
+            LinkMove::Drop(from, to, label) => {
+                let (name, _) = self.find_pending(&messages, from, to, label)?;
                 self.lost.insert(name);
             }
-            // In counted time it goes off by itself, perhaps before what the path puts before it.
-            Way::Own(..) if self.ticks.is_some() => {
+            // In a timed path the event happens when it is due, possibly ahead of earlier moves.
+            LinkMove::Local(..) if self.ticks.is_some() => {
                 self.now = self.now.max(next);
                 return Some(());
             }
-            Way::Duplicate | Way::Own(..) => {}
+            LinkMove::Duplicate | LinkMove::Local(..) => {}
         }
         self.now = next;
         Some(())
     }
 
-    /// When the move comes that is a timer or a write of `own`, or else comes at `next`; and what
-    /// was sent until then. Other writes and timers that would come earlier wait: their disks and
-    /// clocks become slow now.
-    fn in_turn(
+    /// Returns the time of the next move and the messages sent by then. If the move is the timer or
+    /// fsync `own`, that is the time of its event; otherwise it is `next`. Other timers and fsyncs
+    /// that would complete earlier are postponed by slowing down their clocks and disks now.
+    fn schedule(
         &mut self,
         own: Option<(&str, RecordKind)>,
         next: Time,
     ) -> Option<(Time, Vec<Letter>)> {
-        // In counted time it is between the last tick and this one.
+        // In a timed path, the event lies between the previous tick and the current one.
         let from = match (own, self.ticks) {
             (Some(_), Some((before, _))) => before,
             _ => self.now,
         };
         loop {
-            let cast = self.runs.cast();
+            let cast = self.runner.cast();
             let mut turn = own.is_none().then_some(next);
             let mut early = None;
             let mut see = |seen: Glimpse| {
@@ -271,28 +277,34 @@ impl Draft<'_> {
                 }
                 true
             };
-            let letters = self.runs.glimpse(&self.link(&SortedSet::new()), Rest::Held, &mut see);
+            let messages = self.runner.glimpse(&self.link(&SortedSet::new()), Rest::Held, &mut see);
             let turn = turn?;
-            let Some((code, kind)) = early.filter(|_| self.early == Early::Waits) else {
-                return Some((turn, letters));
+            let Some((code, kind)) = early.filter(|_| self.early == EarlyPolicy::Postpone) else {
+                return Some((turn, messages));
             };
             if !self.slow.insert((code.to_string(), kind)) {
                 return None;
             }
-            let (verb, [slow, _]) = settings(kind);
-            self.done.push((self.now, format!("{verb}.{code}.{slow}")));
+            let (verb, [slow, _]) = slowdown(kind);
+            self.interventions.push((self.now, format!("{verb}.{code}.{slow}")));
         }
     }
 
-    /// Of `letters` one with this label that may still arrive, or whose copy may; and when it was
-    /// sent.
-    fn open(&self, letters: &[Letter], from: &str, to: &str, label: &str) -> Option<(Name, Time)> {
-        let fits = letters.iter().filter(|letter| {
-            let ends = (self.code(letter.name.from), self.code(letter.name.to));
-            ends == (from, to) && letter.label == label && letter.sent <= self.now
+    /// Returns the name and send time of a matching message that has not arrived yet, or else of
+    /// one that has arrived once and can still be duplicated.
+    fn find_pending(
+        &self,
+        messages: &[Letter],
+        from: &str,
+        to: &str,
+        label: &str,
+    ) -> Option<(Name, Time)> {
+        let fits = messages.iter().filter(|message| {
+            let ends = (self.code(message.name.from), self.code(message.name.to));
+            ends == (from, to) && message.label == label && message.sent <= self.now
         });
         let names: Vec<(Name, Time)> = fits
-            .map(|letter| (self.name(letter), letter.sent))
+            .map(|message| (self.name(message), message.sent))
             .filter(|(name, _)| !self.lost.contains(name))
             .collect();
         let times = |name: &Name| self.arrivals.get(name).map_or(0, |(_, times)| times.len());
@@ -301,24 +313,25 @@ impl Draft<'_> {
     }
 
     fn code(&self, node: NodeId) -> &str {
-        &self.runs.cast()[node.index()].code
+        &self.runner.cast()[node.index()].code
     }
 
-    fn name(&self, letter: &Letter) -> Name {
-        let MessageName { from, to, ordinal } = letter.name;
+    fn name(&self, message: &Letter) -> Name {
+        let MessageName { from, to, ordinal } = message.name;
         format!("{}-{}.{ordinal}", self.code(from), self.code(to))
     }
 
-    /// The link with every move in it. Messages that were sent by now and that nobody spoke of are
-    /// held. What is sent after the last move is nobody's business: a story may fall quiet.
-    fn whole(&self) -> Link {
+    /// Returns the complete link. Messages that were sent by now, but that the path neither
+    /// delivers nor drops, are held. Later messages are delivered normally, so the run can become
+    /// quiescent.
+    fn finish(&self) -> Link {
         let mut held: SortedSet<Name> = SortedSet::new();
         loop {
             let link = self.link(&held);
             let mut see = |seen: Glimpse| seen.time <= self.now;
-            let letters = self.runs.glimpse(&link, Rest::Free, &mut see);
-            let sent = letters.into_iter().filter(|letter| letter.sent <= self.now);
-            let names = sent.map(|letter| self.name(&letter));
+            let messages = self.runner.glimpse(&link, Rest::Free, &mut see);
+            let sent = messages.into_iter().filter(|message| message.sent <= self.now);
+            let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {
                 held.contains(name) || self.lost.contains(name) || self.arrivals.contains_key(name)
             };
@@ -330,7 +343,7 @@ impl Draft<'_> {
         }
     }
 
-    /// What there is so far as a link, in which these messages are held.
+    /// Returns the link for the moves so far, with the messages in `held` held.
     fn link(&self, held: &SortedSet<Name>) -> Link {
         let mut acts = Vec::new();
         let all = held.iter().map(|name| format!("0.hold.{name}"));
@@ -338,7 +351,7 @@ impl Draft<'_> {
         for (name, (sent, times)) in &self.arrivals {
             match times.as_slice() {
                 [once] => acts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),
-                // A copy of what is held arrives at once.
+                // The duplicate of a held message arrives immediately.
                 [first, again] => {
                     acts.push(format!("0.hold.{name}"));
                     acts.push(format!("{}.dup.{name}", first.exact()));
@@ -347,9 +360,9 @@ impl Draft<'_> {
                 _ => unreachable!("a message arrives once or twice"),
             }
         }
-        let mut done: Vec<&(Time, String)> = self.done.iter().collect();
-        sort_by_key(&mut done, |(time, _)| *time);
-        acts.extend(done.into_iter().map(|(time, act)| format!("{}.{act}", time.exact())));
+        let mut interventions: Vec<&(Time, String)> = self.interventions.iter().collect();
+        sort_by_key(&mut interventions, |(time, _)| *time);
+        acts.extend(interventions.into_iter().map(|(time, act)| format!("{}.{act}", time.exact())));
         Link { acts, ..self.base.clone() }
     }
 }

@@ -1,8 +1,8 @@
-//! What a pattern has proved about it: every story within bounds, and the shortest that breaks.
+//! Bounded model checks of a pattern's guarantees.
 //!
-//! A check names parameters, what people ask for, and how much may go wrong. The checker then tries
-//! every order in which messages arrive, timers go off and faults strike. A broken guarantee comes
-//! back as the shortest run that breaks it, in words and as a link that anybody can open.
+//! A check specifies the settings, the client commands and a fault budget. The model checker then
+//! explores every interleaving of message deliveries, timers and faults. A violation is returned as
+//! the shortest counterexample, both as text and as a link that reproduces it.
 
 mod counterexample;
 
@@ -17,78 +17,81 @@ use crate::sim::fault::Intervention;
 use crate::sim::search::{Explored, Move, Recalling, Search, Space};
 use crate::sim::time::{NodeId, Span};
 use crate::sim::timed_checker::TimedChecker;
-use counterexample::{Runs, Way, link_of};
+use counterexample::{LinkMove, Runner, build_link};
 use serde::{Deserialize, Serialize};
 
-/// Something to be checked.
+/// A bounded model check of one property.
 #[derive(Copy, Clone, Debug)]
 pub struct Check {
-    /// What is to be seen, as a sentence.
+    /// A sentence that says what the check demonstrates.
     pub title: &'static str,
-    /// The parameters, as in a link: `n=3&r=1&w=1`.
+    /// The settings, in link syntax: `n=3&r=1&w=1`.
     pub params: &'static str,
-    /// What people ask for, each once, in this order but at any moment: `write.A.penicillin`.
+    /// Client commands, such as `write.A.penicillin`. Each is issued once, in this order, at any
+    /// time.
     pub commands: &'static [&'static str],
-    /// Where it begins, and how much may go wrong.
+    /// The initial state and the fault budget.
     pub bounds: Bounds,
-    /// The property that is judged.
+    /// The name of the property to check.
     pub property: &'static str,
-    /// What comes of it.
+    /// The expected result.
     pub expected: Expected,
 }
 
-/// Where a check begins, and how much may go wrong, in all.
+/// The initial state of a check, and the total number of faults that it may inject.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// What has happened before, move by move, by their [codes](crate::sim::Move::code); nothing of
-    /// it counts. Empty when the check begins at the start. Not in counted time.
+    /// The [codes](crate::sim::Move::code) of the moves that lead to the initial state. They do not
+    /// count against the bounds. Empty to begin at the start of a run. Not supported in timed
+    /// checks.
     pub opening: &'static [&'static str],
-    /// Crashes.
+    /// Maximum number of crashes.
     pub crashes: u8,
-    /// Restarts.
+    /// Maximum number of restarts.
     pub restarts: u8,
-    /// Messages lost.
+    /// Maximum number of dropped messages.
     pub drops: u8,
-    /// Messages doubled.
+    /// Maximum number of duplicated messages.
     pub duplicates: u8,
-    /// What becomes of a message that has arrived.
+    /// Whether a delivered message stays in the network.
     pub mail: Mail,
-    /// When timers go off.
+    /// The timer model.
     pub timers: Timers,
 }
 
-/// When timers go off.
+/// The timer model of a check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Timers {
-    /// At any moment.
+    /// Timers fire at any time.
     Any,
-    /// At any moment, and so many in all.
+    /// Timers fire at any time, up to this many times in total.
     AtMost(u8),
-    /// Never.
+    /// Timers never fire.
     Never,
-    /// When they are due, in counted time; only a lesson whose [`Lesson::begin_check`] says so.
+    /// Timers fire when they are due, in discrete time. The lesson must override
+    /// [`Lesson::begin_check`] to support this.
     Counted(&'static Pace),
 }
 
-/// Counted time.
+/// The discrete-time model of a timed check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Pace {
-    /// A step of true time.
+    /// The length of a tick, in true time.
     pub tick: Span,
-    /// The last tick that is looked at.
+    /// The last tick to explore.
     pub ticks: u32,
-    /// A message takes at most so many ticks, and so does a forced write.
+    /// The maximum duration of a message delivery or an fsync, in ticks.
     pub longest: u32,
-    /// Clocks by the codes of their nodes, and the rates (parts per million) of which each has one.
+    /// The possible clock rates of each node, by node code, in parts per million.
     pub rates: &'static [(&'static str, &'static [u32])],
-    /// Who may crash and pause, by their codes; everybody, when nobody is named.
+    /// The codes of the nodes that may crash or pause. Empty means all nodes.
     pub failing: &'static [&'static str],
-    /// Pauses.
+    /// Maximum number of pauses.
     pub pauses: u8,
 }
 
 impl Bounds {
-    /// Nothing goes wrong, and no timer goes off.
+    /// No faults and no timers.
     pub const CALM: Bounds = Bounds {
         opening: &[],
         crashes: 0,
@@ -100,61 +103,61 @@ impl Bounds {
     };
 }
 
-/// What comes of a check.
+/// The expected result of a check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// The property holds in every story; so many distinct states.
+    /// The property holds in every execution, and the search visits this many distinct states.
     Holds(u32),
-    /// The shortest story that breaks it has so many moves, those of the opening among them.
+    /// The shortest counterexample has this many moves, including those of the opening.
     Breaks(usize),
 }
 
-/// How far a check has come.
+/// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Checked {
-    /// Distinct states seen.
+    /// Number of distinct states visited.
     pub states: u32,
-    /// The longest shortest way to any of them, in moves.
+    /// The search depth: the distance to the farthest visited state, in moves.
     pub depth: u32,
-    /// What was found; `None` while there is more to look at.
+    /// The result, or `None` while the search is still running.
     pub found: Option<Found>,
 }
 
-/// What a check found.
+/// The result of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub enum Found {
-    /// The property holds in every story within the bounds.
+    /// The property holds in every execution within the bounds.
     Holds,
-    /// It held so far, and there are more states than may be looked at.
+    /// The search reached its state limit without finding a violation.
     TooMany,
-    /// It is broken.
+    /// The property is violated.
     Broken(Box<Counterexample>),
 }
 
-/// The shortest way to break a property.
+/// The shortest execution that violates a property.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Counterexample {
-    /// What is wrong.
+    /// A description of the violation.
     pub why: String,
-    /// Every move in words.
+    /// A description of each move.
     pub moves: Vec<String>,
-    /// A run in which it happens, and the event at which; `None` when no run can be made to go
-    /// exactly this way.
+    /// A link that reproduces the violation, and the violating event. `None` if no run could be
+    /// made to follow the path.
     pub run: Option<(Link, u32)>,
 }
 
-/// A check under way.
+/// A running check.
 pub trait Checking {
-    /// Goes on until about so many more states are known.
+    /// Continues the search for about `more` new states.
     fn go(&mut self, more: u32) -> Checked;
-    /// Looks at up to so many states in all, in place of [`STATES_MAX`].
+    /// Sets the state limit, which defaults to [`STATES_MAX`].
     fn allow(&mut self, _states: u32) {}
 }
 
-/// Distinct states that are looked at at most.
+/// The default limit on the number of distinct states that a check visits.
 pub const STATES_MAX: u32 = 200_000;
 
-/// What people ask for in `check`, in words.
+/// Returns a description of each command in `check`.
 pub fn asked<L: Lesson>(check: &Check) -> Vec<String> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let lesson = L::new(&L::params().resolve(&base.params).0);
@@ -166,7 +169,7 @@ pub fn asked<L: Lesson>(check: &Check) -> Vec<String> {
     check.commands.iter().map(words).collect()
 }
 
-/// What a check is about, read.
+/// A check with its settings and commands parsed.
 struct Plan<L: Lesson> {
     lesson: L,
     cast: Vec<Actor>,
@@ -175,11 +178,12 @@ struct Plan<L: Lesson> {
     commands: Vec<(NodeId, L::Command)>,
 }
 
-/// Reads `check` on `L`.
+/// Parses `check` for the lesson `L`.
 ///
 /// # Panics
-/// When its parameters or commands cannot be read, or no property has its name: that is a mistake
-/// in a pattern, found by its first test.
+///
+/// If the settings or commands are invalid, or the property does not exist. That is a bug in the
+/// pattern, which its first test finds.
 fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let (values, complaints) = L::params().resolve(&base.params);
@@ -196,13 +200,17 @@ fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     Plan { lesson, cast, check: *check, base, commands }
 }
 
-/// Begins `check` on `L`, in any order and out of time. Panics as [`asked`] does on what cannot be
-/// read, and when the check counts time.
+/// Starts `check` on `L` with the untimed checker.
+///
+/// # Panics
+///
+/// If the check is timed, or its settings, commands or property are invalid. Unlike this function,
+/// [`asked`] returns the error text for an invalid command.
 pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
-    let counts = matches!(timers, Timers::Counted(_));
-    assert!(!counts, "{}: this lesson does not begin checks that count time", check.title);
+    let is_timed = matches!(timers, Timers::Counted(_));
+    assert!(!is_timed, "{}: this lesson does not begin checks that count time", check.title);
     let checker = Checker {
         opening,
         crashes,
@@ -221,8 +229,9 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     plan.begin(Recalling::new(checker))
 }
 
-/// Begins `check` on `L`, in counted time if it says so. A lesson that rests on time overrides
-/// [`Lesson::begin_check`] with this; the others do without its code in the page.
+/// Starts `check` on `L`, with the timed checker if its bounds ask for it. A lesson that depends on
+/// timing overrides [`Lesson::begin_check`] with this function. Other lessons do not, which keeps
+/// the timed checker out of their WebAssembly.
 pub fn begin_counted<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let Timers::Counted(pace) = check.bounds.timers else { return begin::<L>(check) };
     let plan = plan::<L>(check);
@@ -279,24 +288,25 @@ impl<L: Lesson> Plan<L> {
         let Some(violation) = &explored.violation else {
             return if explored.complete { Found::Holds } else { Found::TooMany };
         };
-        let ways: Vec<Way> = violation.path.iter().map(|way| self.way(way)).collect();
+        let link_moves: Vec<LinkMove> =
+            violation.path.iter().map(|mv| self.link_move(mv)).collect();
         let commands = self.check.commands;
-        let moves = violation.path.iter().map(|way| way.words(&self.lesson)).collect();
-        let found = link_of(self, &self.base, commands, &ways, violation.property);
+        let moves = violation.path.iter().map(|mv| mv.words(&self.lesson)).collect();
+        let found = build_link(self, &self.base, commands, &link_moves, violation.property);
         let (run, why) = match found {
-            // The run knows times, which the path does not.
+            // Prefer the run's description: unlike the path, it includes times.
             Some((link, event, why)) => (Some((link, event)), why),
             None => (None, violation.why.clone()),
         };
         Found::Broken(Box::new(Counterexample { why, moves, run }))
     }
 
-    fn way(&self, way: &Move<L>) -> Way {
-        Way::of(way, |node| self.cast[node.index()].code.clone())
+    fn link_move(&self, mv: &Move<L>) -> LinkMove {
+        LinkMove::of(mv, |node| self.cast[node.index()].code.clone())
     }
 }
 
-impl<L: Lesson> Runs for Plan<L> {
+impl<L: Lesson> Runner for Plan<L> {
     fn cast(&self) -> &[Actor] {
         &self.cast
     }

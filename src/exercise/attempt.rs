@@ -1,4 +1,4 @@
-//! Whether an exercise is solved, and if not, why.
+//! Decides whether an attempt solves an exercise, and if not, why.
 
 use super::{Exercise, Spent};
 use crate::lesson::metric::Metric;
@@ -7,23 +7,23 @@ use crate::run::trace::{Trace, Verdict};
 use crate::sim::simulation::End;
 use std::borrow::Borrow;
 
-/// What goals look at.
+/// The results of a run that goals are evaluated against.
 #[derive(Copy, Clone)]
 pub struct Outcome<'r> {
-    /// The figures of the run.
+    /// The run's metrics.
     pub metrics: &'r [Metric],
-    /// How its guarantees stand.
+    /// The verdicts on its guarantees.
     pub verdicts: &'r [Verdict],
-    /// Why it ended.
+    /// The reason that the run ended.
     pub end: End,
 }
 
-/// What somebody has made of an exercise.
+/// A graded attempt at an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// What was used of the budget.
+    /// The part of the budget that was used.
     pub spent: Spent,
-    /// Why it is not solved; nothing when it is.
+    /// The reason that the exercise is not solved, or `None` if it is.
     pub missing: Option<String>,
 }
 
@@ -50,7 +50,8 @@ impl Attempt {
     }
 }
 
-/// A run that could not be read or did not end of itself is not judged.
+/// Grades an attempt against the goals. A run is not graded if its link has errors or it hit a
+/// limit.
 pub(super) fn attempt(
     exercise: &Exercise,
     spent: Spent,

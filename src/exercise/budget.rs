@@ -1,10 +1,11 @@
-//! What may be done to solve an exercise, and what somebody has used of it.
+//! An exercise's budget of allowed interventions, and how much of it an attempt uses.
 //!
 //! ```text
 //! crash.2          2 crashes
-//! crash.1.A,B      1 crash, of Node A or B; of a message its sender, of a split who is cut off
-//! delay            as many as one likes, which are not counted
-//! set.r,w          changing R and W, which counts 1 for each; set.r:5 says what it was
+//! crash.1.A,B      1 crash, of Node A or B. For a message fault, the nodes are the allowed
+//!                  senders; for a split, the nodes that may be cut off
+//! delay            any number of delays, which are not counted
+//! set.r,w          changes to R and W, which count 1 each; set.r:5 gives the original value
 //! ```
 //!
 //! Repairing one's own faults is free: a budget that allows a crash also allows the restart.
@@ -15,36 +16,36 @@ use crate::link::intervention::{self, CommandSpec};
 use crate::link::params::Params;
 use crate::run::trace::{Actor, Source, StretchKind, Trace};
 
-/// Something that may be done.
+/// One entry of a budget: a kind of intervention that is allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Allowed {
-    /// The word of the intervention: `crash`, `write`; `set` for settings.
+    /// The intervention's verb, such as `crash` or `write`, or `set` for changing settings.
     pub verb: String,
-    /// How often; `None` when nobody counts.
+    /// The maximum number of uses, or `None` if uses are unlimited and not counted.
     pub most: Option<u32>,
-    /// To whom, by codes, or which settings; everybody when nobody is named.
+    /// The codes of the allowed target nodes (empty for all nodes), or the names of the settings.
     pub only: Vec<String>,
 }
 
-/// The words in which interventions of a run are written.
+/// The vocabulary needed to parse a run's settings and interventions.
 #[derive(Copy, Clone)]
 pub struct Words<'p> {
-    /// The settings of the pattern.
+    /// The pattern's settings.
     pub params: &'p Params,
-    /// Its commands.
+    /// The pattern's commands.
     pub commands: &'p [CommandSpec],
-    /// Who is on stage.
+    /// The nodes.
     pub cast: &'p [Actor],
 }
 
-/// What was used.
+/// The part of a budget that an attempt uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spent {
-    /// Interventions and changed settings in all, also those that are not allowed.
+    /// Total number of interventions and changed settings, including those that are not allowed.
     pub count: u32,
-    /// How often each thing was done that is allowed, in the order of the exercise.
+    /// Number of uses of each budget entry, in the exercise's order.
     pub each: Vec<u32>,
-    /// What is not allowed, as sentences.
+    /// One message for each violation of the budget.
     pub refused: Vec<String>,
 }
 
@@ -56,7 +57,7 @@ const REPAIRS: &[(&str, &[&str])] = &[
     ("deliver", &["hold"]),
 ];
 
-/// What the words that every pattern knows are called when they are counted.
+/// The singular and plural noun for each built-in verb.
 const NOUNS: &[(&str, &str, &str)] = &[
     ("crash", "crash", "crashes"),
     ("restart", "restart", "restarts"),
@@ -80,12 +81,12 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('.').unwrap_or((rest, "")))
 }
 
-/// Whether an intervention only repairs what another has broken.
+/// Whether an intervention repairs a fault.
 pub(super) fn repairs(text: &str) -> bool {
     verb_and_args(text).is_some_and(|(verb, _)| REPAIRS.iter().any(|(repair, _)| *repair == verb))
 }
 
-/// "2 crashes", "1 lost message", "2 × Write".
+/// Formats a number of interventions: "2 crashes", "1 lost message", "2 × Write".
 pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
     if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {
         return format!("{count} {}", if count == 1 { one } else { many });
@@ -95,7 +96,7 @@ pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
 }
 
 impl Allowed {
-    /// Reads one; the error is a sentence.
+    /// Parses a budget entry. The error is a message for the user.
     pub fn read(text: &str) -> Result<Allowed, String> {
         let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
         let names = |list: &str| -> Vec<String> {
@@ -115,7 +116,8 @@ impl Allowed {
         Ok(Allowed { verb: verb.to_string(), most, only: names(who) })
     }
 
-    /// The settings that may be changed, each with what it was if that is said.
+    /// Returns the settings that may be changed, each with its original value if the entry gives
+    /// one.
     pub fn settings(&self) -> impl Iterator<Item = (&str, Option<&str>)> {
         let settings = self.only.iter().filter(|_| self.verb == "set");
         settings.map(|one| match one.split_once(':') {
@@ -124,7 +126,7 @@ impl Allowed {
         })
     }
 
-    /// Whether an intervention with these arguments falls under it.
+    /// Whether this entry covers an intervention with `verb` and `args`.
     fn fits(&self, verb: &str, args: &str, cast: &[Actor]) -> bool {
         if self.verb != verb {
             return false;
@@ -132,34 +134,35 @@ impl Allowed {
         let named = |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
         let list = |codes: &str| codes.split(',').all(&named);
         match verb {
-            // All sides but one are cut off; of others than those who are named it does not matter.
+            // All sides but one count as cut off, so at most one side may contain nodes that the
+            // entry does not name. Nodes of other kinds than the named ones are ignored.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
                 let counts = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
                 let is_side = |side: &str| side.split(',').any(|code| counts(code) && !named(code));
-                let is_said = |code: &str| args.split(['.', ',']).any(|one| one == code);
-                let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_said(it));
+                let is_listed = |code: &str| args.split(['.', ',']).any(|one| one == code);
+                let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_listed(it));
                 let sides = args.split('.').filter(|side| is_side(side)).count();
                 self.only.is_empty() || sides + usize::from(rest.any(is_side)) <= 1
             }
-            // Of a connection or a message it is the sender.
+            // The target of a connection or message fault is the sender.
             _ => {
-                let whom = args.split('.').next().unwrap_or_default();
-                list(whom.split('-').next().unwrap_or_default())
+                let target = args.split('.').next().unwrap_or_default();
+                list(target.split('-').next().unwrap_or_default())
             }
         }
     }
 }
 
 impl Exercise {
-    /// Whether anything with this word can be allowed: it is in the budget, or repairs what is.
+    /// Whether `verb` is in the budget, or repairs a fault that is.
     pub fn allows(&self, verb: &str) -> bool {
         let repaired =
             REPAIRS.iter().find(|(repair, _)| *repair == verb).map_or(&[][..], |(_, it)| *it);
         self.may.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
     }
 
-    /// What `link` has used, as far as it says so itself.
+    /// Returns the part of the budget that `link` uses, without running it.
     pub fn spent(&self, link: &Link, words: &Words<'_>) -> Spent {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
         let exact = |text: &String| intervention::exactly(words.commands, words.cast, text);
@@ -183,15 +186,15 @@ impl Exercise {
         spent
     }
 
-    /// The settings that are not as the exercise has them.
+    /// Returns the settings whose values differ from the exercise's.
     fn changed(&self, link: &Link, params: &Params) -> Vec<&'static str> {
         let (now, _) = params.resolve(&link.params);
         let (was, _) = params.resolve(&self.start.params);
-        // What only follows from another setting was not changed.
+        // Ignore settings that changed only because their default depends on another setting.
         let typed = |link: &Link| params.exactly(&link.params);
         let (typed, before) = (typed(link), typed(&self.start));
-        let says = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
-        let all = params.iter().filter(|param| says(param.name));
+        let is_typed = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
+        let all = params.iter().filter(|param| is_typed(param.name));
         all.filter(|it| now.get(it.name) != was.get(it.name)).map(|param| param.name).collect()
     }
 }
@@ -223,9 +226,9 @@ impl Spent {
         let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
         // A link need not list its interventions in order of time.
         let own = |&(done, to): &(&str, &str)| {
-            let whom = |text: &str| text.split('.').next().map(str::to_string);
+            let target = |text: &str| text.split('.').next().map(str::to_string);
             repairs.is_some_and(|breaks| breaks.contains(&done))
-                && (verb == "heal" || verb == "deliver" && to == args || whom(to) == whom(args))
+                && (verb == "heal" || verb == "deliver" && to == args || target(to) == target(args))
         };
         if acts.iter().any(own) {
             return;
@@ -244,7 +247,7 @@ impl Spent {
         });
     }
 
-    /// The same, and what only the run can tell.
+    /// Adds a violation that could only be detected by running the link.
     pub(super) fn with(mut self, refused: Option<String>) -> Spent {
         self.refused.extend(refused);
         self
@@ -263,7 +266,7 @@ pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let ended = trace.stretches.iter().find_map(|stretch| {
         let to = stretch.to?;
         let broken = match stretch.kind {
-            // A crash in the middle of a step starts at that step, whoever ordered the step.
+            // A mid-step crash starts at that step's event, whose source is not the crash's source.
             StretchKind::Down(node) if trace.record(stretch.from).kind.is_a_step() => {
                 let prefix = format!("{}.", trace.cast[node.index()].code);
                 let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));

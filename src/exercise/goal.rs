@@ -1,10 +1,10 @@
-//! What solves an exercise.
+//! The goals that an attempt must reach to solve an exercise.
 //!
 //! ```text
-//! break.fresh              the guarantee is broken at some moment of the run
+//! break.fresh              the guarantee is violated at some point in the run
 //! keep.fresh               the settings guarantee it, and the run keeps it
-//! least.committed.1        a figure of the run is at least this
-//! most.false_alarms.0      a figure of the run is at most this
+//! least.committed.1        the metric is at least this value
+//! most.false_alarms.0      the metric is at most this value
 //! ```
 
 use super::attempt::Outcome;
@@ -13,21 +13,21 @@ use crate::lesson::statement::Statements;
 use crate::run::trace::{Standing, Verdict};
 use std::fmt;
 
-/// A condition; all of an exercise must be true.
+/// A goal. An attempt must reach all the goals of its exercise.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Goal {
-    /// The guarantee of this name breaks.
+    /// The named guarantee is violated.
     Break(String),
-    /// It is promised, and kept or reached.
+    /// The settings promise the named guarantee, and the run keeps or reaches it.
     Keep(String),
-    /// The figure of this name is at least so much.
+    /// The named metric is at least this value.
     Least(String, f64),
-    /// It is at most so much.
+    /// The named metric is at most this value.
     Most(String, f64),
 }
 
 impl Goal {
-    /// Reads one; the error is a sentence.
+    /// Parses a goal. The error is a message for the user.
     pub fn read(text: &str) -> Result<Goal, String> {
         let form = || format!("“{text}” is no goal; one is written break.NAME or least.FIGURE.1");
         let (kind, rest) = text.split_once('.').ok_or_else(form)?;
@@ -92,8 +92,8 @@ impl Goal {
     }
 }
 
-/// `12`, `-3` or `0.25`, with at most 15 digits: then numerator and denominator are exact as
-/// floats, and their quotient is the float that is nearest to what was written.
+/// Parses a decimal such as `12`, `-3` or `0.25`. With at most 15 digits, the numerator and the
+/// denominator are exact as floats, so their quotient is correctly rounded.
 fn decimal(text: &str) -> Option<f64> {
     let (sign, number) = text.strip_prefix('-').map_or((1.0, text), |number| (-1.0, number));
     let (whole, places) = number.split_once('.').unwrap_or((number, ""));

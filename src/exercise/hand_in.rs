@@ -1,12 +1,12 @@
-//! Marks a list of hand-ins: a CSV export, or lines as people paste them.
+//! Grades a list of hand-ins, given as a CSV export or as pasted lines.
 //!
 //! ```text
 //! Student 1, https://lab.example.edu/#/quorum?exercise=lost-write&do=…       in
 //! 1,Student 1,yes,2,,,quorum?exercise=lost-write&do=…                        out
 //! ```
 //!
-//! The exercise is the marker's: of a hand-in only what was done counts, and the settings that may
-//! be changed.
+//! The grader's copy of the exercise is authoritative. A hand-in contributes only its interventions
+//! and the settings that may be changed.
 
 mod header;
 mod links;
@@ -23,43 +23,46 @@ use std::fmt::Write;
 
 pub use list::HandIn;
 
-/// So many lines are marked at most.
+/// Maximum number of hand-ins that are graded.
 pub const LINES_MAX: usize = 10_000;
 
-/// The first line of the table.
+/// The header row of the CSV output.
 pub const HEAD: &str = "line,name,solved,interventions,reason,same_as,link";
 
-/// What is said of a hand-in.
+/// The result for one hand-in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Its line, from 1.
+    /// The hand-in's line in the list, from 1.
     pub line: u32,
     /// The student's name: the name columns of a table, or else the text around the link.
     pub name: String,
     /// Whether the exercise is solved.
     pub solved: bool,
-    /// How many interventions were used; `None` when there is no hand-in.
+    /// Number of interventions used, or `None` if the line has no hand-in.
     pub interventions: Option<u32>,
-    /// Why it is not solved.
+    /// The reason that the exercise is not solved.
     pub reason: String,
-    /// The first line in which the same was done: a hint to look, and no verdict.
+    /// The first earlier line with an identical solution. This suggests copying, but does not prove
+    /// it.
     pub same_as: Option<u32>,
-    /// The hand-in, as short as it can be written.
+    /// The hand-in's link, in its shortest form.
     pub link: String,
 }
 
-/// Marks one hand-in after the other.
+/// Grades the hand-ins for one exercise.
 pub struct Marker {
     exercise: Exercise,
     cast: Vec<Actor>,
-    /// Memoized results by run: the interventions used, and why the run is no solution.
+    /// Memoized results by run: the number of interventions, and the reason if the run is not a
+    /// solution.
     results: SortedMap<String, (u32, Option<String>)>,
     /// The first line with each set of interventions, in whatever order they are listed.
     first_lines: SortedMap<String, u32>,
 }
 
 impl Marker {
-    /// For hand-ins of the exercise that `link` names or describes; the error is a sentence.
+    /// Creates a grader for the exercise that `link` names or defines. The error is a message for
+    /// the user.
     pub fn new(catalog: &Catalog, link: &Link) -> Result<Marker, String> {
         let link = catalog.meant(link.clone());
         let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
@@ -74,7 +77,7 @@ impl Marker {
         Ok(Marker { exercise, cast, results: SortedMap::new(), first_lines: SortedMap::new() })
     }
 
-    /// The exercise.
+    /// Returns the exercise being graded.
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
@@ -85,13 +88,14 @@ impl Marker {
         list::read(list, &self.cast, LINES_MAX + 1)
     }
 
-    /// Marks a single line; returns `None` for a blank one. For a whole list, use [`Marker::read`].
+    /// Grades a single line; returns `None` for a blank one. For a whole list, use
+    /// [`Marker::read`].
     pub fn mark(&mut self, catalog: &Catalog, line: u32, text: &str) -> Option<Row> {
         let hand_in = list::read_one(line, text, &self.cast)?;
         Some(self.mark_hand_in(catalog, &hand_in))
     }
 
-    /// Marks one entry of a list.
+    /// Grades one entry of a list.
     pub fn mark_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
         let row = Row {
             line: hand_in.line,
@@ -110,7 +114,7 @@ impl Marker {
                 let reason = format!("the link is longer than {} KB", LENGTH_MAX / 1_024);
                 Row { reason, ..row }
             }
-            Some((_, link)) => self.judged(catalog, row, &link),
+            Some((_, link)) => self.grade(catalog, row, &link),
         }
     }
 
@@ -127,13 +131,13 @@ impl Marker {
         ]
     }
 
-    fn judged(&mut self, catalog: &Catalog, row: Row, typed: &Link) -> Row {
+    fn grade(&mut self, catalog: &Catalog, row: Row, typed: &Link) -> Row {
         let exercise = &self.exercise;
         let listed = catalog.listed().iter().find(|it| it.about.name == typed.pattern);
         let Some(listed) = listed else {
             return Row { reason: "no link found".to_string(), ..row };
         };
-        // The engine of another pattern may not be there.
+        // Another pattern's engine may not be loaded.
         let is_own = typed.pattern == exercise.start.pattern;
         let Some(lesson) = is_own.then(|| catalog.get(&typed.pattern)).flatten() else {
             return Row { reason: format!("another pattern: {}", listed.about.title), ..row };
@@ -167,9 +171,9 @@ impl Marker {
         }
     }
 
-    /// How much was used, and why it is not solved.
+    /// Returns the number of interventions used, and the reason if `link` is not a solution.
     fn run(&self, lesson: &dyn AnyLesson, link: &Link) -> (u32, Option<String>) {
-        // What cannot be read, and who is there, is known at the start.
+        // One event is enough to get the nodes and the link's errors.
         let start = lesson.run_within(link, 1);
         let params = lesson.params();
         let commands = lesson.commands(&params.resolve(&link.params).0);
@@ -195,7 +199,8 @@ fn brief(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// Escapes a cell of a table. Text that a spreadsheet would take for a formula gets an apostrophe.
+/// Escapes a CSV field. Text that a spreadsheet would evaluate as a formula gets a leading
+/// apostrophe.
 pub fn cell(text: &str) -> String {
     escape(text)
 }

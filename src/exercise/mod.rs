@@ -1,15 +1,15 @@
-//! Exercises: what is to be reached in a run, and with what means.
+//! Exercises: goals to reach in a run, with a budget of interventions.
 //!
 //! ```text
 //! quorum?n=3&r=1&w=1&skip=all                settings, which are locked
-//!   &given=5ms.write.A.penicillin            what happens by itself
-//!   &goal=break.fresh                        it is solved when this is true (`goal.rs`)
-//!   &may=read.1                              what may be done, and how often (`budget.rs`)
-//!   &do=40ms.read.B                          what somebody has done: this link is the hand-in
+//!   &given=5ms.write.A.penicillin            interventions that the exercise provides
+//!   &goal=break.fresh                        the goals (`goal.rs`)
+//!   &may=read.1                              the allowed interventions (`budget.rs`)
+//!   &do=40ms.read.B                          the learner's answer; this link is the hand-in
 //! ```
 //!
-//! A pattern declares some in its `exercises.txt`. A link names one of them, `exercise=stale-read`,
-//! or says all of it itself, with a `task` in somebody's own words.
+//! A pattern declares its exercises in `exercises.txt`. A link either names one of them, as in
+//! `exercise=stale-read`, or defines a custom exercise inline, with its own `task` text.
 
 mod attempt;
 mod budget;
@@ -27,47 +27,47 @@ pub use attempt::{Attempt, Outcome};
 pub use budget::{Allowed, Spent, Words, noun};
 pub use goal::Goal;
 
-/// The least number of interventions with which an exercise can be solved.
+/// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Least {
-    /// How many are known to be enough.
+    /// Number of interventions in the best known solution.
     pub count: u32,
-    /// Whether every order of events was tried with one less.
+    /// Whether a model check has proved that one fewer is not enough.
     pub proved: bool,
 }
 
 /// An exercise.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Exercise {
-    /// Its name in links; empty when a link says all of it itself.
+    /// The id in links. Empty for a custom exercise.
     pub id: String,
-    /// Its title.
+    /// The title.
     pub title: String,
-    /// What is to be done.
+    /// The instructions for the learner.
     pub task: String,
     /// Hints, the vaguest first.
     pub hints: Vec<String>,
-    /// Why the solution is one; empty where nobody wrote it down.
+    /// An explanation of why the solution works. May be empty.
     pub solved: String,
-    /// What the field calls what was shown.
+    /// The standard term for what the solution demonstrates, such as "stale read".
     pub known: String,
-    /// The fewest interventions, where they are known.
+    /// The fewest interventions that solve the exercise, if known.
     pub least: Option<Least>,
-    /// The run before anybody does anything.
+    /// The run before the learner intervenes.
     pub start: Link,
-    /// What must be true, all of it.
+    /// The goals, all of which must be reached.
     pub goals: Vec<Goal>,
-    /// What may be done.
+    /// The budget of allowed interventions.
     pub may: Vec<Allowed>,
-    /// What of its link cannot be used.
+    /// Errors in the exercise's definition.
     pub wrong: Vec<String>,
-    /// A way that may solve it: settings and interventions, for the solver alone.
-    way: Option<Link>,
+    /// A candidate solution (settings and interventions), used only by the solver.
+    solution: Option<Link>,
     /// Conditions on how the goals are reached.
     conditions: Vec<Condition>,
 }
 
-/// What stands in an `exercises.txt` below a heading.
+/// One section of an `exercises.txt`.
 ///
 /// ```text
 /// # stale-read | Open a record without its newest allergy
@@ -81,21 +81,21 @@ pub struct Exercise {
 /// like n=5&given=… | The network … | do=40ms.read.D
 /// ```
 ///
-/// A `like` line is the same exercise again, for more practice. It says what differs in `run`; then
-/// the task, if that has other words; then a way that solves it, as a link says what was done. The
-/// way is for the [`solver`], which finds only short ones by itself.
-struct Declared<'t> {
+/// A `like` line declares a variant for more practice. It has three parts: the differences from
+/// `run`, the task if its wording differs, and a solution in link syntax. The solution helps the
+/// [`solver`], which finds only short ones by itself.
+struct Section<'t> {
     id: &'t str,
     title: &'t str,
     lines: Vec<(&'t str, &'t str)>,
 }
 
-impl<'t> Declared<'t> {
-    fn all(text: &'t str) -> Vec<Declared<'t>> {
-        let mut all: Vec<Declared<'t>> = Vec::new();
+impl<'t> Section<'t> {
+    fn all(text: &'t str) -> Vec<Section<'t>> {
+        let mut all: Vec<Section<'t>> = Vec::new();
         for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
             if let Some((id, title)) = line.strip_prefix("# ").and_then(|it| it.split_once(" | ")) {
-                all.push(Declared { id, title, lines: Vec::new() });
+                all.push(Section { id, title, lines: Vec::new() });
             } else if let (Some(last), Some(pair)) = (all.last_mut(), line.split_once(' ')) {
                 last.lines.push(pair);
             }
@@ -111,24 +111,25 @@ impl<'t> Declared<'t> {
         self.every(name).next().unwrap_or_default()
     }
 
-    /// The `like` line of this variant, and its seed: the lines take turns, each time with another.
+    /// Returns the `like` line and the seed of a variant. Variants cycle through the lines, with a
+    /// new seed in each cycle.
     fn like(&self, variant: u32) -> Option<(&'t str, usize)> {
         let likes: Vec<&str> = self.every("like").collect();
         let turn = variant.checked_sub(1)? as usize;
         Some((*likes.get(turn % likes.len().max(1))?, 2 + turn / likes.len()))
     }
 
-    /// The exercise, or one like it.
+    /// Builds the exercise, or the given variant of it.
     fn exercise(&self, pattern: &str, variant: Option<u32>) -> Exercise {
         let run = |query: &str| Link::parse(&format!("{pattern}?{query}"));
         let mut link = run(self.one("run"));
-        let (mut task, mut way) = (self.one("task"), None);
+        let (mut task, mut solution) = (self.one("task"), None);
         if let Some((like, seed)) = variant.and_then(|number| self.like(number)) {
             let mut parts = like.split('|').map(str::trim);
             let mut part = || parts.next().filter(|part| !part.is_empty());
             let like = run(part().unwrap_or_default());
             task = part().unwrap_or(task);
-            way = part().map(run);
+            solution = part().map(run);
             for (name, value) in &like.params {
                 link = link.with_param(name, Some(value));
             }
@@ -145,12 +146,12 @@ impl<'t> Declared<'t> {
         let least = self.one("least");
         let count = least.split(' ').next().and_then(|count| count.parse().ok());
         let least = count.map(|count| Least { count, proved: least.ends_with("proved") });
-        let par = way.as_ref().map(|way| way.acts.len() as u32).or(count);
-        let mut said = Exercise::said(&link);
+        let par = solution.as_ref().map(|solution| solution.acts.len() as u32).or(count);
+        let mut exercise = Exercise::said(&link);
         for line in self.every("need") {
             match Condition::parse(line, par) {
-                Some(condition) => said.conditions.push(condition),
-                None => said.wrong.push(format!("“{line}” is not a valid condition")),
+                Some(condition) => exercise.conditions.push(condition),
+                None => exercise.wrong.push(format!("“{line}” is not a valid condition")),
             }
         }
         let id = match variant {
@@ -164,40 +165,40 @@ impl<'t> Declared<'t> {
             hints: self.every("hint").map(str::to_string).collect(),
             solved: self.one("solved").to_string(),
             known: self.one("known").to_string(),
-            // Of another run it is not known.
+            // The par of a variant is not known.
             least: least.filter(|_| variant.is_none()),
-            way,
-            ..said
+            solution,
+            ..exercise
         }
     }
 }
 
-/// The exercises that a pattern declares in `text`.
+/// Parses the exercises that a pattern declares in `text`.
 pub fn declared(pattern: &str, text: &str) -> Vec<Exercise> {
-    Declared::all(text).iter().map(|one| one.exercise(pattern, None)).collect()
+    Section::all(text).iter().map(|one| one.exercise(pattern, None)).collect()
 }
 
-/// The one of them that is called `id`; `stale-read.7` is the seventh that is like `stale-read`.
+/// Returns the exercise in `text` with this `id`. `stale-read.7` is variant 7 of `stale-read`.
 pub fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
     let (name, variant) = match id.split_once('.') {
         Some((name, number)) => (name, Some(number.parse::<u32>().ok().filter(|it| *it > 0)?)),
         None => (id, None),
     };
-    let all = Declared::all(text);
+    let all = Section::all(text);
     let one = all.iter().find(|one| one.id == name)?;
     (variant.is_none() || one.every("like").next().is_some())
         .then(|| one.exercise(pattern, variant))
 }
 
-/// Whether there are more like the exercise of this name.
+/// Whether the exercise `id` has variants.
 pub fn has_more(text: &str, id: &str) -> bool {
     let name = id.split('.').next().unwrap_or_default();
-    let all = Declared::all(text);
+    let all = Section::all(text);
     all.iter().any(|one| one.id == name && one.every("like").next().is_some())
 }
 
 impl Exercise {
-    /// What `link` says of an exercise by itself.
+    /// Parses the custom exercise that `link` defines inline.
     pub fn said(link: &Link) -> Exercise {
         let read = |text: &Option<String>| -> Vec<String> {
             let parts = text.iter().flat_map(|text| text.split('~'));
@@ -243,12 +244,12 @@ impl Exercise {
             goals,
             may,
             wrong,
-            way: None,
+            solution: None,
             conditions: Vec::new(),
         }
     }
 
-    /// Whether a link says all of it itself.
+    /// Whether this is a custom exercise, defined entirely by a link.
     pub fn is_own(&self) -> bool {
         self.id.is_empty()
     }
@@ -259,8 +260,8 @@ impl Exercise {
         self.conditions.iter().any(Condition::is_fewest)
     }
 
-    /// The run of `link`, which says what somebody has done: the exercise decides the rest. What
-    /// was changed and is locked stays, so that it can be told.
+    /// Returns the link to run: the exercise's start, plus the learner's changes from `link`.
+    /// Changes to locked settings are kept, so that they can be reported.
     pub fn run(&self, link: &Link) -> Link {
         let mut run = self.start.clone();
         for (name, value) in &link.params {
@@ -270,7 +271,8 @@ impl Exercise {
             run.skips.clone_from(&link.skips);
         }
         run.acts.clone_from(&link.acts);
-        // Who did all of it by hand has done what is given, too.
+        // A link made outside the exercise repeats the given interventions. Do not apply them
+        // twice.
         if link.exercise.is_none() && link.given.is_empty() {
             for given in &self.start.given {
                 if let Some(at) = run.acts.iter().position(|act| act == given) {
@@ -299,7 +301,7 @@ impl Exercise {
         }
     }
 
-    /// The same link without what its exercise says: as short as it can be handed in.
+    /// Returns `link` without the parts that the exercise implies: the shortest form of a hand-in.
     pub fn brief(&self, link: &Link) -> Link {
         if self.is_own() {
             return link.clone();
@@ -313,7 +315,7 @@ impl Exercise {
         brief
     }
 
-    /// What has come of the run of `link` so far.
+    /// Grades the attempt `link`, whose run is `trace`.
     pub fn judge(&self, link: &Link, trace: &Trace, words: &Words<'_>) -> Attempt {
         let spent = self.spent(link, words).with(budget::repaired(self, trace));
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));

@@ -1,8 +1,9 @@
-//! Whether an exercise can be solved with fewer interventions: every order of events is tried, with
-//! fewer crashes and lost messages, and any delay.
+//! Proves that an exercise cannot be solved with fewer interventions, by model checking it with
+//! fewer crashes and drops and with arbitrary delays.
 //!
-//! That is more than a student may do, so what holds there holds for every hand-in. What is found
-//! broken there proves nothing: it may need delays that nobody is allowed.
+//! The check over-approximates what a student may do, so a property that holds in it holds for
+//! every hand-in. A counterexample proves nothing, because it may need delays that the budget does
+//! not allow.
 
 use super::{Allowed, Exercise, Goal};
 use crate::check::{Bounds, Check, Expected, Timers};
@@ -11,10 +12,11 @@ use crate::link::Link;
 use crate::link::intervention::{CommandSpec, split_time};
 use crate::run::trace::Source;
 
-/// What has to hold in every order so that `exercise` cannot be solved with `count` interventions.
-/// `None` when orders say nothing of it, because it is about time, settings or figures.
+/// Returns a check that, if it holds, proves that `count` interventions cannot solve `exercise`.
+/// Returns `None` if the exercise is about time, settings or metrics, which the check cannot
+/// decide.
 ///
-/// What may be asked as often as one likes is asked of everybody once.
+/// A command with unlimited uses is issued once to each node that accepts it.
 pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<Check> {
     let property = exercise.goals.iter().find_map(|goal| match goal {
         Goal::Break(name) => Some(name.as_str()),
@@ -39,7 +41,7 @@ pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<
     for Allowed { verb, most, .. } in &exercise.may {
         let most = u8::try_from(most.unwrap_or(count).min(count)).ok()?;
         match verb.as_str() {
-            // Who may crash a node may restart it.
+            // A budget that allows a crash also allows the restart.
             "crash" => (bounds.crashes, bounds.restarts) = (most, most),
             "drop" => bounds.drops = most,
             "dup" => bounds.duplicates = most,
@@ -52,10 +54,10 @@ pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<
         }
     }
     let params = Link { params: exercise.start.params.clone(), ..Link::default() }.to_string();
-    let commands: Vec<&'static str> = commands.into_iter().map(kept).collect();
+    let commands: Vec<&'static str> = commands.into_iter().map(leak).collect();
     Some(Check {
         title: "With fewer interventions",
-        params: kept(params.trim_start_matches(['/', '?']).to_string()),
+        params: leak(params.trim_start_matches(['/', '?']).to_string()),
         commands: commands.leak(),
         bounds,
         property: verdict.name,
@@ -63,8 +65,8 @@ pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<
     })
 }
 
-/// A check is declared once and for all. Of those that are made while the page is open there are
-/// few, and each is a line long.
-fn kept(text: String) -> &'static str {
+/// Leaks `text`, because a `Check` holds `'static` data. The page builds few checks at run time,
+/// and each is about one line long.
+fn leak(text: String) -> &'static str {
     text.leak()
 }

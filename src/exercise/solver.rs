@@ -1,8 +1,8 @@
-//! Looks for a solution of an exercise: tries the way that is declared with it, then every
-//! intervention that is allowed at many moments, then pairs of them.
+//! Searches for a solution to an exercise. Tries the declared solution, then each allowed
+//! intervention at many times, then pairs of interventions.
 //!
-//! What it finds is a solution; that it finds none proves nothing. Between two events the exact
-//! time hardly matters, so one moment of each gap is tried.
+//! The search is sound but incomplete: finding no solution proves nothing. The exact time between
+//! two events rarely matters, so it tries one time in each gap.
 
 use super::{Allowed, Exercise, Outcome, Words, attempt};
 use crate::lesson::lesson::AnyLesson;
@@ -15,64 +15,69 @@ use crate::sim::random::below;
 use crate::sim::time::{Span, Time};
 use rand_pcg::Pcg32;
 
-/// So many runs are made at most.
+/// Maximum number of runs.
 const RUNS_MAX: u32 = 4_000;
-/// So many are enough to look for something shorter than the declared way.
+/// Number of runs to spend on finding a shorter solution than the declared one.
 const SHORTER_MAX: u32 = 200;
-/// So many moments of a run are tried.
+/// Maximum number of times in a run at which an intervention is tried.
 const MOMENTS: usize = 24;
-/// So many messages of a run are tried.
+/// Maximum number of messages in a run that are tried as targets.
 const MESSAGES: usize = 60;
-/// How late a message is made, in microseconds.
-const LATE_US: [u64; 3] = [30_000, 300_000, 2_000_000];
-/// So long after the last event something is still tried, in microseconds.
+/// Message delays to try, in microseconds.
+const DELAYS_US: [u64; 3] = [30_000, 300_000, 2_000_000];
+/// The time after the last event at which an intervention is also tried, in microseconds.
 const AFTER_US: u64 = 20_000;
 
-/// One thing to try: interventions, or settings.
+/// One candidate: interventions or changed settings.
 #[derive(Clone, Debug, Default)]
-struct Step {
+struct Candidate {
     acts: Vec<String>,
     settings: Vec<(String, String)>,
 }
 
-/// A search under way.
+/// A running search for a solution.
 pub struct Solver {
     exercise: Exercise,
     params: Params,
     commands: Vec<CommandSpec>,
     cast: Vec<Actor>,
-    /// The declared way is the first.
-    steps: Vec<Step>,
+    /// The candidates, starting with the declared solution.
+    candidates: Vec<Candidate>,
     random: Pcg32,
     tried: u32,
-    /// The shortest solution so far: how much it uses, and its link.
+    /// The shortest solution so far: its number of interventions, and its link.
     pub found: Option<(u32, Link)>,
 }
 
 impl Solver {
-    /// A search for a solution of `exercise`, which is of `lesson`.
+    /// Starts a search for a solution to `exercise`, which belongs to `lesson`.
     pub fn new(lesson: &dyn AnyLesson, exercise: Exercise) -> Solver {
         let params = lesson.params();
         let values = params.resolve(&exercise.start.params).0;
         let commands = lesson.commands(&values);
         let trace = lesson.run(&exercise.start);
-        let tools = Tools { trace: &trace, commands: &commands, params: &params, values: &values };
-        let way = exercise.way.iter();
-        let way = way.map(|way| Step { acts: way.acts.clone(), settings: way.params.clone() });
-        let steps = way.chain(exercise.may.iter().flat_map(|one| tools.steps(one))).collect();
+        let generator =
+            Generator { trace: &trace, commands: &commands, params: &params, values: &values };
+        let solution = exercise.solution.iter();
+        let solution = solution.map(|solution| Candidate {
+            acts: solution.acts.clone(),
+            settings: solution.params.clone(),
+        });
+        let candidates =
+            solution.chain(exercise.may.iter().flat_map(|one| generator.candidates(one))).collect();
         let random = Pcg32::new(1, 1);
         let cast = trace.cast;
-        Solver { exercise, params, commands, cast, steps, random, tried: 0, found: None }
+        Solver { exercise, params, commands, cast, candidates, random, tried: 0, found: None }
     }
 
-    /// Whether the exercise is solved before anybody does anything.
+    /// Whether the exercise is solved without any intervention.
     pub fn is_solved_already(&self, lesson: &dyn AnyLesson) -> bool {
         self.solves(lesson, &[]).is_some()
     }
 
-    /// Makes one more run; false when there is nothing more to try.
+    /// Tries the next candidate. Returns false when the search is over.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
-        let count = self.steps.len() as u32;
+        let count = self.candidates.len() as u32;
         let at = self.tried;
         let found = self.found.as_ref().map(|(count, _)| *count);
         if found.is_some_and(|count| count < 2 || at > SHORTER_MAX) {
@@ -80,51 +85,51 @@ impl Solver {
         }
         self.tried += 1;
         if at < count {
-            let step = self.steps[at as usize].clone();
-            self.note(self.solves(lesson, &[&step]));
+            let candidate = self.candidates[at as usize].clone();
+            self.keep_if_shorter(self.solves(lesson, &[&candidate]));
             return true;
         }
-        // A pair is no shorter than what was found alone.
+        // A pair cannot be shorter than a solution that a single candidate gave.
         if self.found.is_some() || at >= RUNS_MAX {
             return false;
         }
-        // Every pair where there are few, else some.
+        // Try every pair if there are few, and a random sample otherwise.
         let turn = at - count;
         let (one, other) = match count.saturating_mul(count) {
-            pairs if pairs > RUNS_MAX => (self.any(), self.any()),
+            pairs if pairs > RUNS_MAX => (self.random_index(), self.random_index()),
             pairs if turn < pairs => (turn / count, turn % count),
             _ => return false,
         };
         if one != other {
-            let pair = [one, other].map(|at| &self.steps[at as usize]);
-            self.note(self.solves(lesson, &pair));
+            let pair = [one, other].map(|at| &self.candidates[at as usize]);
+            self.keep_if_shorter(self.solves(lesson, &pair));
         }
         true
     }
 
-    /// One of the steps.
-    fn any(&mut self) -> u32 {
-        below(&mut self.random, self.steps.len() as u64) as u32
+    /// Returns the index of a random candidate.
+    fn random_index(&mut self) -> u32 {
+        below(&mut self.random, self.candidates.len() as u64) as u32
     }
 
-    /// How far the search is, from 0 to 1.
+    /// Returns the progress of the search, from 0 to 1.
     pub fn share(&self) -> f64 {
-        f64::from(self.tried) / f64::from(RUNS_MAX.max(self.steps.len() as u32))
+        f64::from(self.tried) / f64::from(RUNS_MAX.max(self.candidates.len() as u32))
     }
 
-    fn note(&mut self, found: Option<(u32, Link)>) {
+    fn keep_if_shorter(&mut self, found: Option<(u32, Link)>) {
         let least = self.found.as_ref().map_or(u32::MAX, |(count, _)| *count);
         if let Some(found) = found.filter(|(count, _)| *count < least) {
             self.found = Some(found);
         }
     }
 
-    /// The link of these steps and how much it uses, if it solves the exercise.
-    fn solves(&self, lesson: &dyn AnyLesson, steps: &[&Step]) -> Option<(u32, Link)> {
+    /// If `candidates` solve the exercise, returns the number of interventions and the link.
+    fn solves(&self, lesson: &dyn AnyLesson, candidates: &[&Candidate]) -> Option<(u32, Link)> {
         let mut link = self.exercise.start.clone();
-        for step in steps {
-            link.acts.extend(step.acts.iter().cloned());
-            for (name, value) in &step.settings {
+        for candidate in candidates {
+            link.acts.extend(candidate.acts.iter().cloned());
+            for (name, value) in &candidate.settings {
                 link = link.with_param(name, Some(value));
             }
         }
@@ -141,17 +146,17 @@ impl Solver {
     }
 }
 
-/// What a run offers to be tried.
-struct Tools<'t> {
+/// Generates candidates from the exercise's initial run.
+struct Generator<'t> {
     trace: &'t Trace,
     commands: &'t [CommandSpec],
     params: &'t Params,
     values: &'t Values,
 }
 
-impl Tools<'_> {
-    fn steps(&self, allowed: &Allowed) -> Vec<Step> {
-        let act = |text: String| Step { acts: vec![text], ..Step::default() };
+impl Generator<'_> {
+    fn candidates(&self, allowed: &Allowed) -> Vec<Candidate> {
+        let act = |text: String| Candidate { acts: vec![text], ..Candidate::default() };
         let at = |time: Time, what: &str| format!("{}.{what}", time.exact());
         let verb = allowed.verb.as_str();
         let mut all = Vec::new();
@@ -159,9 +164,9 @@ impl Tools<'_> {
             "set" => {
                 for (name, _) in allowed.settings() {
                     let values = self.params.get(name).map(|it| choices(it, self.values));
-                    all.extend(values.unwrap_or_default().into_iter().map(|value| Step {
+                    all.extend(values.unwrap_or_default().into_iter().map(|value| Candidate {
                         settings: vec![(name.to_string(), value)],
-                        ..Step::default()
+                        ..Candidate::default()
                     }));
                 }
             }
@@ -170,29 +175,29 @@ impl Tools<'_> {
             }
             "delay" => {
                 let late = |name: String| {
-                    LATE_US.map(|us| act(format!("0.delay.{name}.{}", Span(us).exact())))
+                    DELAYS_US.map(|us| act(format!("0.delay.{name}.{}", Span(us).exact())))
                 };
                 all.extend(self.messages().flat_map(late));
             }
             "crash" | "pause" | "split" | "cut" => {
-                let mends = match verb {
+                let repair_verb = match verb {
                     "crash" => "restart",
                     "pause" => "resume",
                     _ => "heal",
                 };
                 let moments = self.moments();
-                for whom in self.targets(verb) {
+                for target in self.targets(verb) {
                     for (number, time) in moments.iter().enumerate() {
-                        let broken = at(*time, &format!("{verb}.{whom}"));
+                        let broken = at(*time, &format!("{verb}.{target}"));
                         all.push(act(broken.clone()));
                         let later = moments.iter().skip(number + 1).step_by(4);
-                        let mend = match mends {
+                        let repair = match repair_verb {
                             "heal" => "heal".to_string(),
-                            mends => format!("{mends}.{whom}"),
+                            repair_verb => format!("{repair_verb}.{target}"),
                         };
-                        all.extend(later.map(|later| Step {
-                            acts: vec![broken.clone(), at(*later, &mend)],
-                            ..Step::default()
+                        all.extend(later.map(|later| Candidate {
+                            acts: vec![broken.clone(), at(*later, &repair)],
+                            ..Candidate::default()
                         }));
                     }
                 }
@@ -206,7 +211,7 @@ impl Tools<'_> {
             }
             _ => {
                 let spec = self.commands.iter().find(|spec| spec.verb == verb);
-                for text in spec.map(|spec| self.commanded(spec)).unwrap_or_default() {
+                for text in spec.map(|spec| self.sample_commands(spec)).unwrap_or_default() {
                     all.extend(self.moments().into_iter().map(|time| act(at(time, &text))));
                 }
             }
@@ -214,27 +219,28 @@ impl Tools<'_> {
         all
     }
 
-    /// One moment in every gap between events, or in some of them, and one after the last.
+    /// Returns the midpoints of the gaps between events, sampled if there are many, and one time
+    /// after the last event.
     fn moments(&self) -> Vec<Time> {
         let mut times: Vec<Time> = self.trace.records.iter().map(|record| record.time).collect();
         times.dedup();
         let gaps = times.windows(2).map(|pair| Time(pair[0].0.midpoint(pair[1].0)));
         let gaps: Vec<Time> = gaps.collect();
-        let step = gaps.len().div_ceil(MOMENTS).max(1);
+        let stride = gaps.len().div_ceil(MOMENTS).max(1);
         let after = times.last().map(|last| Time(last.0 + AFTER_US));
-        gaps.into_iter().step_by(step).chain(after).collect()
+        gaps.into_iter().step_by(stride).chain(after).collect()
     }
 
     fn messages(&self) -> impl Iterator<Item = String> + '_ {
         let code = |node: crate::sim::NodeId| self.trace.cast[node.index()].code.as_str();
         let all = self.trace.letters.iter().filter(|it| it.copy_of.is_none() && !it.is_routine);
-        all.take(MESSAGES).map(move |letter| {
-            let name = letter.name;
+        all.take(MESSAGES).map(move |message| {
+            let name = message.name;
             format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
         })
     }
 
-    /// Whom a fault may strike, as links say it.
+    /// Returns the possible targets of a fault, in link syntax.
     fn targets(&self, verb: &str) -> Vec<String> {
         let codes = || self.trace.cast.iter().map(|actor| actor.code.as_str());
         match verb {
@@ -246,8 +252,8 @@ impl Tools<'_> {
         }
     }
 
-    /// What may be asked of everybody, with a few arguments.
-    fn commanded(&self, spec: &CommandSpec) -> Vec<String> {
+    /// Returns the command `spec` for each node that accepts it, with a few sample arguments.
+    fn sample_commands(&self, spec: &CommandSpec) -> Vec<String> {
         let of = |kind: &str| -> Vec<String> {
             let all = self.trace.cast.iter().filter(|actor| actor.kind == kind);
             all.map(|actor| actor.code.clone()).collect()
@@ -274,7 +280,7 @@ impl Tools<'_> {
     }
 }
 
-/// Values of a setting that are worth trying.
+/// Returns the values of a setting that are worth trying.
 fn choices(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let amounts = |all: &[i64]| -> Vec<String> {

@@ -3,7 +3,7 @@
 /// Byte order mark. Without it, Excel reads a UTF-8 file in a legacy code page.
 pub(crate) const BOM: char = '\u{feff}';
 
-/// Most fields in a record. Further delimiters on the line are read as text.
+/// Maximum number of fields in a record. Further delimiters on the line are read as text.
 const FIELDS_MAX: usize = 10_000;
 
 /// Whether a spreadsheet might evaluate `text` as a formula (CSV injection).

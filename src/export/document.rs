@@ -1,4 +1,5 @@
-//! A run as one JSON document and as text, for people without a browser and for other programs.
+//! Exports a run as JSON or as a plain-text transcript, for the command line and for other
+//! programs.
 //!
 //! docs/command-line.md describes the schema, and tests pin it. Fields are only ever added.
 
@@ -17,40 +18,40 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// The document.
+/// The JSON document of a run.
 #[derive(Serialize)]
 pub struct Document<'t> {
-    /// The link, with what is default left out.
+    /// The link, without default values.
     pub link: String,
-    /// What could not be used.
+    /// The invalid parts of the link.
     pub complaints: &'t [Complaint],
-    /// Who is on stage: code, name and kind, in order of ids.
+    /// The code, name and kind of each node, in order of ids.
     pub cast: Vec<ActorLine<'t>>,
     /// Every event.
     pub events: Vec<EventLine<'t>>,
     /// Every message.
     pub messages: Vec<MessageLine<'t>>,
-    /// When nodes or the network were not themselves.
+    /// The intervals during which a node or the network was faulty.
     pub stretches: Vec<StretchLine<'t>>,
-    /// What lasted at nodes.
+    /// The intervals of node states, such as holding a lease.
     pub lasted: Vec<LastedLine<'t>>,
-    /// Everybody's card at the end, in order of ids.
+    /// The final state of each node, in order of ids.
     pub cards: &'t [Card],
-    /// The story as told.
+    /// The parts of the story, as they occurred in this run.
     pub captions: Vec<Caption<'t>>,
     /// Every property.
     pub properties: Vec<PropertyLine<'t>>,
-    /// What the run cost.
+    /// The run's costs.
     pub costs: Costs,
-    /// What statistics count, by name.
+    /// The run's metrics, by name.
     pub metrics: BTreeMap<&'static str, Option<f64>>,
-    /// Why the run ended.
+    /// The reason that the run ended.
     pub end: &'static str,
     /// The digest that a shared link carries.
     pub digest: String,
 }
 
-/// A participant.
+/// A node.
 #[derive(Serialize)]
 pub struct ActorLine<'t> {
     code: &'t str,
@@ -99,7 +100,7 @@ pub struct MessageLine<'t> {
     title: &'t str,
 }
 
-/// A stretch in which a node or the network was not itself.
+/// An interval during which a node or the network was faulty.
 #[derive(Serialize)]
 pub struct StretchLine<'t> {
     what: &'static str,
@@ -111,7 +112,7 @@ pub struct StretchLine<'t> {
     to: Option<u32>,
 }
 
-/// What lasted at a node.
+/// An interval of a node's state.
 #[derive(Serialize)]
 pub struct LastedLine<'t> {
     node: &'t str,
@@ -124,7 +125,7 @@ pub struct LastedLine<'t> {
     until_us: Option<u64>,
 }
 
-/// A beat of the story.
+/// A part of the story.
 #[derive(Serialize)]
 pub struct Caption<'t> {
     id: Option<&'t str>,
@@ -147,7 +148,7 @@ pub struct PropertyLine<'t> {
     why: Option<&'t str>,
 }
 
-/// The word for a kind of event.
+/// Returns the exported name of an event kind.
 pub fn kind_word(kind: RecordKind) -> &'static str {
     match kind {
         RecordKind::Start => "start",
@@ -161,7 +162,7 @@ pub fn kind_word(kind: RecordKind) -> &'static str {
     }
 }
 
-/// The word for what a message is for.
+/// Returns the exported name of a message's role.
 pub fn look_word(look: Look) -> &'static str {
     match look {
         Look::Request => "request",
@@ -170,7 +171,7 @@ pub fn look_word(look: Look) -> &'static str {
     }
 }
 
-/// The word for a standing, and its event.
+/// Returns the exported name of a property's status, and the event that decided it.
 pub fn standing_word(standing: &Standing) -> (&'static str, Option<u32>) {
     match standing {
         Standing::Held => ("holds", None),
@@ -181,7 +182,7 @@ pub fn standing_word(standing: &Standing) -> (&'static str, Option<u32>) {
     }
 }
 
-/// The word for an end.
+/// Returns the exported description of why a run ended.
 pub fn end_word(end: End) -> &'static str {
     match end {
         End::Quiet => "quiet",
@@ -193,7 +194,7 @@ pub fn end_word(end: End) -> &'static str {
     }
 }
 
-/// The name of a thing, unless the pattern calls it by its title.
+/// Returns `name` as an id, or `None` if the pattern uses the title as the name.
 fn id<'t>(name: &'t str, title: &str) -> Option<&'t str> {
     Some(name).filter(|name| *name != title)
 }
@@ -232,7 +233,7 @@ fn stretch_line<'t>(trace: &'t Trace, stretch: &Stretch) -> StretchLine<'t> {
 }
 
 impl<'t> Document<'t> {
-    /// The document of `trace`, which is the run of `link`.
+    /// Builds the document for `trace`, which is the run of `link`.
     pub fn new(link: &Link, trace: &'t Trace) -> Document<'t> {
         let code = |node: NodeId| trace.cast[node.index()].code.as_str();
         let events = (0..).zip(&trace.records).map(|(index, record)| EventLine {
@@ -250,32 +251,32 @@ impl<'t> Document<'t> {
             clock: clock(trace, index),
             lines: ran(trace, record.lines),
         });
-        let messages = trace.letters.iter().map(|letter| {
-            let (arrived_by, lost_by, lost_why) = match letter.ending {
+        let messages = trace.letters.iter().map(|message| {
+            let (arrived_by, lost_by, lost_why) = match message.ending {
                 Ending::Arrived(event) => (Some(event), None, None),
                 Ending::Lost(event, loss) => (None, Some(event), Some(loss_word(loss))),
                 Ending::Open(_) => (None, None, None),
             };
-            let due = match letter.ending {
+            let due = match message.ending {
                 Ending::Open(due) => due,
                 _ => None,
             };
             MessageLine {
-                from: code(letter.name.from),
-                to: code(letter.name.to),
-                ordinal: letter.name.ordinal,
-                label: &letter.label,
-                sent_by: letter.sent_by,
-                sent_us: letter.sent.0,
+                from: code(message.name.from),
+                to: code(message.name.to),
+                ordinal: message.name.ordinal,
+                label: &message.label,
+                sent_by: message.sent_by,
+                sent_us: message.sent.0,
                 arrived_by,
                 lost_by,
                 lost_why,
-                copy_of: letter.copy_of,
-                look: look_word(letter.look),
-                routine: letter.is_routine,
-                held_us: letter.held.map(|held| held.0),
+                copy_of: message.copy_of,
+                look: look_word(message.look),
+                routine: message.is_routine,
+                held_us: message.held.map(|held| held.0),
                 due_us: due.map(|due| due.0),
-                title: trace.message_title(letter),
+                title: trace.message_title(message),
             }
         });
         let actors = trace.cast.iter();
@@ -318,19 +319,19 @@ impl<'t> Document<'t> {
     }
 }
 
-/// What was announced, where the pattern has short words for it.
+/// Returns the fact ids of an event's announcements, skipping those without one.
 fn facts(record: &Record) -> Vec<&'static str> {
     let facts = record.notes.iter().map(|note| note.fact);
     facts.filter(|fact| !fact.is_empty()).collect()
 }
 
-/// The names of the lines that were run.
+/// Returns the ids of the pseudocode lines that were executed.
 fn ran(trace: &Trace, came: Lines) -> Vec<&'static str> {
     let ran = came.without(trace.algorithm.off);
     trace.algorithm.lines().filter(|line| ran.meets(line.line)).map(|line| line.id).collect()
 }
 
-/// The logical clock after an event, by code; who was not heard of has 0.
+/// Returns the vector clock after an event, by node code. Nodes not yet heard from have 0.
 fn clock(trace: &Trace, at: u32) -> Option<BTreeMap<&str, u64>> {
     let mut named = BTreeMap::new();
     for (who, count) in trace.counters().iter().zip(trace.counts(at)?) {
@@ -341,7 +342,7 @@ fn clock(trace: &Trace, at: u32) -> Option<BTreeMap<&str, u64>> {
 
 fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
     let mut named = BTreeMap::new();
-    // One by one: collecting brings a sort along, which the page would carry for this alone.
+    // Insert one by one: `collect` would pull a sort routine into the page just for this map.
     for metric in all {
         named.insert(metric.name, metric.value);
     }
@@ -357,7 +358,7 @@ pub(crate) fn loss_word(loss: Loss) -> &'static str {
     }
 }
 
-/// One line per seed: metrics, verdicts and digest.
+/// The summary of one seed's run: metrics, verdicts and digest.
 #[derive(Serialize)]
 pub struct SeedLine {
     seed: u64,
@@ -368,7 +369,7 @@ pub struct SeedLine {
 }
 
 impl SeedLine {
-    /// The line of `trace`, which is the run of a link with this seed.
+    /// Summarizes `trace`, which was run with `seed`.
     pub fn new(seed: u64, trace: &Trace) -> SeedLine {
         let word = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
         SeedLine {
@@ -381,7 +382,7 @@ impl SeedLine {
     }
 }
 
-/// The run as a text that reads like a lecture: what golden files hold.
+/// Returns a readable transcript of the run. The golden files use this format.
 pub fn lecture(link: &Link, trace: &Trace) -> String {
     let mut out = String::new();
     // Writing to a String cannot fail.

@@ -1,13 +1,13 @@
-//! A run as a sequence diagram in Mermaid's notation, for wikis and pull requests.
+//! Exports a run as a Mermaid sequence diagram, for wikis and pull requests.
 //!
 //! ```text
 //! A->>B: WRITE v2A (6ms to 12.636ms)     a message, drawn when it arrives; `--` for answers,
-//! A-xE: WRITE v2A (lost at 9.642ms)      `)` for questions, `x` for what is never received
-//! Note over B: 40ms: Clinic B crashes.   whatever else happens, and what is announced
+//! A-xE: WRITE v2A (lost at 9.642ms)      `)` for questions, `x` for lost messages
+//! Note over B: 40ms: Clinic B crashes.   any other event, or an announcement
 //! ```
 //!
-//! Everything but what is on its way when the run ends is told, in order. Mermaid refuses long
-//! texts: see [`caution`].
+//! The diagram shows every event in order. It omits messages that are still in flight when the run
+//! ends. Mermaid rejects long texts: see [`caution`].
 
 use super::document::{end_word, loss_word};
 use crate::link::Link;
@@ -15,7 +15,7 @@ use crate::run::trace::{Ending, Look, Message, RecordKind, Standing, Trace};
 use crate::sim::time::NodeId;
 use std::fmt::Write;
 
-/// Words that Mermaid's sequence diagrams use themselves, in any case.
+/// Keywords of Mermaid's sequence diagrams, which are case-insensitive.
 const RESERVED: &[&str] = &[
     "acctitle",
     "accdescr",
@@ -53,13 +53,12 @@ const RESERVED: &[&str] = &[
     "title",
 ];
 
-/// A text of more characters is refused by Mermaid, unless its `maxTextSize` is raised.
+/// Mermaid's default `maxTextSize`, in characters.
 const TEXT_MAX: usize = 50_000;
 
-/// What to know before this text of a run is saved: that Mermaid by itself refuses it, and what can
-/// be done.
+/// Returns a warning, with remedies, if `text` exceeds Mermaid's default size limit.
 pub fn caution(text: &str) -> Option<String> {
-    // As Mermaid counts.
+    // Mermaid counts UTF-16 code units.
     let length = text.encode_utf16().count();
     (length > TEXT_MAX).then(|| {
         format!(
@@ -71,7 +70,7 @@ pub fn caution(text: &str) -> Option<String> {
     })
 }
 
-/// "1,234,567".
+/// Formats a number with thousands separators: "1,234,567".
 fn grouped(number: usize) -> String {
     let digits = number.to_string();
     let comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
@@ -79,7 +78,7 @@ fn grouped(number: usize) -> String {
     parts.flatten().collect()
 }
 
-/// The text of `trace`, which is the run of `link`.
+/// Returns the Mermaid source for `trace`, which is the run of `link`.
 pub fn mermaid(link: &Link, trace: &Trace) -> String {
     let mut drawing = Drawing { trace, ids: ids(trace), out: String::new() };
     drawing.put("sequenceDiagram");
@@ -87,17 +86,17 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     for (id, actor) in drawing.ids.clone().iter().zip(&trace.cast) {
         drawing.put(&format!("    participant {id} as {}", escaped(&actor.name)));
     }
-    let mut lost_by_hand = vec![Vec::new(); trace.records.len()];
-    for letter in &trace.letters {
-        if let Ending::Lost(event, _) = letter.ending
+    let mut dropped_at = vec![Vec::new(); trace.records.len()];
+    for message in &trace.letters {
+        if let Ending::Lost(event, _) = message.ending
             && trace.record(event).kind != RecordKind::Lost
         {
-            lost_by_hand[event as usize].push(letter);
+            dropped_at[event as usize].push(message);
         }
     }
-    for (index, by_hand) in (0..).zip(&lost_by_hand) {
+    for (index, dropped) in (0..).zip(&dropped_at) {
         drawing.event(index);
-        by_hand.iter().for_each(|letter| drawing.arrow(letter));
+        dropped.iter().for_each(|message| drawing.arrow(message));
     }
     drawing.note(None, &format!("The run ends: {}.", end_word(trace.end)));
     drawing.out
@@ -115,8 +114,8 @@ impl Drawing<'_> {
         self.out.push('\n');
     }
 
-    /// An event: an arrow for what arrives or is lost, a note for everything else; then what was
-    /// announced and what it broke.
+    /// Writes an event: an arrow for a delivered or lost message, and a note otherwise. Its
+    /// announcements and violations follow as notes.
     fn event(&mut self, index: u32) {
         let trace = self.trace;
         let record = trace.record(index);
@@ -136,15 +135,15 @@ impl Drawing<'_> {
         }
     }
 
-    fn arrow(&mut self, letter: &Message) {
-        let (line, head) = match letter.look {
+    fn arrow(&mut self, message: &Message) {
+        let (line, head) = match message.look {
             Look::Request => ("-", ">>"),
             Look::Answer => ("--", ">>"),
             Look::Question => ("-", ")"),
         };
-        // Both ends to the microsecond: a message may be on its way for a short time only.
-        let sent = letter.sent.exact();
-        let (head, when) = match letter.ending {
+        // Print both times to the microsecond, because a message may be in flight only briefly.
+        let sent = message.sent.exact();
+        let (head, when) = match message.ending {
             Ending::Arrived(event) => {
                 (head, format!("{sent} to {}", self.trace.record(event).time.exact()))
             }
@@ -154,15 +153,15 @@ impl Drawing<'_> {
             }
             Ending::Open(_) => return,
         };
-        let copy = if letter.copy_of.is_some() { ", a copy" } else { "" };
-        let (from, to) = (letter.name.from.index(), letter.name.to.index());
+        let copy = if message.copy_of.is_some() { ", a copy" } else { "" };
+        let (from, to) = (message.name.from.index(), message.name.to.index());
         let (from, to) = (&self.ids[from], &self.ids[to]);
-        let label = escaped(&letter.label);
+        let label = escaped(&message.label);
         let line = format!("    {from}{line}{head}{to}: {label} ({when}{copy})");
         self.put(&line);
     }
 
-    /// A note at a node, or over everybody.
+    /// Writes a note over `node`, or over all nodes for `None`.
     fn note(&mut self, node: Option<NodeId>, text: &str) {
         let place = match (node, self.ids.as_slice()) {
             (Some(node), ids) => ids[node.index()].clone(),
@@ -176,8 +175,7 @@ impl Drawing<'_> {
     }
 }
 
-/// The codes of the cast as Mermaid can read them: letters, digits and `_`, no two alike, and no
-/// word of its own.
+/// Returns a unique Mermaid id for each node: letters, digits and `_`, and never a keyword.
 fn ids(trace: &Trace) -> Vec<String> {
     let mut ids: Vec<String> = Vec::with_capacity(trace.cast.len());
     for actor in &trace.cast {
@@ -195,10 +193,10 @@ fn reserved(id: &str) -> bool {
     RESERVED.iter().any(|word| word.eq_ignore_ascii_case(id))
 }
 
-/// `text` as Mermaid shows it unchanged, on one line.
+/// Escapes `text` so that Mermaid shows it verbatim, on one line.
 ///
-/// `#` and `;` end a text or begin an entity, `<`, `>` and `&` are HTML, `$$` is mathematics, `\`
-/// may break a line, `%%` begins a comment or a directive, "wrap:" is an order to wrap.
+/// `#` and `;` end a text or begin an entity. `<`, `>` and `&` are HTML, `$$` starts math, and `\`
+/// may break a line. `%%` begins a comment or a directive, and "wrap:" turns on wrapping.
 fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {

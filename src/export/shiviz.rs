@@ -1,17 +1,17 @@
-//! A run as a log for ShiViz (Beschastnikh et al. 2016), which draws any log with vector clocks.
+//! Exports a run as a log for ShiViz (Beschastnikh et al. 2016), which draws logs with vector
+//! clocks.
 //!
 //! ```text
-//! (?<event>.*)\n(?<host>\S*) (?<clock>{.*})            how the log is read: ShiViz's own default
-//!                                                      and nothing here separates several runs
+//! (?<event>.*)\n(?<host>\S*) (?<clock>{.*})            the parser regex (ShiViz's default)
+//!                                                      the delimiter between runs, left empty
 //! event 3 at 6ms: Clinic A is asked: write.
 //! Clinic_A {"Clinic_A":2}                              the second line is the host and its clock
 //! ```
 //!
-//! Hosts are the nodes, nobody else. A host's clock counts the events there, and learns of others
-//! only by messages that arrive: so every line which ShiViz draws from host to host is a message.
-//! What concerns no single node, as the start and a partition, happens at every one; what a person
-//! decides about a message happens at its sender. A message that is lost happens to nobody: the
-//! event that sent it says so.
+//! The hosts are exactly the nodes. A host's clock counts its own events and merges other clocks
+//! only on delivery, so every line that ShiViz draws between hosts is a message. A global event,
+//! such as the start or a partition, is logged at every host. A message fault is logged at the
+//! sender. A lost message has no event of its own: the sending event mentions the loss.
 
 use super::document::loss_word;
 use crate::run::trace::{Ending, Record, RecordKind, Trace};
@@ -19,54 +19,56 @@ use crate::sim::time::NodeId;
 use std::fmt::Write;
 use std::ops::Range;
 
-/// How ShiViz reads the log: its own default.
+/// The regular expression that parses the log. It is ShiViz's default.
 pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
-/// A vector clock: for every host, of how many of its events is known.
+/// A vector clock: the number of known events of each host.
 type Clock = Vec<u32>;
 
-/// The log of `trace`, ready to be given to ShiViz as a file.
+/// Returns the log of `trace`, as a file that ShiViz can open.
 pub fn shiviz(trace: &Trace) -> String {
     let hosts = hosts(trace);
     let mut out = format!("{PARSER}\n\n");
     let mut clocks: Vec<Clock> = vec![vec![0; hosts.len()]; hosts.len()];
-    // What its sender knew when it sent a message; a copy says what the original says.
-    let mut said: Vec<Clock> = vec![Clock::new(); trace.letters.len()];
+    // The sender's clock for each message. A duplicate carries the clock of its original.
+    let mut sender_clocks: Vec<Clock> = vec![Clock::new(); trace.letters.len()];
     for (index, record) in (0..).zip(&trace.records) {
         let arrived = record.message.filter(|_| record.kind == RecordKind::Deliver);
-        let places = if record.kind == RecordKind::Lost { 0..0 } else { places(trace, record) };
-        for host in places {
-            if let Some(letter) = arrived {
-                for (mine, theirs) in clocks[host].iter_mut().zip(&said[letter as usize]) {
+        let event_hosts =
+            if record.kind == RecordKind::Lost { 0..0 } else { event_hosts(trace, record) };
+        for host in event_hosts {
+            if let Some(id) = arrived {
+                for (mine, theirs) in clocks[host].iter_mut().zip(&sender_clocks[id as usize]) {
                     *mine = (*mine).max(*theirs);
                 }
             }
             clocks[host][host] += 1;
-            let text = line(&sentence(trace, record, host));
+            let text = line(&describe(trace, record, host));
             // Writing to a String cannot fail.
             let _ = writeln!(out, "event {index} at {}: {text}", record.time.exact());
             let _ = writeln!(out, "{} {}", hosts[host], json(&hosts, &clocks[host]));
         }
         for id in &record.sent {
-            let letter = &trace.letters[*id as usize];
-            let original = letter.copy_of.map(|original| &said[original as usize]);
+            let message = &trace.letters[*id as usize];
+            let original = message.copy_of.map(|original| &sender_clocks[original as usize]);
             let known = original.filter(|clock| !clock.is_empty());
-            said[*id as usize] = known.unwrap_or(&clocks[letter.name.from.index()]).clone();
+            sender_clocks[*id as usize] =
+                known.unwrap_or(&clocks[message.name.from.index()]).clone();
         }
     }
     out
 }
 
-/// At which hosts something happens.
-fn places(trace: &Trace, record: &Record) -> Range<usize> {
-    let decided = record.message.map(|letter| trace.letters[letter as usize].name.from);
+/// Returns the hosts at which an event is logged.
+fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
+    let decided = record.message.map(|id| trace.letters[id as usize].name.from);
     match record.node.or(decided) {
         Some(node) => node.index()..node.index() + 1,
         None => 0..trace.cast.len(),
     }
 }
 
-/// A host for every node: no blanks, no two alike.
+/// Returns a unique host name without spaces for each node.
 fn hosts(trace: &Trace) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
     for actor in &trace.cast {
@@ -80,33 +82,35 @@ fn hosts(trace: &Trace) -> Vec<String> {
     hosts
 }
 
-/// What happened, what was announced, and which of the messages sent here never arrived; of what
-/// happened at several hosts, what is of this one.
-fn sentence(trace: &Trace, record: &Record, host: usize) -> String {
+/// Describes an event, its announcements, and the messages that it sent and that were lost. For an
+/// event at several hosts, only the parts that concern `host` are included.
+fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     let mut text = record.text.clone();
-    let several = places(trace, record).len() > 1;
+    let several = event_hosts(trace, record).len() > 1;
     let here = |node: NodeId| !several || node.index() == host;
     for note in record.notes.iter().filter(|note| here(note.node)) {
         text.push(' ');
         text.push_str(&note.text);
     }
     let sent = record.sent.iter().map(|id| &trace.letters[*id as usize]);
-    for letter in sent.filter(|letter| here(letter.name.from)) {
-        if let Ending::Lost(_, loss) = letter.ending {
-            let (to, why) = (trace.name(letter.name.to), loss_word(loss));
-            let _ = write!(text, " {} to {to} is never received: {why}.", letter.label);
+    for message in sent.filter(|message| here(message.name.from)) {
+        if let Ending::Lost(_, loss) = message.ending {
+            let (to, why) = (trace.name(message.name.to), loss_word(loss));
+            let _ = write!(text, " {} to {to} is never received: {why}.", message.label);
         }
     }
     text
 }
 
-/// One line: `.` of ShiViz's expression ends at whatever JavaScript calls a line's end.
+/// Joins `text` into one line, because `.` in ShiViz's regex stops at any JavaScript line
+/// terminator.
 fn line(text: &str) -> String {
     let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     text.replace(ends, " ")
 }
 
-/// `{"Clinic_A":2,"Clinic_B":1}`. Hosts are letters, digits and `_`: nothing to escape.
+/// Formats a clock as `{"Clinic_A":2,"Clinic_B":1}`. Host names need no escaping, because they
+/// contain only letters, digits and `_`.
 fn json(hosts: &[String], clock: &Clock) -> String {
     let known = hosts.iter().zip(clock).filter(|(_, count)| **count > 0);
     let entries: Vec<String> = known.map(|(host, count)| format!("\"{host}\":{count}")).collect();

@@ -1,5 +1,5 @@
-//! The end of a story: what it teaches beyond itself. The pictures of what was seen are made from
-//! the run, by the `page` crate or, for the static page, by the native command.
+//! The closing page of a story: interview questions, when to use the pattern, and common mistakes.
+//! The `page` crate, or the command line for a static page, adds the pictures of the run.
 
 use super::read::{Item, Section};
 use super::write::{Place, plain, question, seen, sentences, sources};
@@ -7,18 +7,18 @@ use super::{closing, next};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
-/// What was seen: a title, a sentence, the part of the story, and the event that shows it.
+/// A highlight of the story that the closing page recalls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// In a few words.
+    /// A short title.
     pub title: String,
-    /// In a sentence.
+    /// A one-sentence summary.
     pub text: String,
-    /// The event that shows it.
+    /// The event that shows the highlight.
     pub at: u32,
 }
 
-/// The parts of the story that the end of `pattern` looks back at, with words for its usual run.
+/// Returns the highlights of the default run of `pattern`, each with the id of its story part.
 pub fn seen_parts(pattern: &str) -> Vec<(Seen, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
@@ -31,7 +31,7 @@ pub fn seen_parts(pattern: &str) -> Vec<(Seen, &'static str)> {
     items.filter_map(part).collect()
 }
 
-/// What an interviewer asks: the first question, then the others.
+/// Renders the interview questions: the first one prominently, then the rest.
 pub fn asked(pattern: &str, place: Place) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
@@ -56,13 +56,13 @@ pub fn asked(pattern: &str, place: Place) -> Markup {
     }
 }
 
-/// The title of a pattern, if there is one of this name.
+/// Returns the title of the pattern called `name`, if there is one.
 fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
     let listed = catalog.listed().iter().find(|listed| listed.about.name == name);
     listed.map(|listed| listed.about.title)
 }
 
-/// When to use the pattern, and when another one.
+/// Renders the advice on when to use the pattern, and when to use another.
 pub fn when(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
@@ -90,13 +90,13 @@ pub fn when(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     }
 }
 
-/// Returns the address of the first chapter of `pattern`.
+/// Returns the URL of the first chapter of `pattern`.
 pub(crate) fn story(pattern: &str, place: Place) -> String {
     let entry = super::home::entries().into_iter().find(|entry| entry.pattern == pattern);
     place.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
 }
 
-/// The way to the next pattern.
+/// Renders the link to the next pattern.
 pub fn onward(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     let next = next(pattern).and_then(|name| Some((name, title(catalog, name)?)));
     html! {
@@ -113,7 +113,7 @@ pub fn onward(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     }
 }
 
-/// A reason to use a pattern or another one, and who does.
+/// Renders a reason to use this pattern or an alternative, with systems that do.
 fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
     let systems = item.part(if instead.is_some() { 2 } else { 1 });
     html! {
@@ -125,7 +125,7 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
     }
 }
 
-/// What people get wrong, and figures worth knowing.
+/// Renders the common misconceptions, the key figures and the sources.
 pub fn more(pattern: &str, place: Place) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);

@@ -25,15 +25,16 @@ pub(super) const CHAPTERS: usize = 3;
 /// A pattern on the home page.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The question that it answers.
+    /// The question that the pattern answers.
     pub question: &'static str,
-    /// Its name in links.
+    /// The pattern's name in links.
     pub pattern: &'static str,
-    /// What happens in its story.
+    /// A one-sentence teaser for the story.
     pub hook: &'static str,
-    /// How many minutes the story takes.
+    /// The story's length, in minutes.
     pub minutes: u32,
-    /// The query of its first chapter, or `""`. The home page loads no pattern, so it cannot ask.
+    /// The query of the first chapter, or `""`. It is repeated here because the home page loads no
+    /// pattern.
     first_chapter: &'static str,
 }
 
@@ -56,19 +57,19 @@ impl Entry {
     }
 }
 
-/// How far somebody has come with a pattern.
+/// The reader's progress in a pattern's story.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Standing {
-    /// Not yet begun.
+    /// Not started.
     #[default]
     New,
-    /// At this part of so many.
+    /// In progress: the current part and the number of parts.
     Begun(u32, u32),
-    /// Played to its end.
+    /// Finished.
     Done,
 }
 
-/// Every pattern, in the order of the learning path.
+/// Returns every pattern, in the order of the learning path.
 pub fn entries() -> Vec<Entry> {
     let entry = |section: &Section<'static>, item: &Item<'static>| Entry {
         question: section.title,
@@ -81,7 +82,7 @@ pub fn entries() -> Vec<Entry> {
     all.iter().flat_map(|section| section.items.iter().map(|it| entry(section, it))).collect()
 }
 
-/// What happens in the story of `pattern`, in a sentence.
+/// Returns the one-sentence teaser for the story of `pattern`.
 pub fn hook(pattern: &str) -> &'static str {
     entries().into_iter().find(|entry| entry.pattern == pattern).map_or("", |entry| entry.hook)
 }
@@ -101,7 +102,7 @@ pub fn home(
     home_with_bookmarks(catalog, standing, |_| None, picture)
 }
 
-/// Like [`home`]; `bookmark` returns the link at which a story that was begun goes on.
+/// Like [`home`], but `bookmark` returns the link at which an unfinished story resumes.
 pub fn home_with_bookmarks(
     catalog: &Catalog,
     standing: impl Fn(&str) -> Standing,

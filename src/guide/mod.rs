@@ -1,13 +1,14 @@
-//! What is read beside the runs: the way in, the end of a story, questions of interviews, which
-//! pattern when, comparisons, and the words of the field.
+//! The guide: the home page, closing pages, interview questions, a pattern chooser, comparisons and
+//! the glossary.
 //!
 //! ```text
-//! texts/*.txt ─read─▶ sections ─┬─▶ markup ─▶ the page, and documents that need no engine
-//!                               └─▶ links ──▶ tests/guide: each run shows what is said of it
+//! texts/*.txt ─read─▶ sections ─┬─▶ markup ─▶ the lab, and static pages that need no engine
+//!                               └─▶ links ──▶ tests/guide checks each claim against its run
 //! ```
 //!
-//! The `page` crate displays this markup, and the native command writes it to files
-//! (`--pages`), so that a search engine, a preview or a reader without WebAssembly gets the same.
+//! The `page` crate displays this markup, and the command line writes it to static files
+//! (`--pages`). Search engines, link previews and browsers without WebAssembly therefore get the
+//! same content.
 
 pub mod closing;
 pub mod home;
@@ -22,12 +23,13 @@ use read::{Section, sections};
 
 /// The text of the home page.
 pub const HOME: &str = include_str!("texts/home.txt");
-/// Which pattern when.
+/// The text of the page "Which pattern when?".
 pub const WHICH: &str = include_str!("texts/which.txt");
-/// What people compare.
+/// The text of the comparison pages.
 pub const COMPARISONS: &str = include_str!("texts/comparisons.txt");
-/// Their ids: who only asks for a page by its name does not need their texts.
-const COMPARED: &[&str] = &[
+/// The ids of the comparisons, listed separately so that looking up a page by name does not pull in
+/// their text.
+const COMPARISON_IDS: &[&str] = &[
     "two-phase-commit-and-raft",
     "saga-and-two-phase-commit",
     "quorum-and-raft",
@@ -36,16 +38,16 @@ const COMPARED: &[&str] = &[
     "phi-accrual-and-timeout",
     "federation-and-warehouse",
 ];
-/// The words of the field.
+/// The text of the glossary.
 pub const GLOSSARY: &str = include_str!("texts/glossary.txt");
-/// What confirms what is said of real systems.
-const DOCUMENTS: &str = include_str!("texts/documents.txt");
+/// The sources for statements about real systems.
+const SOURCES: &str = include_str!("texts/documents.txt");
 
 macro_rules! closings {
     ($($name:literal),*) => { &[$(($name, include_str!(concat!("texts/", $name, ".txt")))),*] };
 }
 
-/// The end of every pattern's story, by its name, in the order of the learning path.
+/// The text of each pattern's closing page, by pattern name, in the order of the learning path.
 pub const CLOSINGS: &[(&str, &str)] = closings![
     "vector-clock",
     "version-vector",
@@ -57,59 +59,59 @@ pub const CLOSINGS: &[(&str, &str)] = closings![
     "federated-query"
 ];
 
-/// What stands at the end of the story of `pattern`; nothing where no text has been written.
+/// Returns the sections of the closing page of `pattern`, or none if it has no text.
 pub fn closing(pattern: &str) -> Vec<Section<'static>> {
     let text = CLOSINGS.iter().find(|(name, _)| *name == pattern);
     text.map(|(_, text)| sections(text)).unwrap_or_default()
 }
 
-/// The pattern that is learned after `pattern`; after the last one there is none.
+/// Returns the pattern after `pattern` on the learning path, or `None` for the last one.
 pub fn next(pattern: &str) -> Option<&'static str> {
     let at = CLOSINGS.iter().position(|(name, _)| *name == pattern)?;
     CLOSINGS.get(at + 1).map(|(name, _)| *name)
 }
 
-/// A document: its name, and what it confirms.
+/// Returns the source with this key: its name, and the statement that it supports.
 pub fn document(key: &str) -> Option<(&'static str, &'static str)> {
-    DOCUMENTS.lines().find_map(|line| {
+    SOURCES.lines().find_map(|line| {
         let (known, rest) = line.split_once(" | ")?;
         (known == key).then(|| rest.split_once(" | ").unwrap_or((rest, "")))
     })
 }
 
-/// A page to be read, not to be played.
+/// A page of the guide, as opposed to a run.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Page {
-    /// Which pattern when.
+    /// The pattern chooser, "Which pattern when?".
     Which,
-    /// Questions of interviews.
+    /// Interview questions.
     Interview,
-    /// Exercises that the engine marks.
+    /// The list of automatically graded exercises.
     Exercises,
-    /// Marking hand-ins.
+    /// The tool for grading hand-ins.
     Mark,
-    /// The log of another system in the diagram of the lab.
+    /// The viewer for logs of other systems.
     Log,
-    /// The words of the field.
+    /// The glossary.
     Glossary,
-    /// Two things beside each other: the id of a comparison.
+    /// The comparison with this id.
     Comparison(&'static str),
 }
 
 impl Page {
-    /// Every page, in the order in which they are listed.
+    /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
         let others = others.into_iter().chain([Page::Log, Page::Glossary]);
-        others.chain(COMPARED.iter().map(|id| Page::Comparison(id))).collect()
+        others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
     }
 
-    /// The page that is called `name` in links.
+    /// Returns the page called `name` in links.
     pub fn named(name: &str) -> Option<Page> {
         Page::all().into_iter().find(|page| page.name() == name)
     }
 
-    /// Its name in links.
+    /// Returns the page's name in links.
     pub fn name(self) -> &'static str {
         match self {
             Page::Which => "which-pattern",
@@ -122,7 +124,7 @@ impl Page {
         }
     }
 
-    /// Its title.
+    /// Returns the page's title.
     pub fn title(self) -> &'static str {
         match self {
             Page::Which => "Which pattern when?",
@@ -138,7 +140,7 @@ impl Page {
         }
     }
 
-    /// What it is about, in a sentence: what a search engine shows of it.
+    /// Returns the page's summary, which search engines display.
     pub fn description(self) -> &'static str {
         match self {
             Page::Which => {

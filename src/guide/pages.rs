@@ -1,4 +1,4 @@
-//! The pages that are read from top to bottom.
+//! Renders the guide's text pages.
 
 use super::home::entries;
 use super::read::{Item, sections};
@@ -8,7 +8,7 @@ use crate::exercise::declared;
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
-/// What a page says.
+/// Renders the content of `page`.
 pub fn page(page: Page, catalog: &Catalog, place: Place) -> Markup {
     html! {
         article.guide data-page=(page.name()) {
@@ -48,7 +48,7 @@ fn which(place: Place) -> Markup {
     }
 }
 
-/// Every question, each with its answer folded away.
+/// Renders every interview question, with its answer collapsed.
 fn interview(catalog: &Catalog, place: Place) -> Markup {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
@@ -65,7 +65,7 @@ fn interview(catalog: &Catalog, place: Place) -> Markup {
     }
 }
 
-/// Every exercise with its task.
+/// Renders every exercise with its task.
 fn exercises(catalog: &Catalog, place: Place) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
@@ -85,7 +85,7 @@ fn exercises(catalog: &Catalog, place: Place) -> Markup {
     }
 }
 
-/// The address of a term within the glossary.
+/// Returns the URL fragment of a term in the glossary.
 pub fn anchor(term: &str) -> String {
     let letter = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
     let text: String = term.chars().map(letter).collect();
@@ -116,7 +116,7 @@ fn comparison(id: &str, place: Place) -> Markup {
                 p.lead { (plain(answer.part(0))) (seen(place, answer)) }
             }
             @if let Some(side) = side {
-                div.beside { @for item in &side.items { (framed(place, item)) } }
+                div.beside { @for item in &side.items { (embedded_run(place, item)) } }
             }
             section.card {
                 ul.said {
@@ -137,8 +137,8 @@ fn comparison(id: &str, place: Place) -> Markup {
     }
 }
 
-/// A run beside another one, to be played where it stands.
-fn framed(place: Place, item: &Item<'_>) -> Markup {
+/// Renders one side of a comparison, as a playable run in an `iframe`.
+fn embedded_run(place: Place, item: &Item<'_>) -> Markup {
     html! {
         @if let Some(run) = item.shown.first() {
             @let address = place.run(&format!("{}&embed=1", run.link));

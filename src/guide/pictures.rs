@@ -9,7 +9,7 @@ use maud::{Markup, PreEscaped, html};
 
 /// The size of the row of cards that stands in for a missing scene.
 const CARDS: (f64, f64) = (360.0, 130.0);
-/// Room around a scene for the halos of its highlighted items.
+/// The margin around a scene, for the halos of highlighted items.
 const MARGIN: f64 = 6.0;
 
 /// Returns the picture on a pattern's card on the home page.

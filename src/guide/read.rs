@@ -1,52 +1,53 @@
-//! How the texts of the guide are written: headings, lines, and below a line the runs that show it.
+//! Parses the guide's text files: headings, items, and below each item the runs that demonstrate
+//! it.
 //!
 //! ```text
 //! # ask choose | How do you choose R and W?      a heading: its kind, its id, and its title
-//! R = 3 and W = 3 is the usual choice.           an item; its parts stand between ` | `
-//! > quorum?at=20 | answered at D; E is down      a run that shows it, and what is to be seen there
+//! R = 3 and W = 3 is the usual choice.           an item; ` | ` separates its fields
+//! > quorum?at=20 | answered at D; E is down      a run that shows it, and the expected facts
 //! ```
 //!
-//! What is to be seen is for `tests/guide`, which opens every run and looks.
+//! `tests/guide` opens every run and checks its expected facts.
 
-/// What stands below a heading.
+/// A heading and the items below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section<'t> {
-    /// What kind of section it is.
+    /// The kind of section, such as `ask`.
     pub kind: &'t str,
-    /// A short word that never changes, where something is remembered of it.
+    /// A stable id, for sections about which state is stored. May be empty.
     pub id: &'t str,
-    /// Its title; may be empty.
+    /// The title. May be empty.
     pub title: &'t str,
-    /// Its lines.
+    /// The items.
     pub items: Vec<Item<'t>>,
 }
 
-/// A line, and the runs that show what it says.
+/// A line of text, and the runs that demonstrate it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Item<'t> {
-    /// Its parts; there is always one.
+    /// The fields of the line. There is at least one.
     pub parts: Vec<&'t str>,
-    /// Runs in which it can be seen.
+    /// The runs that demonstrate the line.
     pub shown: Vec<Shown<'t>>,
 }
 
-/// A run in which something can be seen.
+/// A run that demonstrates an item.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Shown<'t> {
     /// The run, as a link without `#/`.
     pub link: &'t str,
-    /// What is to be seen, for `tests/guide`.
+    /// The expected facts, which `tests/guide` checks.
     pub facts: &'t str,
 }
 
 impl<'t> Item<'t> {
-    /// The part at this place, or nothing.
+    /// Returns the field at index `at`, or `""` if there is none.
     pub fn part(&self, at: usize) -> &'t str {
         self.parts.get(at).copied().unwrap_or_default()
     }
 }
 
-/// The sections of a text. What stands before the first heading is a section without a kind.
+/// Parses `text` into sections. Lines before the first heading form a section with an empty kind.
 pub fn sections(text: &str) -> Vec<Section<'_>> {
     let mut all = vec![Section::default()];
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
@@ -77,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_read() {
+    fn sections_items_and_runs_are_parsed() {
         let text = "first\n\n# ask how | How?\nSo. | Or so.\n> quorum?at=2 | answered; E is down\n\
                     > lease\n# use\n";
         let all = sections(text);

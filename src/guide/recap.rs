@@ -1,4 +1,4 @@
-//! The cards of a closing page: one picture and one lesson for each chapter.
+//! The cards of a closing page: one picture and one takeaway for each chapter.
 //!
 //! `texts/recap.txt` has a section for each pattern and a line for each chapter: the id of the part
 //! to show, a title and a text. A chapter without a line shows its last part in that part's words.
@@ -12,7 +12,7 @@ use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 
-/// The part and the lesson of every chapter.
+/// The part to show and the takeaway for every chapter.
 pub(super) const RECAP: &str = include_str!("texts/recap.txt");
 
 /// The summary of a chapter.
@@ -46,7 +46,7 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
         Some(line) => (line.part(1), line.part(2).to_string()),
         None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
     };
-    // An event alone stands for the last of its parts.
+    // An event number without a suffix selects the last part at that event.
     let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
         let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
         format!("{}.{number}", part.event)

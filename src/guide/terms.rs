@@ -1,4 +1,4 @@
-//! Terms in running text: which words of a sentence the glossary explains.
+//! Finds glossary terms in running text.
 
 use super::GLOSSARY;
 use super::read::sections;
@@ -9,20 +9,20 @@ use std::sync::LazyLock;
 pub struct Term {
     /// The term.
     pub name: &'static str,
-    /// What it means, in a sentence.
+    /// A one-sentence definition.
     pub meaning: &'static str,
-    /// A run in which that is seen, as a link without `#/`; may be empty.
+    /// A run that demonstrates the term, as a link without `#/`. May be empty.
     pub link: &'static str,
-    /// How it stands in running text.
+    /// The spellings that match in running text.
     forms: Vec<&'static str>,
 }
 
-/// A part of a text.
+/// A piece of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece<'t> {
-    /// Words that need no explanation.
+    /// Plain text.
     Words(&'t str),
-    /// A term as it is written there.
+    /// A glossary term, as spelled in the text.
     Term(&'t str, &'static Term),
 }
 
@@ -38,20 +38,20 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
     items.map(term).collect()
 });
 
-/// The parts of `text`. A term is one only where it first stands.
+/// Splits `text` into plain text and terms. Only the first occurrence of each term is marked.
 pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     let mut pieces = Vec::new();
-    let mut told: Vec<&str> = Vec::new();
+    let mut marked: Vec<&str> = Vec::new();
     let (mut from, mut at) = (0, 0);
     while at < text.len() {
         let found = starts_word(text, at).then(|| term_at(text, at)).flatten();
-        match found.filter(|(term, _)| !told.contains(&term.name)) {
+        match found.filter(|(term, _)| !marked.contains(&term.name)) {
             Some((term, length)) => {
                 if from < at {
                     pieces.push(Piece::Words(&text[from..at]));
                 }
                 pieces.push(Piece::Term(&text[at..at + length], term));
-                told.push(term.name);
+                marked.push(term.name);
                 at += length;
                 from = at;
             }
@@ -68,16 +68,16 @@ fn starts_word(text: &str, at: usize) -> bool {
     !text[..at].chars().next_back().is_some_and(|before| before.is_alphanumeric() || before == '-')
 }
 
-/// The longest term that stands here, and how long it is there.
+/// Returns the longest term that starts at byte `at`, and the length of the match.
 fn term_at(text: &str, at: usize) -> Option<(&'static Term, usize)> {
     let rest = &text[at..];
-    let stands = |form: &&str| {
+    let is_match = |form: &&str| {
         let here = rest.get(..form.len()).filter(|here| here.eq_ignore_ascii_case(form));
         let after = here.and_then(|_| rest[form.len()..].chars().next());
         here.is_some() && !after.is_some_and(|after| after.is_alphanumeric() || after == '-')
     };
     let longest = |term: &'static Term| {
-        let lengths = term.forms.iter().filter(|form| stands(form)).map(|form| form.len());
+        let lengths = term.forms.iter().filter(|form| is_match(form)).map(|form| form.len());
         lengths.max().map(|length| (term, length))
     };
     TERMS.iter().filter_map(longest).max_by_key(|(_, length)| *length)

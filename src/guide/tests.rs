@@ -1,4 +1,4 @@
-//! What the texts of the guide have to have.
+//! Tests that the guide's texts are complete and consistent.
 
 use super::home::entries;
 use super::read::sections;
@@ -6,7 +6,7 @@ use super::write::plain;
 use super::*;
 use crate::patterns::catalog;
 
-/// Every text of the guide, by the name of its file.
+/// Returns every text of the guide with its file name.
 fn texts() -> Vec<(&'static str, &'static str)> {
     let others =
         [("home", HOME), ("which", WHICH), ("comparisons", COMPARISONS), ("glossary", GLOSSARY)];
@@ -14,7 +14,7 @@ fn texts() -> Vec<(&'static str, &'static str)> {
 }
 
 #[test]
-fn every_pattern_has_its_place_on_the_way() {
+fn every_pattern_is_on_the_learning_path() {
     let catalog = catalog();
     let mut names: Vec<&str> = catalog.listed().iter().map(|listed| listed.about.name).collect();
     let mut path: Vec<&str> = entries().iter().map(|entry| entry.pattern).collect();
@@ -28,12 +28,12 @@ fn every_pattern_has_its_place_on_the_way() {
 #[test]
 fn every_comparison_is_a_page() {
     let all = sections(COMPARISONS).into_iter().filter(|section| section.kind == "compare");
-    assert_eq!(all.map(|section| section.id).collect::<Vec<_>>(), COMPARED);
+    assert_eq!(all.map(|section| section.id).collect::<Vec<_>>(), COMPARISON_IDS);
 }
 
-/// No name of a page is that of a pattern, or means one.
+/// No page name is the name or an alias of a pattern.
 #[test]
-fn pages_and_patterns_have_names_of_their_own() {
+fn page_names_do_not_collide_with_patterns() {
     let catalog = catalog();
     for page in Page::all() {
         assert!(catalog.get(page.name()).is_none(), "{} is a pattern", page.name());
@@ -44,7 +44,7 @@ fn pages_and_patterns_have_names_of_their_own() {
 }
 
 #[test]
-fn every_closing_has_all_that_its_page_shows() {
+fn every_closing_has_the_required_sections() {
     for (name, text) in CLOSINGS {
         let all = sections(text);
         let count = |kind: &str| all.iter().filter(|section| section.kind == kind).count();
@@ -77,7 +77,7 @@ fn every_closing_has_all_that_its_page_shows() {
     }
 }
 
-/// An answer is said aloud in a minute or so.
+/// An answer should take about a minute to say aloud.
 #[test]
 fn answers_take_a_minute() {
     for (name, text) in CLOSINGS {
@@ -90,7 +90,7 @@ fn answers_take_a_minute() {
 }
 
 #[test]
-fn systems_are_named_with_what_confirms_them() {
+fn every_citation_key_has_a_source() {
     assert_eq!(plain("Riak [riak], Syncthing [syncthing-bep]"), "Riak, Syncthing");
     assert_eq!(plain("here [1, 0] met [0, 1]"), "here [1, 0] met [0, 1]", "a vector is no key");
     for (name, text) in texts() {

@@ -1,24 +1,24 @@
-//! Pieces of markup that the guide's pages are made of.
+//! Markup fragments shared by the guide's pages.
 
 use super::document;
 use super::read::{Item, Section};
 use maud::{Markup, html};
 
-/// Address of the lab, relative to a document. It names the file because some hosts have no folder
-/// indexes.
+/// The URL of the lab, relative to a static page. It names the file because some hosts have no
+/// directory indexes.
 pub(crate) const LAB: &str = "./index.html";
 
-/// Where links of a page lead: it is a part of the lab, or a document in a folder beside it.
+/// The context in which a page is rendered, which determines the form of its URLs.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// In the lab, behind `#/`.
+    /// Inside the lab, under `#/`.
     Lab,
-    /// A document of its own, beside the lab.
+    /// A static HTML file next to the lab.
     Document,
 }
 
 impl Place {
-    /// The address of a run.
+    /// Returns the URL of a run.
     pub fn run(self, link: &str) -> String {
         let link = crate::link::Link::parse(link).address();
         match self {
@@ -27,7 +27,7 @@ impl Place {
         }
     }
 
-    /// The address of a page of the guide.
+    /// Returns the URL of a page of the guide.
     pub fn page(self, name: &str) -> String {
         match self {
             Place::Lab => format!("#/{name}"),
@@ -35,13 +35,13 @@ impl Place {
         }
     }
 
-    /// The address at which a pattern is met first: its story, or its document.
+    /// Returns the URL of a pattern's entry point: its story in the lab, or its static page.
     pub fn pattern(self, name: &str) -> String {
         self.page(name)
     }
 }
 
-/// The signs that lead to the runs that show an item.
+/// Renders a ▷ link for each run that demonstrates `item`.
 pub fn seen(place: Place, item: &Item<'_>) -> Markup {
     html! {
         @for run in &item.shown {
@@ -53,11 +53,11 @@ pub fn seen(place: Place, item: &Item<'_>) -> Markup {
     }
 }
 
-/// `text` without the keys of documents.
+/// Returns `text` without its citation keys.
 pub fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some((before, key, after)) = keyed(rest) {
+    while let Some((before, key, after)) = split_citation(rest) {
         out.push_str(if key.is_empty() { before } else { before.trim_end() });
         rest = after;
     }
@@ -65,9 +65,9 @@ pub fn plain(text: &str) -> String {
     out
 }
 
-/// The text before the next bracket, the keys in it, and what follows. A bracket with anything but
-/// keys, such as a vector, stays in the text.
-fn keyed(text: &str) -> Option<(&str, &str, &str)> {
+/// Splits `text` at its next citation into the text before, the keys and the text after. Brackets
+/// that contain anything but known keys, such as a vector, are not citations.
+fn split_citation(text: &str) -> Option<(&str, &str, &str)> {
     let mut from = 0;
     loop {
         let open = from + text[from..].find('[')?;
@@ -80,13 +80,13 @@ fn keyed(text: &str) -> Option<(&str, &str, &str)> {
     }
 }
 
-/// Every document that these sections name, once, in order.
+/// Returns the names of the sources that the sections cite, in order and without duplicates.
 pub fn documents(all: &[Section<'_>]) -> Vec<&'static str> {
     let parts = all.iter().flat_map(|section| &section.items).flat_map(|item| &item.parts);
     let mut found = Vec::new();
     for part in parts {
         let mut rest = *part;
-        while let Some((_, keys, after)) = keyed(rest) {
+        while let Some((_, keys, after)) = split_citation(rest) {
             for (name, _) in keys.split(", ").filter_map(document) {
                 if !found.contains(&name) {
                     found.push(name);
@@ -98,7 +98,7 @@ pub fn documents(all: &[Section<'_>]) -> Vec<&'static str> {
     found
 }
 
-/// What confirms what a page says of real systems.
+/// Renders the list of sources for a page's statements about real systems.
 pub fn sources(all: &[Section<'_>]) -> Markup {
     let documents = documents(all);
     html! {
@@ -111,7 +111,7 @@ pub fn sources(all: &[Section<'_>]) -> Markup {
     }
 }
 
-/// The items of a section as a list of sentences, each with its runs.
+/// Renders a section's items as a list of sentences, each with links to its runs.
 pub fn sentences(place: Place, section: &Section<'_>) -> Markup {
     html! {
         ul.said {
@@ -120,7 +120,7 @@ pub fn sentences(place: Place, section: &Section<'_>) -> Markup {
     }
 }
 
-/// A question of an interviewer, with the answer folded away.
+/// Renders an interview question, with its answer collapsed.
 pub fn question(place: Place, section: &Section<'_>) -> Markup {
     html! {
         details.question data-question=(section.id) {

@@ -1,20 +1,21 @@
-//! The algorithm as a listing beside the run: its lines by role, and which of them are rules.
+//! The pseudocode listing shown beside a run: its lines by role, and the rules among them that can
+//! be switched off.
 //!
-//! A pattern writes it as a text, which is what people read:
+//! A pattern writes the listing as text, in the form in which the learner reads it:
 //!
 //! ```text
 //! Coordinator: the clinic where the doctor is       a role, and who plays it
-//!  4      send WRITE to all N = {n} clinics         {n} is a parameter, to be changed in the line
+//!  4      send WRITE to all N = {n} clinics         {n} is a parameter, editable in place
 //!  5  ●   wait for ACKs from W = {w} clinics        ● a rule: it can be switched off
-//! 10a ○   first write it back to W = {w} clinics    ○ the same, and it is off unless switched on
+//! 10a ○   first write it back to W = {w} clinics    ○ a rule that is off by default
 //! ```
 //!
-//! The lines are those of an enum of the pattern, in the same order ([`lines!`]), and the engine
-//! asks by their names: [`Context::line`](crate::sim::Context::line) says whether a line is on, and
-//! lights it.
+//! Each line corresponds to a variant of an enum in the pattern, in the same order ([`lines!`]).
+//! The engine passes a variant to [`Context::line`](crate::sim::Context::line), which highlights
+//! the line and returns whether it is switched on.
 //!
-//! Patterns of this crate can also write pseudocode, in which only some lines have an id and the
-//! order is free: see `algorithm/pseudocode.rs`.
+//! Patterns in this crate can also use a freer format, in which only some lines have an id and the
+//! order does not matter: see `algorithm/pseudocode.rs`.
 
 mod pseudocode;
 #[cfg(test)]
@@ -30,27 +31,27 @@ use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
 
-/// A marker that a step runs like a line. Where pseudocode lists a line in two handlers, it selects
-/// the second one. It has no id, so exports never show it.
+/// A marker that a step runs like a line. If pseudocode lists a line in two handlers, the marker
+/// selects the second occurrence. It has no id, so exports never show it.
 pub(crate) const SECOND_PLACE: Lines = Lines::at(63);
-/// Marks a line of pseudocode that is switched off with another one but not lit with it.
+/// Marks a pseudocode line that is switched off together with its owner, but never highlighted.
 const NEVER_LIT: Lines = Lines::at(62);
 /// The comment on code that runs in place of a rule that is off.
 const INSTEAD: &str = "  // instead";
 
-/// An enum of the lines of a listing, from top to bottom; declare it with [`lines!`].
+/// An enum of a listing's lines, from top to bottom. Declare it with [`lines!`].
 pub trait Named: Copy + Into<Lines> + 'static {
-    /// Every line with its name in links and exports.
+    /// Every line, with its id in links and exports.
     const ALL: &'static [(Self, &'static str)];
 
-    /// The line of this name.
+    /// Returns the line with this id.
     fn named(id: &str) -> Option<Self> {
         Self::ALL.iter().find(|(_, name)| *name == id).map(|(line, _)| *line)
     }
 }
 
-/// Declares the lines of a listing, from top to bottom: `ReadRepair = "read-repair",`. A name never
-/// changes, because links and exports say it.
+/// Declares the lines of a listing, from top to bottom: `ReadRepair = "read-repair",`. Ids must not
+/// change, because links and exports use them.
 #[macro_export]
 macro_rules! lines {
     ($(#[$about:meta])* $seen:vis enum $name:ident { $($line:ident = $id:literal,)+ }) => {
@@ -74,22 +75,22 @@ macro_rules! lines {
 
 pub use lines;
 
-/// A listing under the settings of a run; empty where a pattern has none.
+/// The listing for the settings of one run. Empty if the pattern has none.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Algorithm {
     /// Roles and lines, from top to bottom.
     pub rows: Vec<Row>,
     /// The lines that are switched off.
     pub off: Lines,
-    /// Lines that accompany others, such as the sending of an answer: none of them is the one to
-    /// look at while another has run.
+    /// Minor lines, such as sending a reply. A minor line is the current line only if the step ran
+    /// no other.
     pub asides: Lines,
 }
 
 /// A row of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Row {
-    /// Whose lines follow, and who that is.
+    /// A heading: the name of a role, and the nodes that play it.
     Role(String, String),
     /// A line.
     Line(Line),
@@ -98,50 +99,50 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The line itself, as the engine knows it. A line without an id holds the line that it belongs
-    /// to, if any: see [`Algorithm::owner`].
+    /// The engine's handle for the line. A line without an id holds its owner's handle, if it has
+    /// an owner: see [`Algorithm::owner`].
     pub line: Lines,
-    /// Its name in links and exports, which never changes. Empty if it has none.
+    /// The stable id used in links and exports. Empty if the line has none.
     pub id: &'static str,
-    /// Its number: "10a".
+    /// The displayed line number, such as "10a".
     pub number: String,
-    /// How far it is indented, in steps.
+    /// The indentation level.
     pub depth: u8,
-    /// What it says.
+    /// The line's text.
     pub parts: Vec<Part>,
-    /// What there is to know of it when it is a rule.
+    /// The rule, if the line can be switched off.
     pub rule: Option<&'static Rule>,
 }
 
 /// A part of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Words.
+    /// Literal text.
     Text(String),
-    /// The value of the parameter of this name.
+    /// The current value of the named parameter.
     Param(String),
 }
 
 /// A line that can be switched off.
 #[derive(Debug)]
 pub struct Rule {
-    /// The name of its line.
+    /// The id of the rule's line.
     pub line: &'static str,
-    /// The parameter and the value that switch it on, where it is off by default.
+    /// For a rule that is off by default, the parameter and value that switch it on.
     pub on: Option<(&'static str, &'static str)>,
-    /// The parameter and the value that mean the same as switching it off.
+    /// A parameter and value that are equivalent to switching the rule off.
     pub off: Option<(&'static str, &'static str)>,
-    /// Why the line exists.
+    /// The purpose of the line.
     pub why: &'static str,
-    /// The guarantee that breaks without it.
+    /// The guarantee that is violated without the line.
     pub breaks: &'static str,
-    /// A run that needs it, as in a what-if: with the line the guarantee holds, without it breaks.
+    /// A link query whose run keeps the guarantee with the line, and violates it without.
     pub run: &'static str,
-    /// What finds the shortest run that breaks it; `None` where the checker cannot.
+    /// A model check that finds the shortest violation, or `None` if the checker cannot find one.
     pub check: Option<Check>,
 }
 
-/// The names of these rules with what each is for: the words of [`Param::off`](super::Param::off).
+/// Returns the id and purpose of each rule, as the options for [`Param::off`](super::Param::off).
 pub const fn words<const N: usize>(rules: &[Rule; N]) -> [(&'static str, &'static str); N] {
     let mut words = [("", ""); N];
     let mut at = 0;
@@ -152,7 +153,7 @@ pub const fn words<const N: usize>(rules: &[Rule; N]) -> [(&'static str, &'stati
     words
 }
 
-/// The lines that `values` switch off by [`Param::off`](super::Param::off).
+/// Returns the lines that `values` switch off through [`Param::off`](super::Param::off).
 pub fn off<L: Named>(rules: &[Rule], values: &Values) -> Lines {
     let bits = values.several("off");
     let off = rules.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
@@ -160,7 +161,7 @@ pub fn off<L: Named>(rules: &[Rule], values: &Values) -> Lines {
     lines.fold(Lines::NONE, |all, line| all.with(line.into()))
 }
 
-/// A rule is what stands in the source, once.
+/// Rules are compared by line id, because each is declared once.
 impl PartialEq for Rule {
     fn eq(&self, other: &Rule) -> bool {
         self.line == other.line
@@ -168,11 +169,12 @@ impl PartialEq for Rule {
 }
 
 impl Algorithm {
-    /// The listing `text` whose numbered lines are the words of `L`.
+    /// Parses `text`, whose numbered lines correspond to the variants of `L`.
     ///
     /// # Panics
-    /// When the text is not formed as the module says: that is a mistake in a pattern, found by its
-    /// first test.
+    ///
+    /// If `text` does not follow the format in the module documentation. That is a bug in the
+    /// pattern, which its first test finds.
     pub fn read<L: Named>(
         text: &str,
         rules: &'static [Rule],
@@ -198,7 +200,7 @@ impl Algorithm {
                 line: line.into(),
                 id,
                 number: number.to_string(),
-                depth: (before.saturating_sub(FIRST) / 2) as u8,
+                depth: (before.saturating_sub(CODE_COLUMN) / 2) as u8,
                 parts: parts(rest),
                 rule,
             })
@@ -208,8 +210,8 @@ impl Algorithm {
         Algorithm { rows, off, asides }
     }
 
-    /// The same without lines that mean nothing under these settings, and without roles that have
-    /// no other line.
+    /// Removes `lines`, which do not apply under the current settings, and any role that becomes
+    /// empty.
     pub fn without(mut self, lines: Lines) -> Algorithm {
         self.rows.retain(|row| !matches!(row, Row::Line(line) if lines.meets(line.line)));
         let is_role = |row: Option<&Row>| row.is_none_or(|row| matches!(row, Row::Role(..)));
@@ -247,7 +249,7 @@ impl Algorithm {
         self.all_lines().any(|line| !line.is_named())
     }
 
-    /// The line of this name.
+    /// Returns the line with this id.
     pub fn line(&self, id: &str) -> Option<&Line> {
         self.all_lines().find(|line| line.is_named() && line.id == id)
     }
@@ -264,7 +266,7 @@ impl Algorithm {
         is_switchable && !line.is_replacement() && self.off.meets(line.line)
     }
 
-    /// Returns the lines that are lit by steps which came to these lines.
+    /// Returns the lines to highlight, given the lines that each of `steps` reached.
     pub(crate) fn lit(&self, steps: impl IntoIterator<Item = Lines>) -> Lit {
         let twice = self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_PLACE));
         let twice = twice.fold(Lines::NONE, |all, line| all.with(line.line));
@@ -278,14 +280,16 @@ impl Algorithm {
         lit
     }
 
-    /// Returns the [present](Algorithm::present) line, or its second place if the step ran that.
+    /// Returns the [present](Algorithm::present) line, or its second occurrence if the step ran
+    /// that one.
     pub(crate) fn current(&self, came: Lines) -> Option<&Line> {
         let line = self.present(came)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_PLACE);
         self.all_lines().find(is_second).filter(|_| came.meets(SECOND_PLACE)).or(Some(line))
     }
 
-    /// Of the lines that a step came to, the one to look at.
+    /// Returns the current line of a step that reached the lines `came`: the last one that ran,
+    /// preferring lines that are not minor.
     pub fn present(&self, came: Lines) -> Option<&Line> {
         let ran = came.without(self.off);
         let apart = ran.without(self.asides);
@@ -293,7 +297,7 @@ impl Algorithm {
         self.lines().filter(|line| ran.meets(line.line)).last()
     }
 
-    /// The listing as text, with the values of its parameters and the names of its lines.
+    /// Formats the listing as plain text, with parameter values and line ids.
     pub fn text(&self, params: &Params, values: &Values) -> String {
         let mut out = String::new();
         for row in &self.rows {
@@ -310,7 +314,7 @@ impl Algorithm {
                     };
                     let indent = usize::from(line.depth) * 2;
                     let words = line.words(params, values);
-                    let width = NAMES.saturating_sub(indent);
+                    let width = ID_OFFSET.saturating_sub(indent);
                     let (number, id) = (&line.number, line.id);
                     let text = format!("{number:>3} {sign} {:indent$}{words:width$} {id}", "");
                     writeln!(out, "{}", text.trim_end())
@@ -325,7 +329,7 @@ impl Algorithm {
 #[derive(Copy, Clone, Debug)]
 pub struct Lit {
     first: Lines,
-    /// Lines that ran in their second place.
+    /// Lines that ran at their second occurrence.
     second: Lines,
 }
 
@@ -342,10 +346,10 @@ impl Lit {
     }
 }
 
-/// The column, from 0, at which a line that is not indented begins.
-const FIRST: usize = 6;
-/// How far from there the names of the lines stand.
-const NAMES: usize = 48;
+/// The column, from 0, at which an unindented line begins.
+const CODE_COLUMN: usize = 6;
+/// The offset of the line ids from that column.
+const ID_OFFSET: usize = 48;
 
 impl Line {
     /// Returns whether the line has an id.
@@ -358,7 +362,7 @@ impl Line {
         matches!(self.parts.last(), Some(Part::Text(text)) if text == INSTEAD)
     }
 
-    /// What it says, with the values of its parameters.
+    /// Returns the line's text, with parameter values substituted.
     pub fn words(&self, params: &Params, values: &Values) -> String {
         let part = |part: &Part| match part {
             Part::Text(text) => text.clone(),

@@ -1,4 +1,4 @@
-//! Every lesson there is.
+//! The catalog of patterns, with lookup by name or alias.
 
 use super::lesson::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};
@@ -8,92 +8,95 @@ use crate::link::spelling::{fold, nearest, same};
 use crate::run::trace::Trace;
 use std::cell::RefCell;
 
-/// A lesson in a catalog: what a table of contents says of it, and the way to the lesson itself,
-/// which may be in a part of the program that is not there yet.
+/// A catalog entry: a pattern's summary, and a function that returns its lesson. In the page, the
+/// lesson's code may not be loaded yet.
 pub struct Listed {
-    /// What it says of itself.
+    /// The pattern's metadata.
     pub about: About,
-    /// Its what-ifs.
+    /// The pattern's experiments.
     pub presets: &'static [Preset],
-    /// What else people call it, each with the settings that this stands for: `detector=swim`.
+    /// Aliases, each with the settings that it implies, such as `detector=swim`.
     pub also: &'static [(&'static str, &'static str)],
-    /// Its exercises, as [`exercise`] reads them.
+    /// The pattern's exercises, in the format that [`exercise`] parses.
     pub exercises: &'static str,
     lesson: fn() -> &'static dyn AnyLesson,
 }
 
 impl Listed {
-    /// `L`, found by `lesson`.
+    /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
     pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> Listed {
         let (about, presets, exercises) = (L::about(), L::presets(), L::exercises());
         Listed { about, presets, also: &[], exercises, lesson }
     }
 
-    /// The same without what only an open lesson shows. In a page that comes with the lesson.
+    /// Drops the data that only an open lesson displays. In the page, that data loads with the
+    /// lesson.
     pub fn in_short(self) -> Listed {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
         Listed { about, presets: &[], ..self }
     }
 
-    /// The same, also called by these words: each with the settings that it stands for, if any.
+    /// Sets the aliases, each with the settings that it implies, if any.
     pub fn also(self, also: &'static [(&'static str, &'static str)]) -> Listed {
         Listed { also, ..self }
     }
 
-    /// The same without its exercises. In a page they come with the lesson.
+    /// Drops the exercises. In the page, they load with the lesson.
     pub fn without_exercises(self) -> Listed {
         Listed { exercises: "", ..self }
     }
 
-    /// `L`.
+    /// Creates the entry for `L`.
     pub fn new<L: Lesson>() -> Listed {
         Listed::found_by::<L>(|| const { &Entry::<L>::new() })
     }
 }
 
-/// Every lesson there is, in teaching order.
+/// All patterns, in teaching order.
 pub struct Catalog {
     listed: Vec<Listed>,
-    /// A run that was derived before it is asked for.
-    ahead: RefCell<Option<(Link, Trace)>>,
+    /// A run that was derived in advance.
+    prefetched: RefCell<Option<(Link, Trace)>>,
 }
 
 impl Catalog {
-    /// A catalog of these.
+    /// Creates a catalog from its entries.
     pub fn new(listed: Vec<Listed>) -> Catalog {
-        Catalog { listed, ahead: RefCell::new(None) }
+        Catalog { listed, prefetched: RefCell::new(None) }
     }
 
-    /// The run of `link`: the one that was derived ahead, if it is that. `None` when there is no
-    /// lesson of this name.
+    /// Returns the run of `link`, reusing the one derived in advance if it matches. Returns `None`
+    /// if the pattern is unknown.
     pub fn run(&self, link: &Link) -> Option<Trace> {
         let lesson = self.get(&link.pattern)?;
-        let ahead = self.ahead.take().filter(|(known, _)| known.same_experiment(link));
-        Some(ahead.map_or_else(|| lesson.run(link), |(_, trace)| trace))
+        let prefetched = self.prefetched.take().filter(|(known, _)| known.same_experiment(link));
+        Some(prefetched.map_or_else(|| lesson.run(link), |(_, trace)| trace))
     }
 
-    /// Keeps the run of `link` for when it is asked for next.
+    /// Stores the run of `link` for the next call of `run`.
     pub fn keep(&self, link: &Link, trace: Trace) {
-        self.ahead.replace(Some((link.experiment(), trace)));
+        self.prefetched.replace(Some((link.experiment(), trace)));
     }
 
-    /// What a table of contents says of all of them.
+    /// Returns the entries, without loading any lesson.
     pub fn listed(&self) -> &[Listed] {
         &self.listed
     }
 
-    /// All of them. In a page some may not be there yet: it asks [`Catalog::listed`].
+    /// Returns every lesson. The page uses [`Catalog::listed`] instead, because some lessons may
+    /// not be loaded.
     pub fn iter(&self) -> impl Iterator<Item = &dyn AnyLesson> {
         self.listed.iter().map(|listed| (listed.lesson)())
     }
 
-    /// The one with this name in links, or that people call so.
+    /// Returns the lesson with this name or alias.
     pub fn get(&self, name: &str) -> Option<&'static dyn AnyLesson> {
-        Some((self.called(name)?.0.lesson)())
+        Some((self.lookup(name)?.0.lesson)())
     }
 
-    /// `link` with the name that its pattern declares, with the settings that the word for it
-    /// stands for, and with what its exercise says. Unchanged when no pattern is called so.
+    /// Normalizes `link`: replaces an alias with the pattern's name and the settings that it
+    /// implies, and expands the link's exercise. Returns `link` unchanged if the pattern is
+    /// unknown.
     pub fn meant(&self, link: Link) -> Link {
         let link = self.called_by_name(link);
         match self.exercise(&link) {
@@ -102,20 +105,21 @@ impl Catalog {
         }
     }
 
-    /// The same without what its exercise says, so the pattern need not be there yet.
+    /// Resolves an alias like `meant`, but does not expand the exercise, so the pattern need not be
+    /// loaded.
     pub fn called_by_name(&self, link: Link) -> Link {
-        let Some((listed, settings)) = self.called(&link.pattern) else { return link };
+        let Some((listed, settings)) = self.lookup(&link.pattern) else { return link };
         if link.pattern == listed.about.name {
             return link;
         }
         let pairs = settings.split('&').filter_map(|pair| pair.split_once('='));
-        let unsaid = pairs.filter(|(name, _)| link.param(name).is_none());
-        let unsaid = unsaid.map(|(name, value)| (name.to_string(), value.to_string()));
-        let params = unsaid.chain(link.params.iter().cloned()).collect();
+        let implied = pairs.filter(|(name, _)| link.param(name).is_none());
+        let implied = implied.map(|(name, value)| (name.to_string(), value.to_string()));
+        let params = implied.chain(link.params.iter().cloned()).collect();
         Link { pattern: listed.about.name.to_string(), params, ..link }
     }
 
-    /// The exercise that `link` names, or describes itself.
+    /// Returns the exercise that `link` names or defines inline.
     pub fn exercise(&self, link: &Link) -> Option<Exercise> {
         match &link.exercise {
             Some(id) => {
@@ -126,12 +130,12 @@ impl Catalog {
         }
     }
 
-    /// The pattern that is meant by `name`, and the settings that go with it.
-    fn called(&self, name: &str) -> Option<(&Listed, &'static str)> {
+    /// Returns the pattern that `name` refers to, and the settings that the name implies.
+    fn lookup(&self, name: &str) -> Option<(&Listed, &'static str)> {
         if let Some(listed) = self.listed.iter().find(|listed| listed.about.name == name) {
             return Some((listed, ""));
         }
-        // A text longer than any name would only cost time.
+        // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.
         let one = |word: &str| fold(word).trim_end_matches('s').to_string();
         let own = |listed: &&Listed| {
             [listed.about.name, listed.about.title].iter().any(|own| one(own) == one(name))
@@ -145,18 +149,18 @@ impl Catalog {
             listed.also.iter().find(|(also, _)| *also == word).map(|(_, settings)| *settings)
         };
         let found = self.listed.iter().find_map(|listed| Some((listed, also(listed)?)));
-        // Of a sentence that goes on with a link the last word is its pattern.
-        found.or_else(|| self.called(name.trim().rsplit_once(' ')?.1))
+        // If the link ends a sentence, the pattern is the last word.
+        found.or_else(|| self.lookup(name.trim().rsplit_once(' ')?.1))
     }
 
-    /// The name that `name` is most likely a slip for.
+    /// Returns the name or alias of which `name` is most likely a typo.
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
         let names = self.listed.iter().map(|listed| listed.about.name);
         let also = self.listed.iter().flat_map(|listed| listed.also.iter().map(|(word, _)| *word));
         nearest(name, names.chain(also))
     }
 
-    /// What is told when no pattern is called `name`.
+    /// Returns the complaint for an unknown pattern `name`.
     pub fn unknown(&self, name: &str) -> Complaint {
         let why = match self.nearest(name) {
             Some(near) => format!("there is no pattern of this name; did you mean {near}?"),

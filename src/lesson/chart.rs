@@ -1,147 +1,149 @@
-//! Charts over the time of a run, declared by a pattern as data.
+//! Time-series charts of a run, which a pattern declares as data.
 //!
 //! ```text
 //!  value ┤        ╱│          level (a parameter) ─ ─ ─ ─◯
 //!        │   ╱│ ╱  │    ╱      line: sampled from the state, so it moves between events too
 //!      0 ┼─╱──┴╱───┴──╱──────▶ time
-//!           '  '   '           ticks: the events that the line is about
+//!           '  '   '           ticks: the events that feed the line
 //! ```
 //!
-//! A run keeps no samples. Whoever draws a stretch of it asks for that stretch: the run is replayed
-//! once from the nearest key frame, and every line is sampled on a grid and beside every event that
-//! makes it jump. Between two places of the grid at most four samples of a line are kept, among
-//! them the least and the greatest, so that the longest run is drawn as fast as a short one.
+//! A trace stores no samples. To draw a time range, the run is replayed once from the nearest key
+//! frame, and each line is sampled on a grid and on both sides of every discontinuity. At most four
+//! samples are kept per line and grid interval, including the minimum and the maximum, so a long
+//! run draws as fast as a short one.
 
 use super::inspect::Tone;
 use crate::link::params::{Kind, Param, Value, Values};
 use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Span, Time};
 
-/// A chart over the time of a run.
+/// A time-series chart.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chart {
-    /// Its name for the pattern: "phi".
+    /// The id by which the pattern recognizes the chart, such as "phi".
     pub name: &'static str,
-    /// Its name for people: "Suspicion level φ".
+    /// The displayed title, such as "Suspicion level φ".
     pub title: &'static str,
-    /// The unit of the vertical axis: "" for none; "us", "ms" or "s" for a length of time.
+    /// The unit of the y-axis: "" for none, or "us", "ms" or "s" for a duration.
     pub unit: &'static str,
-    /// The upper end of the vertical axis, which begins at 0; what is above it is drawn at it.
-    /// `None`: what the run reaches.
+    /// The maximum of the y-axis, which starts at 0. Larger values are clamped. `None` fits the
+    /// axis to the run.
     pub top: Option<f64>,
-    /// Its lines; at least one.
+    /// The data series. There must be at least one.
     pub lines: Vec<Line>,
-    /// Values that matter, drawn across.
+    /// Thresholds, drawn as horizontal lines.
     pub levels: Vec<Level>,
 }
 
-/// A line of a chart.
+/// One data series of a chart.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Line {
-    /// What it is called at its end, short: "API".
+    /// A short label at the end of the line, such as "API".
     pub name: String,
-    /// Whom it is about: it stands out while that node is selected.
+    /// The node that the line describes. The line is emphasized while that node is selected.
     pub node: Option<NodeId>,
-    /// What is shaded below it.
+    /// The intervals that are shaded below the line.
     pub shades: Vec<Shade>,
 }
 
-/// What lasts at a node under these words ([`Lesson::lasting`](super::Lesson::lasting)) is shaded.
+/// Selects the intervals of a node's state ([`Lesson::lasting`](super::Lesson::lasting)) to shade.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shade {
-    /// Where it lasts: at the monitor that suspects, say.
+    /// The node that has the state, such as the monitor that suspects a server.
     pub node: NodeId,
-    /// The words of the bar, exactly.
+    /// The exact label of the state.
     pub words: String,
 }
 
-/// A value that matters.
+/// A threshold on a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Level {
-    /// What it is called: "failover".
+    /// The label, such as "failover".
     pub label: &'static str,
-    /// Where it is, in the unit of the chart.
+    /// The value, in the chart's unit.
     pub value: f64,
-    /// The parameter that it is, which is edited by dragging the level: a number, or a length of
-    /// time on a chart whose unit is "us", "ms" or "s".
+    /// The parameter that dragging the threshold edits. It must be a number, or a duration if the
+    /// chart's unit is "us", "ms" or "s".
     pub param: Option<&'static str>,
-    /// What is meant by crossing it.
+    /// The tone of crossing the threshold.
     pub tone: Tone,
 }
 
-/// How something is distributed at a moment, such as the gaps between heartbeats.
+/// The distribution of a quantity at one moment, such as the gaps between heartbeats.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Distribution {
-    /// What is distributed: "Gaps between heartbeats of API".
+    /// The title, such as "Gaps between heartbeats of API".
     pub title: String,
-    /// The unit of the horizontal axis.
+    /// The unit of the x-axis.
     pub unit: &'static str,
-    /// The ends of the horizontal axis. The same ones all along a run keep the picture still.
+    /// The range of the x-axis. Use the same range throughout a run, so that the picture does not
+    /// jump.
     pub axis: (f64, f64),
-    /// What was observed.
+    /// The observed values.
     pub samples: Vec<f64>,
-    /// The density fitted to it, per unit of the axis, at places from left to right.
+    /// The fitted probability density, as (x, density) points from left to right.
     pub fit: Vec<(f64, f64)>,
-    /// From here on the fitted density is shaded: the tail that is measured.
+    /// The start of the measured tail, from which the density is shaded.
     pub tail: Option<f64>,
-    /// What the tail says, as a sentence: "P(gap > 1.4 s) = 0.0000316, so φ = 4.5".
+    /// A caption for the tail: "P(gap > 1.4 s) = 0.0000316, so φ = 4.5".
     pub words: String,
 }
 
-/// A line over a stretch of a run.
+/// The samples of one line over a time range.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Curve {
-    /// In order of time; a line goes straight from each to the next.
+    /// The samples in time order, to be joined by straight segments.
     pub dots: Vec<Dot>,
-    /// The events that are ticks.
+    /// The events that are marked as ticks.
     pub ticks: Vec<u32>,
 }
 
 /// A sample of a line.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Dot {
-    /// When.
+    /// The time of the sample.
     pub time: Time,
-    /// The event after which the cluster was as it was then.
+    /// The last event applied to the sampled state.
     pub after: u32,
-    /// The value, always finite; `None` where there is none and the line is broken.
+    /// The value, which is always finite. `None` leaves a gap in the line.
     pub value: Option<f64>,
 }
 
-/// A run on its way from event to event, for what is sampled from its state.
+/// A cursor that replays a run forward, for sampling its state.
 pub trait Walk {
-    /// The next event; false when it had no effect. Nothing happens after the last one.
+    /// Applies the next event, and returns whether it took effect. Does nothing after the last
+    /// event.
     fn step(&mut self) -> bool;
     /// See [`Lesson::sample`](super::Lesson::sample).
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64>;
-    /// Whether the next event may make a line jump.
+    /// Whether the next event may cause a discontinuity in a line.
     fn jumps(&self, chart: &str, line: usize) -> bool;
-    /// The line on which the next event is a tick.
+    /// Returns the line on which the next event is marked as a tick.
     fn tick(&self, chart: &str) -> Option<usize>;
 }
 
-/// At most so many samples of a line lie between two places of the grid.
-const MOST: usize = 4;
+/// Maximum number of samples kept per line and grid interval.
+const SAMPLES_MAX: usize = 4;
 
-/// A line being sampled: what is done, and what lies between two places of the grid.
+/// A line being sampled: the finished curve, and the samples of the current grid interval.
 #[derive(Default)]
-struct Sampled {
+struct Sampler {
     curve: Curve,
     column: Vec<Dot>,
 }
 
-impl Sampled {
+impl Sampler {
     fn push(&mut self, dot: Dot) {
         self.column.push(dot);
-        if self.column.len() > 8 * MOST {
-            self.thin();
+        if self.column.len() > 8 * SAMPLES_MAX {
+            self.downsample();
         }
     }
 
-    /// Keeps the first and the last, the least and the greatest of a column.
-    fn thin(&mut self) {
+    /// Downsamples the current interval to its first, last, minimum and maximum samples.
+    fn downsample(&mut self) {
         let last = self.column.len().saturating_sub(1);
-        if last < MOST {
+        if last < SAMPLES_MAX {
             return;
         }
         let (mut least, mut most) = (0, 0);
@@ -164,20 +166,20 @@ impl Sampled {
     }
 
     fn close(&mut self) {
-        self.thin();
+        self.downsample();
         self.curve.dots.append(&mut self.column);
     }
 }
 
 impl Trace {
-    /// The lines of chart `chart` over the times of `grid`, which are in order: from its first to
-    /// its last. Nothing of a chart that there is not.
+    /// Samples the lines of chart number `chart` from the first to the last time of `grid`, which
+    /// must be sorted. Returns no curves if the chart does not exist.
     pub fn curves(&self, chart: usize, grid: &[Time]) -> Vec<Curve> {
         let (Some(chart), Some(first)) = (self.charts.get(chart), grid.first()) else {
             return Vec::new();
         };
         let name = chart.name;
-        let mut lines: Vec<Sampled> = chart.lines.iter().map(|_| Sampled::default()).collect();
+        let mut lines: Vec<Sampler> = chart.lines.iter().map(|_| Sampler::default()).collect();
         let mut before: Vec<Option<Dot>> = vec![None; lines.len()];
         let mut at = self.event_at(*first);
         let mut walk = self.stage.walk(at);
@@ -214,13 +216,13 @@ impl Trace {
         lines.into_iter().map(|line| line.curve).collect()
     }
 
-    /// The value of every line of chart `chart` at `now`, when the cluster is as it was after the
-    /// last event not after it.
+    /// Returns the value of every line of chart number `chart` at time `now`, in the state after
+    /// the last event at or before `now`.
     pub fn values(&self, chart: usize, now: Time) -> Vec<Option<f64>> {
         self.values_after(chart, self.event_at(now), now)
     }
 
-    /// The value of every line of chart `chart` right after event `at`.
+    /// Returns the value of every line of chart number `chart` right after event `at`.
     pub fn values_at(&self, chart: usize, at: u32) -> Vec<Option<f64>> {
         self.values_after(chart, at, self.record(at).time)
     }
@@ -232,8 +234,8 @@ impl Trace {
         values
     }
 
-    /// How what line `line` of chart `chart` is about was distributed right after event `at`; its
-    /// figures are finite.
+    /// Returns the distribution behind a line of a chart right after event `at`, without non-finite
+    /// values.
     pub fn distribution(&self, chart: usize, line: usize, at: u32) -> Option<Distribution> {
         let (name, now) = (self.charts.get(chart)?.name, self.record(at).time);
         let mut it = self.stage.distribution((name, line), at, now)?;
@@ -246,15 +248,16 @@ impl Trace {
 }
 
 impl Chart {
-    /// `value` of this chart as the nearest that `param` takes beside `values`, as links write it.
+    /// Converts a `value` on this chart to the nearest value that `param` accepts under `values`,
+    /// in link syntax.
     pub fn typed(&self, param: &Param, values: &Values, value: f64) -> String {
         let amount = (value * self.amounts(param)).round();
         let (least, most) = param.range_for(values);
-        // A cast of a float stays within bounds, and makes 0 of what is not a number.
+        // A float-to-integer cast saturates, and turns NaN into 0.
         param.text(param.of((amount as i64).clamp(least, most)))
     }
 
-    /// How many of the least amounts of `param` one of this chart is.
+    /// Returns the number of the smallest units of `param` in one unit of this chart.
     pub fn amounts(&self, param: &Param) -> f64 {
         match (param.kind, self.unit) {
             (Kind::Number { decimals, .. }, _) => 10_i64.pow(u32::from(decimals)) as f64,
@@ -264,7 +267,8 @@ impl Chart {
         }
     }
 
-    /// What `value` of `param` is on this chart; `None` when it is switched off or a word.
+    /// Converts a `value` of `param` to this chart's unit. Returns `None` if it is off or not
+    /// numeric.
     pub fn level(&self, param: &Param, value: Value) -> Option<f64> {
         match value {
             Value::Number(amount) => Some(amount as f64 / self.amounts(param)),
@@ -278,8 +282,8 @@ impl Chart {
 mod tests {
     use super::*;
 
-    fn thinned(values: &[Option<f64>]) -> Vec<Option<f64>> {
-        let mut line = Sampled::default();
+    fn downsampled(values: &[Option<f64>]) -> Vec<Option<f64>> {
+        let mut line = Sampler::default();
         for (at, value) in (0..).zip(values) {
             line.push(Dot { time: Time(at), after: 0, value: *value });
         }
@@ -289,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn of_many_samples_the_ends_and_the_extremes_are_kept() {
+    fn downsampling_keeps_the_ends_and_the_extremes() {
         let some = |values: &[f64]| values.iter().copied().map(Some).collect::<Vec<_>>();
         for (all, kept) in [
             (&[1.0, 2.0, 3.0][..], &[1.0, 2.0, 3.0][..]),
@@ -297,18 +301,18 @@ mod tests {
             (&[7.0, 1.0, 2.0, 3.0, 0.0], &[7.0, 0.0]),
             (&[4.0; 50], &[4.0, 4.0]),
         ] {
-            assert_eq!(thinned(&some(all)), some(kept), "{all:?}");
+            assert_eq!(downsampled(&some(all)), some(kept), "{all:?}");
         }
         let mut long = vec![Some(1.0); 1_000];
         (long[10], long[700], long[999]) = (Some(-2.0), Some(30.0), None);
-        assert_eq!(thinned(&long), [Some(1.0), Some(-2.0), Some(30.0), None]);
-        assert_eq!(thinned(&[None; 40]), [None, None]);
+        assert_eq!(downsampled(&long), [Some(1.0), Some(-2.0), Some(30.0), None]);
+        assert_eq!(downsampled(&[None; 40]), [None, None]);
         long[0] = None;
-        assert_eq!(thinned(&long), [None, Some(-2.0), Some(30.0), None]);
+        assert_eq!(downsampled(&long), [None, Some(-2.0), Some(30.0), None]);
     }
 
     #[test]
-    fn a_level_is_written_as_its_parameter_is() {
+    fn a_level_round_trips_through_its_parameter() {
         let number = Param::number("phi", "φ", 1, "").range(|_| (5, 160));
         let span = Param::span("timeout", "Timeout").range(|_| (1_000, 9_000_000));
         let ms = Chart { unit: "ms", ..Chart::default() };

@@ -1,26 +1,26 @@
-//! What an inspector shows of a node: data, not markup.
+//! A node's state prepared for display, as data without markup.
 
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-/// What a thing means; decides border, colour and sign together.
+/// The semantic status of an element, which determines its border, color and symbol.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Tone {
-    /// Nothing special.
+    /// Neutral.
     #[default]
     Plain,
-    /// At work on something: a coordinator, a leader, a holder.
+    /// In an active role, such as coordinator, leader or lease holder.
     Active,
-    /// As it should be.
+    /// Correct or healthy.
     Good,
-    /// Stale, suspected, in doubt.
+    /// Stale, suspected or in doubt.
     Warn,
-    /// Broken, crashed, lost.
+    /// Violated, crashed or lost.
     Bad,
 }
 
-/// Whether a crash would lose it.
+/// Whether a value survives a crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Durability {
@@ -34,111 +34,113 @@ pub enum Durability {
 #[deprecated(note = "now called `Durability`")]
 pub type Keep = Durability;
 
-/// Something that lasts at a node while its state says so: "in doubt: t1", "holds the lease".
+/// An ongoing state of a node, such as "in doubt: t1" or "holds the lease".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Lasting {
-    /// A few words; what begins again later has the same ones.
+    /// A short label. A state that recurs uses the same label.
     pub words: String,
-    /// What it means.
+    /// The state's tone.
     pub tone: Tone,
-    /// What stands side by side meanwhile, in a few words each, drawn as a fork of the lane;
-    /// empty, and it is drawn as a bar.
+    /// Short labels of concurrent branches, which are drawn as a fork in the lane. If empty, the
+    /// state is drawn as a bar.
     pub strands: Vec<String>,
-    /// When it is over by the clock of its node, as that clock runs now and if nothing comes in
-    /// between, in true time; `None` for what does not end by itself.
+    /// The true time at which the state expires, if the node's clock keeps its rate and nothing
+    /// intervenes. `None` for a state that does not expire.
     pub until: Option<Time>,
-    /// What at most one node should have at a time, if this is such a thing: "the lease".
+    /// The name of the resource, such as "the lease", if at most one node should hold it at a time.
     pub sole: Option<&'static str>,
 }
 
 impl Lasting {
-    /// Something that is drawn as a bar.
+    /// Creates a state that is drawn as a bar.
     pub fn new(words: impl ToString, tone: Tone) -> Lasting {
         let words = words.to_string();
         Lasting { words, tone, strands: Vec::new(), until: None, sole: None }
     }
 
-    /// Whether `later` is the same thing, though its end may have moved.
+    /// Whether `later` is the same state, ignoring its expiry time.
     pub fn goes_on_as(&self, later: &Lasting) -> bool {
         let Lasting { words, tone, strands, until: _, sole } = self;
         (words, tone, strands, sole) == (&later.words, &later.tone, &later.strands, &later.sole)
     }
 }
 
-/// One cell of a row of cells: an entry of a clock, a record of a log.
+/// One cell in a row, such as an entry of a vector clock or a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cell {
-    /// Whose or which it is: "S1", "3". Unique in its row: a change is found by it.
+    /// The cell's key, such as "S1" or "3". It must be unique in its row, because changes are
+    /// matched by it.
     pub label: String,
-    /// A few characters.
+    /// The value, in a few characters.
     pub value: String,
-    /// A sentence for who points at it; may be empty.
+    /// The tooltip. May be empty.
     pub about: String,
-    /// Whether a crash would lose it.
+    /// Whether the value survives a crash.
     pub keep: Durability,
-    /// What it means.
+    /// The cell's tone.
     pub tone: Tone,
-    /// The group it belongs to, such as the term of a log's entry: what is of one group has one
-    /// colour, and the number is written on it.
+    /// The cell's group, such as the term of a log entry. Cells of one group share a color and show
+    /// the group's number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<u64>,
 }
 
 impl Cell {
-    /// A cell in memory, with nothing special about it.
+    /// Creates a volatile cell with a plain tone.
     pub fn new(label: impl ToString, value: impl ToString) -> Cell {
         let (label, value) = (label.to_string(), value.to_string());
         let (about, keep) = (String::new(), Durability::Volatile);
         Cell { label, value, about, keep, tone: Tone::Plain, group: None }
     }
 
-    /// Whether it says what `other` says, however either is kept.
+    /// Whether the label, value and group equal those of `other`, regardless of durability.
     pub fn says(&self, other: &Cell) -> bool {
         (&self.label, &self.value, self.group) == (&other.label, &other.value, other.group)
     }
 }
 
-/// Whether cells are of groups, as the entries of a log are: such a row is drawn as a strip.
+/// Whether any cell has a group, as log entries do. Such a row is drawn as a strip.
 pub fn grouped(cells: &[Cell]) -> bool {
     cells.iter().any(|cell| cell.group.is_some())
 }
 
-/// How far somebody has come in a row of cells: what is committed, what a follower has.
+/// A position in a row of cells, such as the commit index or a follower's match index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mark {
-    /// What it says: "commit". Those of one name are drawn alike.
+    /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
-    /// Whose it is, by code; empty when it is the row's own, which tells of every cell up to it.
+    /// The code of the node that the mark refers to. Empty for a mark of the row's own node, which
+    /// applies to every cell up to its position.
     pub whose: String,
-    /// The same place in the words of the pattern: an index.
+    /// The position in the pattern's own terms, such as a log index.
     pub value: String,
-    /// The cell it stands at, counted from 1; 0 is before the first, and one more than there are
-    /// is where the next one will be.
+    /// The marked cell, from 1. 0 is before the first cell, and the length plus 1 is the next free
+    /// slot.
     pub at: u32,
 }
 
 impl Mark {
-    /// A mark of the row's own at cell `at`, which the pattern calls `value`.
+    /// Creates a mark of the row's own node at cell `at`, displayed as `value`.
     pub fn new(name: &str, value: impl ToString, at: u32) -> Mark {
         Mark { name: name.to_string(), whose: String::new(), value: value.to_string(), at }
     }
 
-    /// The same for somebody else.
+    /// Sets the node that the mark refers to.
     pub fn of(self, whose: impl ToString) -> Mark {
         Mark { whose: whose.to_string(), ..self }
     }
 
-    /// The mark of the same name and the same owner among `others`.
+    /// Returns the mark in `others` with the same name and node.
     pub fn among<'m>(&self, others: &'m [Mark]) -> Option<&'m Mark> {
         others.iter().find(|other| (&other.name, &other.whose) == (&self.name, &self.whose))
     }
 
-    /// Whether it is not where it was; what was not there at all is not compared.
+    /// Whether the mark has moved since `before`. A new mark has not moved.
     pub fn moved(&self, before: &[Mark]) -> bool {
         self.among(before).is_some_and(|was| was.value != self.value)
     }
 
-    /// "commit", "match of B".
+    /// Returns the displayed title, such as "commit" or "match of B".
     pub fn title(&self) -> String {
         match self.whose.is_empty() {
             true => self.name.clone(),
@@ -147,7 +149,7 @@ impl Mark {
     }
 }
 
-/// The names of marks in the order in which they first come.
+/// Returns the distinct names of `marks`, in order of first appearance.
 pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str> {
     let mut names: Vec<&str> = Vec::new();
     for mark in marks {
@@ -158,8 +160,8 @@ pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str>
     names
 }
 
-/// A clock as a row of cells, an entry each; the own one is marked. `about` is a sentence on an
-/// entry.
+/// Converts a vector clock to one cell per entry, and highlights the entry `own`. `about` returns
+/// an entry's tooltip.
 pub fn clock_cells<K: Copy + PartialEq>(
     entries: impl IntoIterator<Item = (K, u64)>,
     own: K,
@@ -178,162 +180,163 @@ pub fn clock_cells<K: Copy + PartialEq>(
 /// One line of a card.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
-    /// What it is. Unique in its card: a change is found by it.
+    /// The row's name. It must be unique in its card, because changes are matched by it.
     pub name: String,
-    /// Its value as text; of a row of cells, what they say together.
+    /// The value as text. For a row of cells, a summary of all of them.
     pub value: String,
-    /// Its value as cells, when it is a row of them.
+    /// The value as cells. Empty for a plain row.
     pub cells: Vec<Cell>,
-    /// Who has come how far in them.
+    /// Marked positions in the cells.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<Mark>,
-    /// Whether a crash would lose it.
+    /// Whether the value survives a crash.
     pub keep: Durability,
-    /// What it means.
+    /// The row's tone.
     pub tone: Tone,
 }
 
 impl Row {
-    /// A durable row.
+    /// Creates a durable row.
     pub fn durable(name: &str, value: impl ToString) -> Row {
         let (name, value, keep) = (name.to_string(), value.to_string(), Durability::Durable);
         Row { name, value, cells: Vec::new(), marks: Vec::new(), keep, tone: Tone::Plain }
     }
 
-    /// A volatile row.
+    /// Creates a volatile row.
     pub fn volatile(name: &str, value: impl ToString) -> Row {
         Row { keep: Durability::Volatile, ..Row::durable(name, value) }
     }
 
-    /// The same row, shown as `cells`.
+    /// Sets the cells that display the value.
     pub fn cells(self, cells: Vec<Cell>) -> Row {
         Row { cells, ..self }
     }
 
-    /// The same row of cells with these marks.
+    /// Sets the marked positions in the cells.
     pub fn marks(self, marks: Vec<Mark>) -> Row {
         Row { marks, ..self }
     }
 
-    /// The same row with another tone.
+    /// Sets the tone.
     pub fn tone(self, tone: Tone) -> Row {
         Row { tone, ..self }
     }
 }
 
-/// The thing that a node keeps, to be drawn on its card instead of a line of text.
+/// A picture of a node's data, drawn on its card instead of a line of text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Picture {
-    /// A person's chart on a clipboard.
+    /// A patient's chart on a clipboard.
     Chart {
-        /// What is noted on it.
+        /// The note on the chart.
         note: String,
-        /// Whether that says that there is nothing to note.
+        /// Whether the note only says that nothing is recorded.
         is_blank: bool,
     },
-    /// A heart, and how many like it.
+    /// A heart with a like count.
     Likes {
-        /// How many.
+        /// Number of likes.
         count: i64,
     },
     /// Money in an account.
     Money {
-        /// How much.
+        /// The balance.
         amount: String,
-        /// What is to become of it, or has: "−$1,000".
+        /// A pending or completed change, such as "−$1,000".
         change: Option<String>,
-        /// Whether nobody else may touch it.
+        /// Whether the account is locked.
         is_locked: bool,
     },
-    /// The pulse of somebody who is watched.
+    /// The pulse of a monitored node.
     Pulse {
-        /// How many heartbeats are missing since the last one.
+        /// Number of heartbeats missed since the last one.
         missed: u8,
-        /// The suspicion, in percent of what is acted on.
+        /// The suspicion level, as a percentage of the threshold for taking action.
         level: u16,
-        /// Where between 0 and 100 people are alerted.
+        /// The alert threshold, from 0 to 100.
         alert: Option<u8>,
     },
-    /// Pieces in crates: a pile for each version that there is.
+    /// Stock in crates, with one pile for each version.
     Crates {
-        /// How many pieces there are by each of them.
+        /// The item count of each version.
         piles: Vec<i64>,
     },
     /// A price.
     Price {
-        /// How much.
+        /// The displayed price.
         price: String,
-        /// Where its node needs time that runs out: what is to be said of that. How much is left
-        /// is known from [`Lesson::awaits`](super::Lesson::awaits).
+        /// A caption for the node's countdown, if it has one. The remaining time comes from
+        /// [`Lesson::awaits`](super::Lesson::awaits).
         time: Option<String>,
     },
     /// A gauge, drawn beside a log.
     Gauge {
-        /// Where its needle is, from 0 to 100.
+        /// The needle's position, from 0 to 100.
         value: u8,
-        /// From where on that is too much.
+        /// The position from which the value is too high.
         limit: u8,
-        /// What it shows, in words.
+        /// The reading, as text.
         words: String,
     },
-    /// Data that is kept for others.
+    /// Data that a node stores for others.
     Data {
-        /// What it says, in a word.
+        /// The value, in one word.
         value: String,
-        /// How old that is.
+        /// The age of the value.
         about: String,
     },
 }
 
-/// A node at a moment.
+/// A node's state at one moment, prepared for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Card {
-    /// A few characters for stage and diagram: a version, a term. Filled in from
+    /// A few characters for the stage and the diagram, such as a version or a term. Filled in from
     /// [`Lesson::badge`](super::Lesson::badge).
     pub badge: String,
-    /// What the badge means.
+    /// The badge's tone.
     pub badge_tone: Tone,
     /// One short line for the stage.
     pub line: String,
-    /// What is drawn in place of that line, where there is room.
+    /// A picture that replaces `line` if there is room.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub picture: Option<Picture>,
     /// A row of cells for the stage, such as a clock or a log.
     pub cells: Vec<Cell>,
-    /// Who has come how far in them.
+    /// Marked positions in the cells.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marks: Vec<Mark>,
-    /// What the node as a whole means now.
+    /// The tone of the node as a whole.
     pub tone: Tone,
-    /// Everything else.
+    /// The detailed state, shown in the inspector.
     pub rows: Vec<Row>,
 }
 
-/// A cell now and what it was before. Never both missing.
+/// The old and the new version of a cell. At least one is present.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Beside<'c> {
-    /// What it was; `None` when it was not there.
+    /// The old cell, or `None` if the cell was added.
     pub was: Option<&'c Cell>,
-    /// What it is; `None` when it is gone.
+    /// The new cell, or `None` if the cell was removed.
     pub is: Option<&'c Cell>,
 }
 
 impl<'c> Beside<'c> {
-    /// The label of the two.
+    /// Returns the cell's label.
     pub fn label(&self) -> &'c str {
         self.is.or(self.was).map_or("", |cell| &cell.label)
     }
 
-    /// Whether it is not as it was.
+    /// Whether the cell changed.
     pub fn changed(&self) -> bool {
         self.was != self.is
     }
 }
 
-/// Every cell of `after` beside the one of its label in `before`; then what is gone.
+/// Diffs two rows: pairs each cell of `after` with the cell in `before` that has its label, then
+/// lists the removed cells.
 pub fn beside<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<Beside<'c>> {
-    // A cell is nearly always where it was, so that long rows are not searched for each.
+    // Try the same index first. Cells rarely move, so this avoids a search for each cell.
     let find = |cells: &'c [Cell], at: usize, label: &str| {
         let same = |cell: &&Cell| cell.label == label;
         cells.get(at).filter(same).or_else(|| cells.iter().find(same))
@@ -345,8 +348,8 @@ pub fn beside<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<Beside<'c>> {
     now.chain(gone.map(|(_, cell)| Beside { was: Some(cell), is: None })).collect()
 }
 
-/// The names of the rows in `after` that are not as they were in `before`. What only another node's
-/// step made right or wrong, its tone, has not changed here.
+/// Returns the names of the rows that differ between `before` and `after`. A row's tone is ignored,
+/// because another node's step can change it.
 pub fn changed<'c>(before: &Card, after: &'c Card) -> Vec<&'c str> {
     let same = |old: &Row, new: &Row| *old == Row { tone: old.tone, ..new.clone() };
     let was = |row: &Row| before.rows.iter().any(|old| old.name == row.name && same(old, row));
@@ -358,25 +361,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cells_are_found_again_by_their_label() {
+    fn cells_are_matched_by_label() {
         let row = |cells: &[(&str, &str)]| -> Vec<Cell> {
             cells.iter().map(|(label, value)| Cell::new(label, value)).collect()
         };
-        let told = |before: &[(&str, &str)], after: &[(&str, &str)]| -> Vec<String> {
+        let diff = |before: &[(&str, &str)], after: &[(&str, &str)]| -> Vec<String> {
             let (before, after) = (row(before), row(after));
             let value = |cell: Option<&Cell>| cell.map_or("-".to_string(), |it| it.value.clone());
             let all = beside(&before, &after);
             let changed = all.iter().filter(|one| one.changed());
             changed.map(|one| format!("{}>{}", value(one.was), value(one.is))).collect()
         };
-        assert_eq!(told(&[("S1", "1"), ("S2", "0")], &[("S1", "1"), ("S2", "3")]), ["0>3"]);
-        assert_eq!(told(&[("1", "x"), ("2", "y")], &[("2", "y"), ("3", "z")]), ["->z", "x>-"]);
-        assert_eq!(told(&[], &[("S1", "1")]), ["->1"]);
-        assert_eq!(told(&[("S1", "1")], &[("S1", "1")]), [""; 0]);
+        assert_eq!(diff(&[("S1", "1"), ("S2", "0")], &[("S1", "1"), ("S2", "3")]), ["0>3"]);
+        assert_eq!(diff(&[("1", "x"), ("2", "y")], &[("2", "y"), ("3", "z")]), ["->z", "x>-"]);
+        assert_eq!(diff(&[], &[("S1", "1")]), ["->1"]);
+        assert_eq!(diff(&[("S1", "1")], &[("S1", "1")]), [""; 0]);
     }
 
     #[test]
-    fn a_row_that_only_looks_otherwise_has_not_changed() {
+    fn a_new_tone_does_not_count_as_a_change() {
         let card = |value: &str, tone: Tone| Card {
             rows: vec![Row { tone, ..Row::durable("likes", value) }],
             ..Card::default()

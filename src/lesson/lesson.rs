@@ -1,4 +1,4 @@
-//! A lesson (typed, one per pattern) and the one place where its types are forgotten.
+//! The [`Lesson`] trait that each pattern implements, and its type-erased form, [`AnyLesson`].
 
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
@@ -28,71 +28,71 @@ use crate::sim::vector::VectorClock;
 use crate::sim::world::{Event, World};
 use std::marker::PhantomData;
 
-/// What a pattern says of itself.
+/// A pattern's metadata.
 #[derive(Copy, Clone, Debug)]
 pub struct About {
-    /// Its name in links: `two-phase-commit`.
+    /// The name in links, such as `two-phase-commit`.
     pub name: &'static str,
-    /// Its name for people: "Quorum reads & writes".
+    /// The displayed title, such as "Quorum reads & writes".
     pub title: &'static str,
-    /// Its scenario in two words: "Healthcare records".
+    /// The scenario in two words, such as "Healthcare records".
     pub scenario: &'static str,
     /// The idea in two or three sentences.
     pub idea: &'static str,
-    /// What the model leaves out, said plainly.
+    /// The simplifications that the model makes.
     pub omitted: &'static str,
-    /// Advantages and limits.
+    /// Advantages and limitations.
     pub trade_offs: &'static [TradeOff],
-    /// Where it comes from.
+    /// The pattern's literature.
     pub sources: &'static [Citation],
 }
 
-/// An advantage or a limit.
+/// An advantage or a limitation of a pattern.
 #[derive(Copy, Clone, Debug)]
 pub struct TradeOff {
-    /// The sentence.
+    /// A one-sentence description.
     pub text: &'static str,
-    /// Whether it speaks for the pattern.
+    /// Whether this is an advantage.
     pub good: bool,
-    /// The claim that shows it.
+    /// The number of the claim that demonstrates it.
     pub claim: u8,
 }
 
-/// A source.
+/// A reference to a publication.
 #[derive(Copy, Clone, Debug)]
 pub struct Citation {
-    /// Who.
+    /// The authors.
     pub authors: &'static str,
-    /// What.
+    /// The title.
     pub title: &'static str,
-    /// When.
+    /// The year of publication.
     pub year: u16,
 }
 
-/// What a what-if is there to show.
+/// The purpose of an experiment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shows {
-    /// The claim of this number, from 1.
+    /// It demonstrates the claim with this number, from 1.
     Claim(u8),
-    /// What breaks when a rule is left out.
+    /// It shows what fails when a rule is left out.
     Mistake,
 }
 
-/// A what-if: a link with a title.
+/// An experiment: a predefined link with a title.
 #[derive(Copy, Clone, Debug)]
 pub struct Preset {
-    /// What it is there to show.
+    /// The experiment's purpose.
     pub shows: Shows,
-    /// A question or a statement.
+    /// The title, as a question or a statement.
     pub title: &'static str,
-    /// What to look at.
+    /// A hint about what to watch for.
     pub watch: &'static str,
     /// The link without the pattern's name: `r=1&w=1`.
     pub link: &'static str,
 }
 
 impl Preset {
-    /// A what-if that shows the claim of this number.
+    /// Creates an experiment that demonstrates the claim numbered `claim`.
     pub const fn claim(
         claim: u8,
         title: &'static str,
@@ -102,18 +102,18 @@ impl Preset {
         Preset { shows: Shows::Claim(claim), title, watch, link }
     }
 
-    /// A what-if in the words of `phrase`.
+    /// Creates an experiment that takes its title and hint from `phrase`.
     pub const fn of(shows: Shows, phrase: &Phrase, link: &'static str) -> Preset {
         Preset { shows, title: phrase.title, watch: phrase.text, link }
     }
 
-    /// A what-if in which a missing rule breaks a property.
+    /// Creates an experiment in which a missing rule violates a property.
     pub const fn mistake(title: &'static str, watch: &'static str, link: &'static str) -> Preset {
         Preset { shows: Shows::Mistake, title, watch, link }
     }
 }
 
-/// A finished run with its types.
+/// A finished run with its pattern's types, from which metrics are computed.
 pub struct Run<'r, L: Lesson> {
     /// The cluster at the end.
     pub world: &'r World<L>,
@@ -121,191 +121,362 @@ pub struct Run<'r, L: Lesson> {
     pub flights: &'r [Envelope<L>],
     /// The time of every event.
     pub times: &'r [Time],
-    /// What it cost.
+    /// The run's costs.
     pub costs: Costs,
 }
 
-/// A pattern with its parameters: a protocol and everything a page needs to teach it.
+/// A pattern with its settings: a [`Protocol`], plus everything that the page needs to teach it.
+///
+/// The 14 required methods give a complete, playable lesson. All other methods have defaults, and
+/// each group of them adds one feature, so a pattern can adopt the groups one at a time.
+/// `tests/extension` is a complete example.
+///
+/// Methods without `self` describe the pattern as a whole. The others may depend on the settings
+/// that were passed to [`new`]. All of them must be deterministic, because the same link must
+/// always give the same run.
+///
+/// # Methods by group
+///
+/// | Group | What the learner gets | Methods |
+/// |---|---|---|
+/// | **Required** | The overview and the settings | [`about`], [`params`], [`new`] |
+/// | | A default run and its story | [`network`], [`script`], [`beats`] |
+/// | | Experiments and commands | [`presets`], [`commands`], [`command`] |
+/// | | Visible nodes and messages | [`card`], [`badge`], [`look`] |
+/// | | Costs and metrics | [`bytes`], [`metrics`] |
+/// | Wording | Titles and plain verdicts | [`phrases`], [`statements`] |
+/// | | Specific captions | [`tell`], [`tell_note`], [`message_title`] |
+/// | Story | A shorter way into the story | [`opens_with_story`], [`joins_later`] |
+/// | | Experiments grouped by topic | [`topics`] |
+/// | Scene | Chapters with their own picture | [`storyboard`], [`scene`], [`poster`] |
+/// | Stage | Topology, groups and countdowns | [`linked`], [`outlines`], [`awaits`] |
+/// | | Faster cards, better form defaults | [`glance`], [`usual_node`] |
+/// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`lasting`] |
+/// | | Heartbeats in the background | [`is_routine`] |
+/// | | Vector and physical clocks | [`clock`], [`keeps_time`] |
+/// | Pseudocode | Code that follows the run | [`algorithm`] |
+/// | Exercises | Automatically graded tasks | [`exercises`], [`fact`] |
+/// | Charts | Values over time | [`charts`], [`sample`], [`jumps`] |
+/// | | Event ticks and distributions | [`tick`], [`distribution`] |
+/// | Tree | A live query plan | [`tree_name`], [`tree`] |
+/// | | Operator details and alternatives | [`operator`], [`estimated`] |
+/// | Model checks | Proofs and counterexamples | [`checks`], [`begin_check`] |
+/// | | Sound proofs for exercises | [`rests_on_time`] |
+/// | Measurements | Costs per operation | [`milestone`] |
+/// | | Comparisons and surveys | [`study`], [`sweeps`], [`theory`] |
+/// | Simulation | Runs that end once idle | [`settle`] |
+/// | | A responsive page, faster surveys | [`is_slow`], [`looks_at_seed`] |
+/// | | Old links that are recognized | [`is_corrected`] |
+///
+/// [`about`]: Self::about
+/// [`params`]: Self::params
+/// [`new`]: Self::new
+/// [`network`]: Self::network
+/// [`script`]: Self::script
+/// [`beats`]: Self::beats
+/// [`presets`]: Self::presets
+/// [`commands`]: Self::commands
+/// [`command`]: Self::command
+/// [`card`]: Self::card
+/// [`badge`]: Self::badge
+/// [`look`]: Self::look
+/// [`bytes`]: Self::bytes
+/// [`metrics`]: Self::metrics
+/// [`phrases`]: Self::phrases
+/// [`statements`]: Self::statements
+/// [`tell`]: Self::tell
+/// [`tell_note`]: Self::tell_note
+/// [`message_title`]: Self::message_title
+/// [`opens_with_story`]: Self::opens_with_story
+/// [`joins_later`]: Self::joins_later
+/// [`topics`]: Self::topics
+/// [`storyboard`]: Self::storyboard
+/// [`scene`]: Self::scene
+/// [`poster`]: Self::poster
+/// [`linked`]: Self::linked
+/// [`outlines`]: Self::outlines
+/// [`awaits`]: Self::awaits
+/// [`glance`]: Self::glance
+/// [`usual_node`]: Self::usual_node
+/// [`flag`]: Self::flag
+/// [`flag_tone`]: Self::flag_tone
+/// [`lasting`]: Self::lasting
+/// [`is_routine`]: Self::is_routine
+/// [`clock`]: Self::clock
+/// [`keeps_time`]: Self::keeps_time
+/// [`algorithm`]: Self::algorithm
+/// [`exercises`]: Self::exercises
+/// [`fact`]: Self::fact
+/// [`charts`]: Self::charts
+/// [`sample`]: Self::sample
+/// [`jumps`]: Self::jumps
+/// [`tick`]: Self::tick
+/// [`distribution`]: Self::distribution
+/// [`tree_name`]: Self::tree_name
+/// [`tree`]: Self::tree
+/// [`operator`]: Self::operator
+/// [`estimated`]: Self::estimated
+/// [`checks`]: Self::checks
+/// [`begin_check`]: Self::begin_check
+/// [`rests_on_time`]: Self::rests_on_time
+/// [`milestone`]: Self::milestone
+/// [`study`]: Self::study
+/// [`sweeps`]: Self::sweeps
+/// [`theory`]: Self::theory
+/// [`settle`]: Self::settle
+/// [`is_slow`]: Self::is_slow
+/// [`looks_at_seed`]: Self::looks_at_seed
+/// [`is_corrected`]: Self::is_corrected
 pub trait Lesson: Protocol {
-    /// What it says of itself.
+    // Required: identity and setup
+
+    /// Returns the pattern's name, summary, trade-offs and sources.
     fn about() -> About;
-    /// Its parameters.
+
+    /// Declares the settings, from which the form and the link syntax are derived.
     fn params() -> Params;
-    /// The words for what it names by ids; a pattern without ids says sentences in their place.
+
+    /// Creates the pattern from validated settings.
+    fn new(values: &Values) -> Self;
+
+    /// Returns the network model. Its loss and duplication rates are overwritten by the common
+    /// `loss` and `dup` settings.
+    fn network(&self) -> Network;
+
+    // Required: story and experiments
+
+    /// Returns the commands and faults of the default run. A link can skip any of them.
+    fn script(&self) -> Vec<Cue<Self>>;
+
+    /// Returns the parts of the story. Each waits for a trigger, so the story fits any run.
+    fn beats(&self) -> Vec<Beat<Self>>;
+
+    /// Returns the experiments. Together they should demonstrate every claim and every deliberately
+    /// broken variant.
+    fn presets() -> &'static [Preset];
+
+    // Required: commands
+
+    /// Declares the client commands that the learner can issue from a form or a link.
+    fn commands(&self) -> Vec<CommandSpec>;
+
+    /// Builds a command from its verb and arguments, which have already been validated against
+    /// [`commands`](Self::commands). The error is shown to the learner.
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String>;
+
+    // Required: display and costs
+
+    /// Returns the state of `node`, prepared for the stage and the inspector. The card's badge is
+    /// filled in from [`badge`](Self::badge).
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card;
+
+    /// Returns a few characters that summarize the state of `node`, such as a version or a term,
+    /// and their tone.
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone);
+
+    /// Returns the role of `message`, which determines how it is drawn.
+    fn look(message: &Self::Message) -> Look;
+
+    /// Returns the size of `message` in bytes, according to the pattern's nominal field sizes.
+    fn bytes(message: &Self::Message) -> u64;
+
+    /// Computes the metrics of a finished run. Surveys and exercise goals refer to them by name.
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric>;
+
+    // Wording
+
+    /// Returns the wording for the ids of the pattern's guarantees, story parts, experiments and
+    /// checks. A pattern without phrases uses sentences in place of ids.
     fn phrases() -> Phrases {
         Phrases::default()
     }
-    /// Its exercises, as [`exercise`](crate::exercise) reads them.
-    fn exercises() -> &'static str {
-        ""
-    }
-    /// Plain statements for its verdicts. Without them, verdicts quote titles and labels.
+
+    /// Returns plain statements of what happened, for verdicts. Without them, verdicts quote the
+    /// titles of guarantees and the labels of metrics.
     fn statements() -> Statements {
         Statements::default()
     }
-    /// Its what-ifs: every claim, every mistake.
-    fn presets() -> &'static [Preset];
-    /// Headings for those of them that go beyond the story, each with a hint. A topic has the id of
-    /// its first experiment, and lasts until the next topic begins.
-    fn topics() -> &'static [Phrase] {
-        &[]
-    }
-    /// What is worth comparing and measuring.
-    fn study() -> Study {
-        Study::default()
-    }
-    /// What is measured about it over many seeds and the values of a parameter.
-    fn sweeps() -> &'static [Sweep] {
-        &[]
-    }
-    /// What is proved about it, and what breaks it.
-    fn checks() -> &'static [Check] {
-        &[]
-    }
-    /// Whether its nodes go by how long things take: then every order, out of time, says nothing of
-    /// runs.
-    fn rests_on_time() -> bool {
-        false
-    }
-    /// Begins one of them.
-    fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::check::begin::<Self>(check)
-    }
-    /// The pattern under these values.
-    fn new(values: &Values) -> Self;
-    /// Whether [`Lesson::new`] looks at the seed. Where it does not, many runs that differ in
-    /// nothing else take less time. "Yes" is always right.
-    fn looks_at_seed() -> bool {
-        true
-    }
-    /// The network; loss and duplication are set from the common parameters.
-    fn network(&self) -> Network;
-    /// How long to go on after the last act when only [background](Protocol::background) is left.
-    fn settle(&self) -> Span {
-        Span(0)
-    }
-    /// Whether a step may take longer than a frame. Then a page has it worked out ahead, slice by
-    /// slice: the protocol keeps what it works out [`in_slices`](crate::run::in_slices).
-    fn is_slow(&self) -> bool {
-        false
-    }
-    /// Whether `a` and `b` may talk to each other: whether there is a link between them on stage.
-    /// What is sent all the same is drawn, too.
-    fn linked(&self, _a: NodeId, _b: NodeId) -> bool {
-        true
-    }
-    /// The algorithm beside the run.
-    fn algorithm(&self) -> Algorithm {
-        Algorithm::default()
-    }
-    /// Whether the page opens at the first part of the story. Otherwise it opens at the start.
-    fn opens_with_story(&self) -> bool {
-        false
-    }
-    /// What happens by default.
-    fn script(&self) -> Vec<Cue<Self>>;
-    /// The story.
-    fn beats(&self) -> Vec<Beat<Self>>;
-    /// What a person may ask for.
-    fn commands(&self) -> Vec<CommandSpec>;
-    /// The node that a form first names for this command, where it is not the one that is asked.
-    fn usual_node(&self, _verb: &str) -> Option<NodeId> {
-        None
-    }
-    /// A command from its word and its arguments, which fit its spec.
-    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String>;
-    /// What a message is for.
-    fn look(message: &Self::Message) -> Look;
-    /// Whether a message carries no news, as a heartbeat does: it is drawn behind the others.
-    fn is_routine(_message: &Self::Message) -> bool {
-        false
-    }
-    /// Whether a story can begin without this node: the stage shows it from the event on in which
-    /// it first takes part.
-    fn joins_later(&self, _node: NodeId) -> bool {
-        false
-    }
-    /// Its size in bytes, at the stated size per field.
-    fn bytes(message: &Self::Message) -> u64;
-    /// A sentence for this step, where the general one would not do.
+
+    /// Returns the caption of a step, or `None` for the generic caption.
     fn tell(&self, _moment: &Moment<'_, Self>) -> Option<String> {
         None
     }
-    /// The name of a message on the page, if it differs from the message's `Display`. That text is
-    /// the label in exports and in the model checker's paths, so it should not change.
-    fn message_title(&self, _world: &World<Self>, _message: &Self::Message) -> Option<String> {
-        None
-    }
-    /// The sentence for an announcement, if it depends on more than the note.
+
+    /// Returns the sentence for `note`. Override this if the sentence depends on the cluster's
+    /// state; the default is the note's `Display` text.
     fn tell_note(&self, _world: &World<Self>, note: &Self::Note) -> String {
         note.to_string()
     }
-    /// Whether a released version handled this step differently, because of a bug that has been
-    /// fixed since. A shared digest that differs from here on is reported as one of an earlier
-    /// version instead of as another run.
-    fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
+
+    /// Returns the name of a message on the page, if it differs from the message's `Display` text.
+    /// The `Display` text is the label in exports and in the model checker's paths, so it should
+    /// not change.
+    fn message_title(&self, _world: &World<Self>, _message: &Self::Message) -> Option<String> {
+        None
+    }
+
+    // Story
+
+    /// Whether the page opens at the first part of the story instead of at the start of the run.
+    fn opens_with_story(&self) -> bool {
         false
     }
-    /// What this announcement means for an operation that a person asked for: its costs and its
-    /// message delays are counted from the one milestone to the other.
-    fn milestone(&self, _note: &Self::Note) -> Option<Milestone> {
+
+    /// Whether the story can begin without `node`. If so, the stage shows the node only from the
+    /// first event that involves it.
+    fn joins_later(&self, _node: NodeId) -> bool {
+        false
+    }
+
+    /// Returns headings, each with a hint, for the experiments that go beyond the story. A topic
+    /// has the id of its first experiment, and extends to the next topic.
+    fn topics() -> &'static [Phrase] {
+        &[]
+    }
+
+    // Scene
+
+    /// Returns the chapters of a pattern that draws a [`scene`](Self::scene).
+    fn storyboard() -> Option<&'static Storyboard> {
         None
     }
-    /// What this announcement says, as a short word that never changes: `confirmed`.
-    fn fact(&self, _note: &Self::Note) -> &'static str {
-        ""
-    }
-    /// A few characters for a flag on the diagram.
-    fn flag(&self, _note: &Self::Note) -> Option<String> {
+
+    /// Draws one moment of a run. Called only if the pattern has a
+    /// [`storyboard`](Self::storyboard). Without a scene, the nodes are shown as a ring of
+    /// [cards](Self::card).
+    ///
+    /// The layout may depend on the settings and the room, but not on the moment, so that nothing
+    /// jumps.
+    fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
     }
-    /// What is meant by the flag of this announcement.
-    fn flag_tone(&self, _note: &Self::Note) -> Tone {
-        Tone::Plain
-    }
-    /// A few characters that tell a node's state: a version, a term; and what they mean.
-    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone);
-    /// What lasts at a node now, such as being in doubt or holding a lease. It may depend on what
-    /// the node itself knows and on whether it is up; it is looked at when the node acts.
-    fn lasting(&self, _world: &World<Self>, _node: NodeId) -> Vec<Lasting> {
+
+    /// Draws the picture for the pattern's card on the home page, within
+    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the
+    /// picture should show the failure that ends that chapter.
+    fn poster(&self, _shot: &Shot<'_, Self>) -> Vec<Item> {
         Vec::new()
     }
-    /// The timer of which the stage shows how much is left, if it is armed. It is asked for when
-    /// the node acts.
+
+    // Stage
+
+    /// Whether the stage draws a connection between nodes `a` and `b`. This does not restrict the
+    /// protocol: a pair that exchanges a message gets a connection anyway.
+    fn linked(&self, _a: NodeId, _b: NodeId) -> bool {
+        true
+    }
+
+    /// Returns the groups of nodes to outline, such as a completed quorum.
+    fn outlines(&self, _world: &World<Self>) -> Vec<Outline> {
+        Vec::new()
+    }
+
+    /// Returns the timer of `node` for which the stage shows a countdown while it is armed. Called
+    /// after each event at the node.
     fn awaits(&self, _world: &World<Self>, _node: NodeId) -> Option<Self::Timer> {
         None
     }
-    /// The logical clock that a node carries and counts every step with, if the pattern has one:
-    /// events in the order of happened-before are in the order of their clocks.
+
+    /// Returns the card of `node` for the stage, which does not show rows. Override this to skip
+    /// the rows if the cluster is large and its cards are long.
+    fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
+        self.card(world, node)
+    }
+
+    /// Returns the default node argument in the form for the command `verb`. With `None`, the form
+    /// suggests the clicked node.
+    fn usual_node(&self, _verb: &str) -> Option<NodeId> {
+        None
+    }
+
+    // Diagram
+
+    /// Returns a few characters with which the diagram flags `note`, or `None` for no flag.
+    fn flag(&self, _note: &Self::Note) -> Option<String> {
+        None
+    }
+
+    /// Returns the tone of the [`flag`](Self::flag) for `note`.
+    fn flag_tone(&self, _note: &Self::Note) -> Tone {
+        Tone::Plain
+    }
+
+    /// Returns the ongoing states of `node`, such as being in doubt or holding a lease, which are
+    /// drawn as bars on its lane.
+    ///
+    /// Called after each event at the node, so the result may depend only on the node's own state
+    /// and on whether it is up.
+    fn lasting(&self, _world: &World<Self>, _node: NodeId) -> Vec<Lasting> {
+        Vec::new()
+    }
+
+    /// Whether `message` is routine traffic, such as a heartbeat, which is drawn behind other
+    /// messages.
+    fn is_routine(_message: &Self::Message) -> bool {
+        false
+    }
+
+    /// Returns the vector clock of `node`, if the pattern keeps one. The clock must count every
+    /// step and respect happened-before.
     fn clock(&self, _world: &World<Self>, _node: NodeId) -> Option<VectorClock> {
         None
     }
-    /// Whether time matters to `node`, because it measures durations on its own clock: then the
-    /// ticks of that clock are drawn on its lane.
+
+    /// Whether `node` measures durations on its own physical clock. If so, its lane shows the ticks
+    /// of that clock.
     fn keeps_time(&self, _node: NodeId) -> bool {
         false
     }
-    /// What there is to draw over time.
+
+    // Pseudocode
+
+    /// Returns the pseudocode for the current settings, which is shown beside the run.
+    fn algorithm(&self) -> Algorithm {
+        Algorithm::default()
+    }
+
+    // Exercises
+
+    /// Returns the text of the pattern's `exercises.txt`, in the format that
+    /// [`exercise`](crate::exercise) parses.
+    fn exercises() -> &'static str {
+        ""
+    }
+
+    /// Returns a stable id for what `note` reports, such as `confirmed`. Exercise conditions and
+    /// exports use it instead of the wording.
+    fn fact(&self, _note: &Self::Note) -> &'static str {
+        ""
+    }
+
+    // Charts
+
+    /// Declares the time-series charts. Their values come from [`sample`](Self::sample).
     fn charts(&self) -> Vec<Chart> {
         Vec::new()
     }
-    /// The value of a line (by its number) of the chart of this name at true time `now`, when the
-    /// cluster is `world` since its last event. A line moves between events because `now` does.
+
+    /// Returns the value of a line, given by chart name and line index, at true time `now`. The
+    /// world is the state after the last event. The value may depend on `now`, so a line can move
+    /// between events.
     fn sample(&self, _: &str, _line: usize, _: &World<Self>, _now: Time) -> Option<f64> {
         None
     }
-    /// Whether this event may make a line of the chart of this name jump. It is asked to leave
-    /// samples out: "yes" is always right.
+
+    /// Whether `event` may cause a discontinuity in a line. Returning false only saves samples, so
+    /// true is always correct.
     fn jumps(&self, _chart: &str, _line: usize, _event: &Event<Self>) -> bool {
         true
     }
-    /// The line of the chart of this name on which this event, if it has its effect, is a tick:
-    /// of a heartbeat that arrives the line of its sender.
+
+    /// Returns the line of `chart` on which `event` is marked as a tick if it takes effect. For
+    /// example, a delivered heartbeat is a tick on its sender's line.
     fn tick(&self, _chart: &str, _event: &Event<Self>) -> Option<usize> {
         None
     }
-    /// How that which a line is about is distributed at true time `now`, as [`Lesson::sample`]
-    /// sees it.
+
+    /// Returns the distribution behind a line at true time `now`, such as that of the gaps between
+    /// heartbeats. The arguments are those of [`sample`](Self::sample).
     fn distribution(
         &self,
         _chart: &str,
@@ -315,146 +486,194 @@ pub trait Lesson: Protocol {
     ) -> Option<Distribution> {
         None
     }
-    /// What the tree beside the stage is called, if the pattern has one: "Plan".
+
+    // Tree
+
+    /// Returns the name of the operator tree beside the stage, such as "Plan", or `None` if the
+    /// pattern has no tree.
     fn tree_name(&self) -> Option<&'static str> {
         None
     }
-    /// That tree at true time `now`, when the cluster is `world` since its last event.
+
+    /// Returns the operator tree at true time `now`. `world` is the state after the last event.
     fn tree(&self, _world: &World<Self>, _now: Time) -> Tree {
         Tree::default()
     }
-    /// What there is to read of the operator at this place of that tree.
+
+    /// Returns the details of the operator with index `at` in the [`tree`](Self::tree).
     fn operator(&self, _at: usize, _world: &World<Self>, _now: Time) -> Detail {
         Detail::default()
     }
-    /// The metrics that [alternatives](super::tree::Alternative) are compared by.
+
+    /// Returns the names of the metrics by which the tree's
+    /// [alternatives](super::tree::Alternative) are compared.
     fn estimated(&self) -> &'static [&'static str] {
         &[]
     }
-    /// A node for the inspector; its badge is filled in from [`Lesson::badge`].
-    fn card(&self, world: &World<Self>, node: NodeId) -> Card;
-    /// The same without its rows, which the stage does not show; for large casts with long cards.
-    fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
-        self.card(world, node)
+
+    // Model checks
+
+    /// Returns the bounded model checks, each of which verifies a guarantee or finds a
+    /// counterexample.
+    fn checks() -> &'static [Check] {
+        &[]
     }
-    /// The groups of nodes that the stage outlines now, such as a quorum that is complete.
-    fn outlines(&self, _world: &World<Self>) -> Vec<Outline> {
-        Vec::new()
+
+    /// Starts one of the [`checks`](Self::checks) with the untimed checker. A pattern with timed
+    /// checks overrides this with [`begin_counted`](crate::check::begin_counted).
+    fn begin_check(check: &Check) -> Box<dyn Checking> {
+        crate::check::begin::<Self>(check)
     }
-    /// Its chapters, if it draws a [scene](Lesson::scene).
-    fn storyboard() -> Option<&'static Storyboard> {
+
+    /// Whether the protocol depends on how long things take. If so, untimed interleavings say
+    /// nothing about its runs, and are not used to prove that an exercise's solution is minimal.
+    fn rests_on_time() -> bool {
+        false
+    }
+
+    // Measurements
+
+    /// Returns the start or end of a client operation that `note` reports, if any. An operation's
+    /// costs and message delays are counted between its two milestones.
+    fn milestone(&self, _note: &Self::Note) -> Option<Milestone> {
         None
     }
-    /// Draws one moment. This is called only for a pattern with a [storyboard](Lesson::storyboard).
-    /// The layout may depend on the settings and the room, but not on the moment, so nothing jumps.
-    /// Without a scene, the nodes are shown as [cards](Lesson::card) on a ring.
-    fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
-        None
+
+    /// Returns the defaults for **Compare settings** and **Many runs**.
+    fn study() -> Study {
+        Study::default()
     }
-    /// Draws the picture on the pattern's card on the home page, within
-    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the
-    /// picture shows the harm that this chapter ends with.
-    fn poster(&self, _shot: &Shot<'_, Self>) -> Vec<Item> {
-        Vec::new()
+
+    /// Returns the predefined surveys, each of which runs many seeds for the values of one setting.
+    fn sweeps() -> &'static [Sweep] {
+        &[]
     }
-    /// Figures of a finished run.
-    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric>;
-    /// What theory, worked out without running the protocol, expects of the metrics.
+
+    /// Returns the means that theory predicts for the metrics, computed without running the
+    /// protocol.
     fn theory(&self) -> Vec<Theory> {
         Vec::new()
     }
+
+    // Simulation
+
+    /// Returns the time for which a run continues after the last intervention, once only
+    /// [background](Protocol::background) events remain.
+    fn settle(&self) -> Span {
+        Span(0)
+    }
+
+    /// Whether a step may take longer than an animation frame. If so, each step is first dry-run
+    /// incrementally. The protocol must do its work [`in_slices`](crate::run::in_slices) and
+    /// memoize the results.
+    fn is_slow(&self) -> bool {
+        false
+    }
+
+    /// Whether [`new`](Self::new) reads the seed. If not, runs that differ only in their seed share
+    /// one instance, which is faster. True is always correct.
+    fn looks_at_seed() -> bool {
+        true
+    }
+
+    /// Whether a released version handled this step differently, because of a bug that has since
+    /// been fixed. If a shared digest differs from this step on, it is reported as coming from an
+    /// earlier version instead of from another run.
+    fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
+        false
+    }
 }
 
-/// The most events a run may have. Reaching it is told, not hidden.
+/// Maximum number of events in a run. Reaching the limit is reported.
 pub const EVENTS_MAX: u32 = 20_000;
-/// The most interventions a link may carry; further ones are complained about.
+/// Maximum number of interventions in a link. Further ones produce a complaint.
 pub const ACTS_MAX: usize = 1_000;
 
-/// The bounds of a whole run.
+/// Returns the simulator's limits for a whole run.
 pub fn limits(settle: Span) -> Limits {
     limits_within(settle, EVENTS_MAX)
 }
 
-/// The bounds of the first `events` events of a run.
+/// Returns the simulator's limits for the first `events` events of a run.
 pub fn limits_within(settle: Span, events: u32) -> Limits {
     let time = Time(7 * 86_400_000_000);
     Limits { events, messages: 4 * EVENTS_MAX, time, settle }
 }
 
-/// A lesson without its types.
+/// A type-erased [`Lesson`], as the catalog provides it.
 pub trait AnyLesson: Sync {
-    /// What it says of itself.
+    /// Returns the pattern's [metadata](Lesson::about).
     fn about(&self) -> About;
-    /// Its parameters.
+    /// Returns the pattern's [settings](Lesson::params).
     fn params(&self) -> Params;
-    /// The words for what it names by ids.
+    /// Returns the [wording](Lesson::phrases) for the pattern's ids.
     fn phrases(&self) -> Phrases {
         Phrases::default()
     }
-    /// Its [exercises](Lesson::exercises).
+    /// Returns the pattern's [exercises](Lesson::exercises).
     fn exercises(&self) -> &'static str {
         ""
     }
-    /// Its [statements](Lesson::statements).
+    /// Returns the pattern's [statements](Lesson::statements).
     fn statements(&self) -> Statements {
         Statements::default()
     }
-    /// Its what-ifs.
+    /// Returns the pattern's [experiments](Lesson::presets).
     fn presets(&self) -> &'static [Preset];
-    /// Its [chapters](Lesson::storyboard).
+    /// Returns the pattern's [chapters](Lesson::storyboard).
     fn storyboard(&self) -> Option<&'static Storyboard> {
         None
     }
-    /// The what-if of this id.
+    /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Preset> {
         let phrase = find(id, self.phrases().experiments)?;
         self.presets().iter().find(|preset| preset.title == phrase.title)
     }
-    /// [Headings](Lesson::topics) among its what-ifs.
+    /// Returns the [headings](Lesson::topics) that group the experiments.
     fn topics(&self) -> &'static [Phrase] {
         &[]
     }
-    /// What people call the property of this name, under whatever settings it is judged.
+    /// Returns the displayed title of the property called `name`, regardless of the settings.
     fn title_of(&self, name: &'static str) -> &'static str {
         find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
     }
-    /// What is worth comparing and measuring.
+    /// Returns the [defaults](Lesson::study) for comparisons and surveys.
     fn study(&self) -> Study;
-    /// The algorithm under these values.
+    /// Returns the [pseudocode](Lesson::algorithm) for the settings `values`.
     fn algorithm(&self, _values: &Values) -> Algorithm {
         Algorithm::default()
     }
-    /// Its commands under these values.
+    /// Returns the [commands](Lesson::commands) for the settings `values`.
     fn commands(&self, values: &Values) -> Vec<CommandSpec>;
-    /// The [node that a form first names](Lesson::usual_node) under these values.
+    /// Returns a command's [default node argument](Lesson::usual_node) for the settings `values`.
     fn usual_node(&self, _values: &Values, _verb: &str) -> Option<NodeId> {
         None
     }
-    /// What theory expects of the metrics under these values.
+    /// Returns the [theoretical values](Lesson::theory) of the metrics for the settings `values`.
     fn theory(&self, values: &Values) -> Vec<Theory>;
-    /// What is measured about it over the values of a parameter.
+    /// Returns the pattern's [sweeps](Lesson::sweeps).
     fn sweeps(&self) -> &'static [Sweep];
-    /// What is proved about it, and what breaks it.
+    /// Returns the pattern's [model checks](Lesson::checks).
     fn checks(&self) -> &'static [Check];
-    /// Whether its nodes go by how long things take.
+    /// Whether the protocol [depends on timing](Lesson::rests_on_time).
     fn rests_on_time(&self) -> bool {
         true
     }
-    /// What people ask for in a check, in words.
+    /// Returns a description of each command in `check`.
     fn asked(&self, check: &Check) -> Vec<String>;
-    /// Begins a check.
+    /// Starts a model check.
     fn check(&self, check: &Check) -> Box<dyn Checking>;
-    /// Derives the run of `link` (whose pattern is taken to be this one).
+    /// Simulates `link` and returns its trace. The link's pattern name is ignored.
     fn run(&self, link: &Link) -> Trace {
         self.run_within(link, EVENTS_MAX)
     }
-    /// The figures and verdicts of that run, several times as quick as the run itself.
+    /// Returns the metrics and verdicts of the run of `link`. This is several times as fast as
+    /// recording a trace.
     fn measure(&self, link: &Link) -> Measured {
         let Trace { metrics, verdicts, end, .. } = self.run(link);
         Measured { metrics, verdicts, end }
     }
-    /// The same with one seed after the other, from the first to the last of `seeds`, as long as
-    /// `take` wants more.
+    /// Measures `link` with each seed in the inclusive range `seeds`, until `take` returns false.
     fn measure_each(
         &self,
         link: &Link,
@@ -464,30 +683,30 @@ pub trait AnyLesson: Sync {
         let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
         let _ = (seeds.0..=seeds.1).all(|seed| take(seed, self.measure(&run(seed))));
     }
-    /// The same run, to be derived bit by bit.
+    /// Starts deriving the run of `link` incrementally.
     fn derive(&self, link: &Link) -> Deriving;
-    /// The first `events` events of that run, from 1 to [`EVENTS_MAX`]: a part of it is all that a
-    /// test can afford of many long runs.
+    /// Simulates the first `events` events of `link`, from 1 to [`EVENTS_MAX`]. Tests use this when
+    /// many whole runs would take too long.
     fn run_within(&self, link: &Link, events: u32) -> Trace;
-    /// Compares every step of a run that is replayed with the run as it lived.
+    /// Compares the replayed state with the live state after every step.
     #[cfg(test)]
     fn replays(&self, link: &Link, events: u32) -> Result<(), String>;
 }
 
-/// A lesson in a catalog.
+/// The adapter that implements [`AnyLesson`] for the lesson `L`.
 pub struct Entry<L> {
     begin_check: fn(&Check) -> Box<dyn Checking>,
     lesson: PhantomData<fn() -> L>,
 }
 
 impl<L: Lesson> Entry<L> {
-    /// The entry of `L`.
+    /// Creates the adapter for `L`.
     pub const fn new() -> Entry<L> {
         Entry::proved_by(L::begin_check)
     }
 
-    /// The same whose checks begin so: that may be in a part of the program that comes when
-    /// something is to be proved.
+    /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
+    /// checker on demand.
     pub const fn proved_by(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
         Entry { begin_check, lesson: PhantomData }
     }

@@ -1,79 +1,80 @@
-//! What statistics count over many runs, and what a run costs.
+//! Metrics and costs of a run, and the formatting of their values.
 
 use crate::run::trace::Verdict;
 use crate::sim::OpId;
 use crate::sim::simulation::End;
 use serde::Serialize;
 
-/// One measured figure of a run.
+/// One measurement of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Metric {
-    /// Its name in JSON: `write_latency_ms`. Unit last.
+    /// The name in JSON, with the unit last: `write_latency_ms`.
     pub name: &'static str,
-    /// How the page calls it.
+    /// The label on the page.
     pub label: &'static str,
-    /// The figure; `None` when the run has none (nothing was read, say).
+    /// The value, or `None` if the run has none, for example because nothing was read.
     pub value: Option<f64>,
 }
 
 impl Metric {
-    /// A figure.
+    /// Creates a metric.
     pub fn new(name: &'static str, label: &'static str, value: Option<f64>) -> Metric {
         Metric { name, label, value }
     }
 }
 
-/// What is left of a run that nobody wants to see: its figures, and how its properties stood.
+/// The results of a run that was measured without recording a trace.
 #[derive(Clone, Debug)]
 pub struct Measured {
-    /// What the pattern measures.
+    /// The pattern's metrics.
     pub metrics: Vec<Metric>,
-    /// One for each property.
+    /// One verdict for each property.
     pub verdicts: Vec<Verdict>,
-    /// Why the run ended.
+    /// The reason that the run ended.
     pub end: End,
 }
 
-/// What theory expects of a metric over many seeds.
+/// The theoretical mean of a metric over many seeds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Theory {
-    /// The metric.
+    /// The metric's name.
     pub metric: &'static str,
-    /// The mean expected.
+    /// The expected mean.
     pub mean: f64,
-    /// Where that comes from, in a few words.
+    /// The derivation or source, in a few words.
     pub source: &'static str,
 }
 
-/// Where in its life an operation is that a person asked for.
+/// The start or the end of a client operation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Milestone {
-    /// It is taken up: the step that announces this is the asking.
+    /// The operation starts. The step that reports this counts as the request.
     Begins(OpId),
-    /// It is done: as the person wished, or refused for good.
+    /// The operation ends, either successfully or with a final refusal.
     Completes(OpId),
 }
 
-/// What a run cost.
+/// The costs of a run.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Costs {
-    /// Messages sent, copies made by the network not counted.
+    /// Number of messages sent, excluding duplicates made by the network.
     pub messages: u64,
-    /// Messages and copies that never arrived.
+    /// Number of messages and duplicates that were lost.
     pub lost: u64,
-    /// Bytes sent, at the stated size per field.
+    /// Number of bytes sent, according to the pattern's nominal field sizes.
     pub bytes: u64,
-    /// Forced writes asked for.
+    /// Number of fsyncs requested.
     pub forced_writes: u64,
-    /// Operations that were completed ([`Milestone::Completes`]).
+    /// Number of completed operations ([`Milestone::Completes`]).
     pub operations: u64,
-    /// Messages on the chain of causes that led to a completion, back to the moment of the asking;
-    /// summed over operations. Waiting for a timer adds none.
+    /// Number of messages on the causal chain from an operation's request to its completion, summed
+    /// over all operations. Waiting for a timer adds none.
     pub message_delays: u64,
 }
 
 impl Costs {
-    /// Every cost with its name, also those for each operation; `None` when none was completed.
+    /// Returns every cost with its label. The per-operation costs are `None` if no operation
+    /// completed.
     pub fn figures(&self) -> [(&'static str, Option<f64>); 7] {
         let each =
             |total: u64| (self.operations > 0).then(|| total as f64 / self.operations as f64);
@@ -89,15 +90,15 @@ impl Costs {
     }
 }
 
-/// A figure to three digits after the point at most, a narrow space between thousands; a dash
-/// when there is none.
+/// Formats a number with at most three decimals, and a narrow space between thousands. `None`
+/// becomes a dash.
 pub fn figure(value: Option<f64>) -> String {
     let Some(value) = value else { return "–".to_string() };
     let text = format!("{value:.3}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
     let (sign, digits) = match whole.strip_prefix('-') {
-        // What is rounded to nothing has no sign.
+        // Avoid a negative zero.
         Some("0") if rest.is_empty() => ("", "0"),
         Some(digits) => ("−", digits),
         None => ("", whole),
@@ -112,7 +113,7 @@ pub fn figure(value: Option<f64>) -> String {
     out + rest
 }
 
-/// A figure with about three digits that count, as means over many runs are told.
+/// Formats a number with about three significant digits, as is used for means over many runs.
 pub fn reading(value: f64) -> String {
     let per = match value.abs() {
         size if size >= 100.0 => 1.0,
@@ -142,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn figures_are_short_and_have_groups_of_three() {
+    fn numbers_are_rounded_and_grouped_by_thousands() {
         for (value, text) in [
             (Some(0.0), "0"),
             (Some(0.12345), "0.123"),
@@ -160,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn costs_for_each_operation_need_an_operation() {
+    fn per_operation_costs_need_a_completed_operation() {
         let costs = Costs { messages: 30, operations: 4, message_delays: 8, ..Costs::default() };
         let each = |costs: Costs| costs.figures().map(|(_, value)| value)[5..].to_vec();
         assert_eq!(each(costs), [Some(7.5), Some(2.0)]);

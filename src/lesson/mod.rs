@@ -1,5 +1,5 @@
-//! The interface of a pattern: the [`Lesson`] trait, and the types in which a pattern declares its
-//! settings, story, pseudocode, cards and metrics.
+//! The interface of a pattern: the [`Lesson`] trait, and the types with which a pattern declares
+//! its settings, story, pseudocode, cards and metrics.
 
 pub mod algorithm;
 mod catalog;

@@ -1,21 +1,21 @@
-//! Nodes that belong together at a moment, such as a quorum: the stage draws a line around them.
+//! Groups of nodes, such as a quorum, that the stage draws an outline around.
 
 use crate::run::trace::{Look, Trace};
 use crate::sim::time::NodeId;
 
-/// A line around some nodes.
+/// An outline around a group of nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outline {
-    /// What they have in common: "3 have the write".
+    /// A label that says what the nodes have in common, such as "3 have the write".
     pub words: String,
-    /// Who they are.
+    /// The members of the group.
     pub nodes: Vec<NodeId>,
-    /// Drawn like the messages that made them a group.
+    /// The style, which matches the messages that formed the group.
     pub look: Look,
 }
 
 impl Trace {
-    /// The groups after event `at`.
+    /// Returns the outlined groups after event `at`.
     pub fn outlines(&self, at: u32) -> Vec<Outline> {
         self.stage.outlines(at.min(self.last()))
     }

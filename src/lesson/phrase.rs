@@ -1,63 +1,63 @@
-//! Words for what a pattern names by short ids: its guarantees, the parts of its story, its
-//! experiments and checks.
+//! The wording for a pattern's ids: those of its guarantees, story parts, experiments and checks.
 //!
-//! Links, exports, exercises and tests say an id, which never changes. People read the words, which
-//! may be improved at any time.
+//! Links, exports, exercises and tests use ids, which never change. Learners read the wording,
+//! which may change at any time.
 
-/// What is said of a thing that has an id.
+/// A stable id with its current wording.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {
-    /// Its id: `fresh`.
+    /// The id, such as `fresh`.
     pub id: &'static str,
-    /// What it is called.
+    /// The displayed title.
     pub title: &'static str,
-    /// More about it; what that is depends on the thing.
+    /// A longer text. Its meaning depends on the kind of item: see `Phrases`.
     pub text: &'static str,
 }
 
-/// A phrase.
+/// Creates a phrase.
 pub const fn phrase(id: &'static str, title: &'static str, text: &'static str) -> Phrase {
     Phrase { id, title, text }
 }
 
-/// A run in which a question of the story has this answer.
+/// A run in which a prediction question has a different answer than in the story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Elsewhere {
-    /// The part that asks, by its id.
+    /// The id of the story part that asks the question.
     pub part: &'static str,
-    /// The answer, by its place.
+    /// The index of the answer that is correct in this run.
     pub answer: usize,
     /// The link without the pattern's name.
     pub run: &'static str,
 }
 
-/// Everything that a pattern names by ids.
+/// The wording for all of a pattern's ids.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Phrases {
-    /// What shall hold, each with more about it. The id is the property's name.
+    /// The guarantees, each with a description. The id is the property's name.
     pub guarantees: &'static [Phrase],
-    /// The parts of the story, each with what is said when it did not come. The id is the title of
-    /// the [`Beat`](super::Beat).
+    /// The story's parts, each with the text that is shown if it does not occur. The id is the
+    /// title of the [`Beat`](super::Beat).
     pub parts: &'static [Phrase],
-    /// The experiments, each with what to look at.
+    /// The experiments, each with a hint about what to watch for.
     pub experiments: &'static [Phrase],
-    /// What is checked in every order.
+    /// The model checks.
     pub checks: &'static [Phrase],
-    /// The ids of guarantees, each with the name by which exports have always called it. Where a
-    /// pattern has no other words for its guarantees yet, that is also the property's name.
+    /// The id of each guarantee, with the stable name that exports use for it. If the pattern has
+    /// no phrases for its guarantees yet, that name is also the property's name.
     pub exported: &'static [(&'static str, &'static str)],
-    /// Runs in which questions have the answers that they do not have in the story.
+    /// Runs in which the prediction questions have other answers than in the story.
     pub elsewhere: &'static [Elsewhere],
 }
 
-/// The phrase of this id.
+/// Returns the phrase in `all` with this id.
 ///
 /// # Panics
-/// When there is none: in a constant the program is not built then.
+///
+/// If there is none. In a constant, that is a compile error.
 pub const fn said_of(id: &str, all: &'static [Phrase]) -> &'static Phrase {
     let mut at = 0;
     while at < all.len() {
-        if same(all[at].id, id) {
+        if const_eq(all[at].id, id) {
             return &all[at];
         }
         at += 1;
@@ -65,14 +65,15 @@ pub const fn said_of(id: &str, all: &'static [Phrase]) -> &'static Phrase {
     panic!("no phrase has this id")
 }
 
-/// What `all` says of this id.
+/// Returns the description in `all` for this id.
 ///
 /// # Panics
-/// When it says nothing of it.
+///
+/// If there is none.
 pub const fn described_by(id: &str, all: &'static [(&'static str, &'static str)]) -> &'static str {
     let mut at = 0;
     while at < all.len() {
-        if same(all[at].0, id) {
+        if const_eq(all[at].0, id) {
             return all[at].1;
         }
         at += 1;
@@ -80,7 +81,8 @@ pub const fn described_by(id: &str, all: &'static [(&'static str, &'static str)]
     panic!("nothing is said of this id")
 }
 
-/// The words of a parameter, each with what `all` says of it.
+/// Pairs each option of a parameter with its description from `all`, which must list the options in
+/// the same order.
 pub const fn described<const N: usize>(
     words: [&'static str; N],
     all: &'static [(&'static str, &'static str)],
@@ -89,15 +91,15 @@ pub const fn described<const N: usize>(
     let mut described = [("", ""); N];
     let mut at = 0;
     while at < N {
-        assert!(same(words[at], all[at].0), "words and sentences in the same order");
+        assert!(const_eq(words[at], all[at].0), "words and sentences in the same order");
         described[at] = all[at];
         at += 1;
     }
     described
 }
 
-/// `==` for constants.
-const fn same(a: &str, b: &str) -> bool {
+/// String equality as a `const fn`.
+const fn const_eq(a: &str, b: &str) -> bool {
     let (a, b) = (a.as_bytes(), b.as_bytes());
     let mut at = 0;
     while at < a.len() && at < b.len() && a[at] == b[at] {
@@ -106,13 +108,13 @@ const fn same(a: &str, b: &str) -> bool {
     at == a.len() && at == b.len()
 }
 
-/// Of `all`, the one with this id, if there is one.
+/// Returns the phrase in `all` with this id, if there is one.
 pub(crate) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> {
     all.iter().find(|phrase| phrase.id == id)
 }
 
 impl Phrases {
-    /// The ids of a pattern that has no other words for its guarantees yet.
+    /// Creates the phrases of a pattern that only declares the exported names of its guarantees.
     pub const fn exported(exported: &'static [(&'static str, &'static str)]) -> Phrases {
         Phrases {
             guarantees: &[],
@@ -124,7 +126,7 @@ impl Phrases {
         }
     }
 
-    /// The id of the property of this name, if it has one, and how exports call it.
+    /// Returns the id, if any, and the exported name of the property called `name`.
     pub(crate) fn export(&self, name: &'static str) -> (Option<&'static str>, &'static str) {
         let known = self.exported.iter().find(|(id, export)| *id == name || *export == name);
         known.map_or((None, name), |(id, export)| (Some(id), export))
@@ -146,7 +148,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "no phrase has this id")]
-    fn an_id_without_a_phrase_is_a_mistake() {
+    fn an_unknown_id_panics() {
         said_of("b", ALL);
     }
 }

@@ -35,11 +35,11 @@ pub struct Shot<'s, P: Protocol> {
 
 /// A message that has been sent.
 pub struct Sent<'s, P: Protocol> {
-    /// Its sender.
+    /// The sender.
     pub from: NodeId,
-    /// Its receiver.
+    /// The receiver.
     pub to: NodeId,
-    /// Its content.
+    /// The content.
     pub message: &'s P::Message,
     /// The event that sent it.
     pub sent_by: u32,
@@ -84,7 +84,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// lost.
     pub fn flights(&self) -> Vec<(Flight, Sent<'s, P>)> {
         let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
-        // Old losses at a node that is back would suggest that it still loses messages.
+        // Hide old losses at a restarted node: they would suggest that it still loses messages.
         let visible = visible.filter(|flight| {
             let message = &self.trace.letters[flight.id as usize];
             !matches!(message.ending, Ending::Lost(_, Loss::Down))

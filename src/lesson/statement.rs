@@ -1,8 +1,8 @@
 //! Plain statements of what happened in a run, shown in place of a guarantee's title or a metric's
 //! label.
 //!
-//! A statement starts in lower case and has no full stop, like the reason for a violation. It must
-//! be true for every run in which it is shown, whatever the settings.
+//! A statement starts in lowercase and has no period, like the reason for a violation. It must be
+//! true for every run in which it is shown, whatever the settings.
 
 use super::lesson::AnyLesson;
 use super::metric::figure;

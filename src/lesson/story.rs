@@ -1,4 +1,5 @@
-//! A story: a script of acts, and beats that wait for their moment.
+//! The building blocks of a story: a script of interventions, and narrated parts that wait for a
+//! trigger.
 
 use crate::sim::fault::{Intervention, MessageFault};
 use crate::sim::protocol::{Effect, Protocol};
@@ -6,30 +7,30 @@ use crate::sim::simulation::{Envelope, Step};
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, World};
 
-/// Something a cue waits for.
+/// The trigger condition of a script line.
 pub type Condition<P> = Box<dyn Fn(&Moment<'_, P>) -> bool>;
 
-/// Picks a message by its sender, its receiver and what it says.
+/// A predicate on a message's sender, receiver and content.
 pub type Pick<P> = Box<dyn Fn(NodeId, NodeId, &<P as Protocol>::Message) -> bool>;
 
-/// A line of the script: something that happens by default and costs a link nothing.
+/// A line of the script: an intervention that happens by default, without appearing in the link.
 pub enum Cue<P: Protocol> {
-    /// Something at a time.
+    /// An intervention at a fixed time.
     At(Time, Intervention<P>),
-    /// Something so long after the first moment at which the condition is true.
+    /// An intervention with a delay after the first step at which the condition holds.
     Once(Condition<P>, Span, Intervention<P>),
-    /// Something with the first message that is picked when it is sent, whatever its number; and
-    /// how that is said beforehand: "the write to Clinic D is slow".
+    /// A fault for the first sent message that matches, whatever its ordinal. The string describes
+    /// the fault in advance: "the write to Clinic D is slow".
     Sent(Pick<P>, MessageFault, String),
 }
 
 impl<P: Protocol> Cue<P> {
-    /// `act` at `time`.
+    /// Schedules `act` at `time`.
     pub fn at(time: Time, act: Intervention<P>) -> Cue<P> {
         Cue::At(time, act)
     }
 
-    /// `act`, `wait` after the first moment at which `when` is true.
+    /// Schedules `act` with the delay `wait` after the first step at which `when` holds.
     pub fn once(
         when: impl Fn(&Moment<'_, P>) -> bool + 'static,
         wait: Span,
@@ -38,7 +39,7 @@ impl<P: Protocol> Cue<P> {
         Cue::Once(Box::new(when), wait, act)
     }
 
-    /// `fate` for the first message that `pick` picks; `words` say beforehand what that is.
+    /// Applies `fate` to the first message that matches `pick`. `words` describes this in advance.
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
         fate: MessageFault,
@@ -47,7 +48,7 @@ impl<P: Protocol> Cue<P> {
         Cue::Sent(Box::new(pick), fate, words)
     }
 
-    /// When this is the moment that the cue waited for: what shall be done, and how much later.
+    /// If `moment` triggers this line, returns the intervention and its delay.
     pub fn due(&self, moment: &Moment<'_, P>) -> Option<(Intervention<P>, Span)> {
         match self {
             Cue::At(..) => None,
@@ -62,7 +63,7 @@ impl<P: Protocol> Cue<P> {
     }
 }
 
-/// A moment of a run: the step that has just been made, and the cluster after it.
+/// A moment of a run: the latest step, and the cluster after it.
 pub struct Moment<'m, P: Protocol> {
     /// The pattern with its parameters.
     pub protocol: &'m P,
@@ -75,7 +76,7 @@ pub struct Moment<'m, P: Protocol> {
 }
 
 impl<'m, P: Protocol> Moment<'m, P> {
-    /// What was announced in this step, and by whom.
+    /// Returns the notes reported in this step, each with its node.
     pub fn notes(&self) -> impl Iterator<Item = (NodeId, &'m P::Note)> {
         self.step.applied.effects.iter().filter_map(|(who, effect)| match effect {
             Effect::Note(note) => Some((*who, note)),
@@ -83,7 +84,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
         })
     }
 
-    /// The message that arrived in this step, and from whom to whom.
+    /// Returns the sender, receiver and content of the message that this step delivered, if any.
     pub fn arrived(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
         match (&self.step.event, self.step.applied.outcome) {
             (Some(Event::Deliver { from, to, message }), Outcome::Done) => {
@@ -93,7 +94,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
         }
     }
 
-    /// The message that was lost in this step, and between whom.
+    /// Returns the sender, receiver and content of the message that was lost in this step, if any.
     pub fn lost(&self) -> Option<(NodeId, NodeId, &'m P::Message)> {
         match (&self.step.event, self.step.applied.outcome) {
             (Some(Event::Deliver { from, to, message }), Outcome::Lost(_)) => {
@@ -103,7 +104,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
         }
     }
 
-    /// The command that was given in this step, and to whom.
+    /// Returns the target node and the command that this step issued, if any.
     pub fn command(&self) -> Option<(NodeId, &'m P::Command)> {
         match &self.step.event {
             Some(Event::Command { node, command }) => Some((*node, command)),
@@ -112,28 +113,29 @@ impl<'m, P: Protocol> Moment<'m, P> {
     }
 }
 
-/// A part of the story. It waits for its moment and says what was seen; if the moment never
-/// comes, the story says so.
+/// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
+/// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// A title that is true whatever the parameters are.
+    /// The part's id, or else a title that is true under all settings.
     pub title: &'static str,
-    /// What to say when this is the moment.
+    /// The trigger: returns the narration if the part occurs at this moment.
     pub when: fn(&Moment<'_, P>) -> Option<String>,
-    /// What to say when it never came; empty when there is nothing to say then, and the beat is
-    /// listed only in runs in which it comes.
+    /// The text to show if the part never occurs. If empty, the part is listed only in runs in
+    /// which it occurs.
     pub absent: &'static str,
-    /// A question to stop at.
+    /// A prediction question at which playback stops.
     pub predict: Option<Prediction<P>>,
 }
 
-/// A question about what happens next. Nobody knows the answer before it has been played.
+/// A question about what happens next. The run itself determines the answer.
 pub struct Prediction<P: Protocol> {
     /// The question.
     pub question: &'static str,
-    /// Whether what the question takes for granted is so; else it is not asked.
+    /// Whether the question's premise holds. If not, the question is not asked.
     pub premise: fn(&Moment<'_, P>) -> bool,
     /// The answers to choose from.
     pub options: &'static [&'static str],
-    /// Looked at on every step after the beat: the option this step shows to be right.
+    /// Called on each step after the part: returns the index of the option that the step proves
+    /// correct.
     pub settle: fn(&Moment<'_, P>) -> Option<usize>,
 }

@@ -7,7 +7,7 @@ use crate::draw::Color;
 use crate::link::Link;
 use crate::run::trace::{NarratedPart, Question};
 
-/// The chapters of a pattern, and the settings that stand above its scene.
+/// The chapters of a pattern, and the settings that are shown above its scene.
 #[derive(Copy, Clone, Debug)]
 pub struct Storyboard {
     /// The chapters, in order.
@@ -26,9 +26,9 @@ pub struct Storyboard {
 /// A word of the story in the color of the thing that it names.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Word {
-    /// The word as it stands between the brackets.
+    /// The text between the brackets.
     pub text: &'static str,
-    /// Its color.
+    /// The word's color.
     pub color: Color,
     /// The code of the node that it names, or `""`.
     pub node: &'static str,
@@ -46,21 +46,21 @@ impl Word {
     }
 }
 
-/// One run of a pattern, told in parts.
+/// One run of a pattern, narrated in parts.
 #[derive(Copy, Clone, Debug)]
 pub struct Chapter {
-    /// Its title, such as "The problem".
+    /// The title, such as "The problem".
     pub title: &'static str,
-    /// Its link without the pattern's name: `r=1&w=1`.
+    /// The chapter's link, without the pattern's name: `r=1&w=1`.
     pub query: &'static str,
     /// Cues that the scene gets throughout the chapter.
     pub cues: &'static [&'static str],
-    /// Settings that do not stand above the scene, because they are not introduced yet.
+    /// Settings that are not shown above the scene, because they have not been introduced yet.
     pub hidden_settings: &'static [&'static str],
     /// Whether the event line and the labels of the diagram are hidden, because they would show a
     /// mechanism that is not introduced yet.
     pub hides_mechanism: bool,
-    /// Its parts, in order. The first one is at the event at which the link opens.
+    /// The parts, in order. The first is at the event where the link opens.
     pub parts: &'static [Part],
 }
 
@@ -69,13 +69,13 @@ pub struct Chapter {
 pub struct Part {
     /// An id that is unique in the storyboard.
     pub id: &'static str,
-    /// The event at which it is told.
+    /// The event at which the part is shown.
     pub event: u32,
-    /// Its title.
+    /// The title.
     pub title: &'static str,
-    /// Its text, with `[[words]]` marked.
+    /// The text, with `[[words]]` marked.
     pub text: &'static str,
-    /// The keys of the scene's items that it is about.
+    /// The keys of the scene's items to highlight.
     pub focus: &'static [&'static str],
     /// Cues that the scene gets at this part only.
     pub cues: &'static [&'static str],
@@ -94,9 +94,9 @@ pub struct Quiz {
     pub question: &'static str,
     /// The answers to choose from.
     pub options: &'static [&'static str],
-    /// The index of the right one.
+    /// The index of the correct option.
     pub answer: usize,
-    /// The reason for it.
+    /// The explanation of the answer.
     pub reason: &'static str,
 }
 
@@ -111,17 +111,17 @@ impl Part {
         Part { id, event, title, text, focus: &[], cues: &[], quiz: None, detail: "", runs: &[] }
     }
 
-    /// Sets the items that it is about.
+    /// Sets the items to highlight.
     pub const fn about(self, focus: &'static [&'static str]) -> Part {
         Part { focus, ..self }
     }
 
-    /// Sets its cues.
+    /// Sets the part's cues.
     pub const fn cued(self, cues: &'static [&'static str]) -> Part {
         Part { cues, ..self }
     }
 
-    /// Sets its question.
+    /// Sets the part's question.
     pub const fn asking(self, quiz: Quiz) -> Part {
         Part { quiz: Some(quiz), ..self }
     }
@@ -131,7 +131,7 @@ impl Part {
         Part { detail, ..self }
     }
 
-    /// Sets the runs that it offers.
+    /// Sets the other runs to offer.
     pub const fn offering(self, runs: &'static [(&'static str, &'static str)]) -> Part {
         Part { runs, ..self }
     }
@@ -165,12 +165,12 @@ impl Storyboard {
 }
 
 impl Chapter {
-    /// Returns its link.
+    /// Returns the chapter's link.
     pub fn link(&self, pattern: &str) -> Link {
         Link::parse(&format!("{pattern}?{}", self.query))
     }
 
-    /// Returns its parts in the form in which a trace holds its story.
+    /// Returns the parts in the form in which a trace holds its story.
     pub(crate) fn narrated(&self) -> Vec<NarratedPart> {
         let narrate = |(place, part): (usize, &Part)| NarratedPart {
             name: part.id,

@@ -1,11 +1,12 @@
-//! What is worth trying on a pattern: where comparisons and many runs begin.
+//! A pattern's defaults for **Compare settings** and **Many runs**.
 
-/// What a pattern says of the experiments that teach most. Everything else can be tried as well.
+/// A pattern's most instructive starting points for comparisons and surveys. The learner can choose
+/// others.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Study {
-    /// The parameter whose values are best seen side by side on the same luck.
+    /// The parameter whose values are most worth comparing side by side, with the same seed.
     pub compare: Option<&'static str>,
-    /// The parameters of a link, such as `workload=probe`, under which many runs measure the
-    /// pattern and not the story's script; empty when there is nothing better than the script.
+    /// A link query, such as `workload=probe`, under which a survey measures the pattern instead of
+    /// the story's script. Empty if the script is the best workload.
     pub measure: &'static str,
 }

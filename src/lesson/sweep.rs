@@ -1,24 +1,24 @@
-//! A sweep: a question about a pattern whose answer is a curve, declared as data.
+//! Parameter sweeps: predefined surveys that plot metrics against the values of one parameter.
 //!
 //! ```text
-//! measure ┤          ╱ ○  a line: the base link under its settings; ○ a mean over many seeds
-//!         │      ○ ╱      with its 95 % band
-//!         │  ○─ ─ ─ ─     theory beside it, wherever the pattern has one for that link
+//!  metric ┤          ╱ ○  a series: the base link plus its settings; ○ is a mean over many seeds
+//!         │      ○ ╱      with its 95% confidence interval
+//!         │  ○─ ─ ─ ─     the theoretical value, if the pattern has one for that link
 //!         └──┬───┬───┬──▶ the values of one parameter
 //! ```
 //!
-//! Whoever declares one says what is varied and what is read off; the runs, the statistics, the
-//! drawing and the table are the same for all patterns.
+//! A pattern declares only the parameter to vary and the metrics to plot. The runs, statistics,
+//! chart and table are shared by all patterns.
 
 use crate::link::Link;
 
-/// How values are spaced along an axis.
+/// The scale of an axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Spacing {
-    /// In proportion, from 0 upwards.
+    /// Linear, starting at 0.
     #[default]
     Linear,
-    /// Each factor the same distance.
+    /// Logarithmic.
     Log,
 }
 
@@ -27,85 +27,85 @@ pub enum Spacing {
 pub struct Plot {
     /// The name of the metric.
     pub metric: &'static str,
-    /// What its figures are.
+    /// The kind of values that the metric has.
     pub figures: Figures,
-    /// How the vertical is spaced.
+    /// The scale of the y-axis.
     pub spacing: Spacing,
 }
 
-/// What the figures of a metric are, which decides how sure their mean is.
+/// The kind of values that a metric has, which determines the confidence interval of its mean.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Figures {
-    /// Amounts, of any size.
+    /// Quantities of any size.
     Amounts,
-    /// 1 for a run in which something happened, 0 for one in which it did not.
+    /// Indicators: 1 for a run in which an outcome occurred, and 0 otherwise.
     Shares,
 }
 
 impl Plot {
-    /// The means of a metric, from 0 upwards.
+    /// Plots the mean of `metric` on a linear axis.
     pub const fn of(metric: &'static str) -> Plot {
         Plot { metric, figures: Figures::Amounts, spacing: Spacing::Linear }
     }
 
-    /// The share of runs in which a metric is 1 and not 0.
+    /// Plots the fraction of runs in which `metric` is 1 rather than 0.
     pub const fn share(metric: &'static str) -> Plot {
         Plot { metric, figures: Figures::Shares, spacing: Spacing::Linear }
     }
 
-    /// The same on a logarithmic vertical.
+    /// Makes the y-axis logarithmic.
     pub const fn logarithmic(self) -> Plot {
         Plot { spacing: Spacing::Log, ..self }
     }
 }
 
-/// A line of a sweep.
+/// One data series of a sweep.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// What it is called, short: "dotted".
+    /// A short label, such as "dotted".
     pub name: &'static str,
-    /// What it adds to the base link: "scheme=dotted".
+    /// The query that is added to the base link, such as "scheme=dotted".
     pub link: &'static str,
 }
 
-/// Many runs over the values of a parameter.
+/// A survey of many runs over the values of one parameter.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Sweep {
-    /// Its name on the command line: "unavailability".
+    /// The name on the command line, such as "unavailability".
     pub name: &'static str,
     /// The question: "What a shorter lease costs".
     pub title: &'static str,
-    /// What to look at in the answer, and what it comes from.
+    /// A hint about what to look for in the result, and its cause.
     pub watch: &'static str,
-    /// The claim of the pattern that it shows, from 1.
+    /// The number of the claim that the sweep demonstrates, from 1.
     pub claim: u8,
-    /// The link of all runs without the pattern's name: "workload=crash".
+    /// The query that all runs share, such as "workload=crash".
     pub base: &'static str,
-    /// The parameter on the horizontal.
+    /// The parameter on the x-axis.
     pub over: &'static str,
-    /// Its values, as links write them, from left to right.
+    /// The parameter's values in link syntax, from left to right.
     pub values: &'static [&'static str],
-    /// How the horizontal is spaced. Values that are no amounts are spaced evenly.
+    /// The scale of the x-axis. Non-numeric values are spaced evenly.
     pub spacing: Spacing,
-    /// Its lines; with none there is one, which is the base link.
+    /// The data series. If empty, the base link is the only series.
     pub lines: &'static [Setting],
-    /// Its charts, one below the other.
+    /// The charts, from top to bottom.
     pub plots: &'static [Plot],
-    /// Runs for every point, with seeds from 1.
+    /// Number of runs for each point, with seeds from 1.
     pub seeds: u32,
 }
 
 impl Sweep {
-    /// At most so many values, lines and charts.
+    /// Maximum number of values on the x-axis.
     pub const VALUES_MAX: usize = 12;
-    /// Every line has an ink of its own.
+    /// Maximum number of data series. Each needs its own color.
     pub const LINES_MAX: usize = 4;
-    /// One below the other.
+    /// Maximum number of charts, which are stacked vertically.
     pub const PLOTS_MAX: usize = 3;
-    /// At most so many runs in all.
+    /// Maximum total number of runs.
     pub const RUNS_MAX: usize = 4_000;
 
-    /// The link of a line's runs, before the value is set.
+    /// Returns the link for a series, before the swept parameter is set.
     pub fn link(&self, pattern: &str, setting: &Setting) -> Link {
         let (base, more) = (self.base, setting.link);
         let (base, more) = (format!("{pattern}?{base}"), format!("{pattern}?{more}"));
@@ -118,7 +118,7 @@ impl Sweep {
         link
     }
 
-    /// The lines, at least one.
+    /// Returns the data series. There is at least one.
     pub fn settings(&self) -> &'static [Setting] {
         const BASE: &[Setting] = &[Setting { name: "", link: "" }];
         if self.lines.is_empty() { BASE } else { self.lines }

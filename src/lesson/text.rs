@@ -1,6 +1,8 @@
-//! Sentences that every pattern shares: what happened, what a person does, how a history is judged.
+//! Learner-facing text that all patterns share: event captions, descriptions of interventions, and
+//! linearizability verdicts.
 //!
-//! Each is made of facts. What only one pattern says is in its own `text.rs`.
+//! Each sentence is built from facts. Text that is specific to a pattern is in that pattern's
+//! `text` module.
 
 use super::lesson::Lesson;
 use super::phrase::{Phrase, phrase};
@@ -10,7 +12,7 @@ use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span};
 use std::fmt::Display;
 
-// Settings that most patterns have: what the form calls them, and what they control.
+// The labels and descriptions of the settings that most patterns have.
 
 pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("loss", "Loss", "How many messages never arrive"),
@@ -28,7 +30,7 @@ pub(crate) const SETTINGS: &[Phrase] = &[
 
 // Events.
 
-/// The first event of every run.
+/// The caption of the first event of every run.
 pub(crate) const START: &str = "The cluster starts.";
 
 /// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation.
@@ -41,32 +43,33 @@ pub(crate) fn in_sentence(title: &str) -> String {
     }
 }
 
-/// A message arrives.
+/// Returns the caption for a delivered message.
 pub(crate) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
     format!("{to} receives {message} from {from}.")
 }
 
-/// A message is lost.
+/// Returns the caption for a lost message.
 pub(crate) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
     format!("{message} from {from} to {to} is lost: {why}.")
 }
 
-/// A timer goes off.
+/// Returns the caption for a timer that fires.
 pub(crate) fn goes_off(node: &str, timer: &dyn Display) -> String {
     format!("{node}: {timer}.")
 }
 
-/// A forced write is done.
+/// Returns the caption for a completed fsync.
 pub(crate) fn is_on_disk(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 
-/// A person asks a node for something.
-pub(crate) fn is_asked(node: &str, command: &dyn Display, void: Option<&str>) -> String {
+/// Returns the caption for a client command.
+pub(crate) fn command_issued(node: &str, command: &dyn Display, void: Option<&str>) -> String {
     with_effect(format!("{node} is asked: {command}"), void)
 }
 
-/// An intervention, as a sentence that says so when it has no effect.
+/// Turns the description of an intervention into a sentence, and adds the reason if it had no
+/// effect.
 pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
     match void {
         None => format!("{}.", capital(&words)),
@@ -74,12 +77,12 @@ pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
     }
 }
 
-/// What is added when a node crashes in the middle of a step.
-pub(crate) fn crashes_in_it(node: &str) -> String {
+/// Returns the sentence that is appended when a node crashes in the middle of a step.
+pub(crate) fn crashes_mid_step(node: &str) -> String {
     format!("{node} crashes in the middle of it.")
 }
 
-/// `1 row`, `2 rows`.
+/// Formats a count with a regular plural: `1 row`, `2 rows`.
 pub fn many(count: impl Into<u64>, what: &str) -> String {
     match count.into() {
         1 => format!("1 {what}"),
@@ -105,8 +108,8 @@ pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     pieces
 }
 
-/// With a capital at its beginning, if that is a letter of Latin-1. Symbols such as φ stay what
-/// they are, and the page needs no table of all scripts.
+/// Capitalizes the first character if it is a Latin-1 letter. Symbols such as φ are unchanged, and
+/// the page needs no Unicode case tables.
 pub fn capital(text: &str) -> String {
     let large = |letter: char| match u8::try_from(letter) {
         Ok(small @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(small - 0x20),
@@ -118,22 +121,23 @@ pub fn capital(text: &str) -> String {
 
 // Histories.
 
-/// Why a history is not that of a single copy; `operations` is the smallest set that shows it.
+/// Returns the reason that a history is not linearizable. `operations` is the smallest set that
+/// proves it.
 pub fn no_order(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }
 
-/// Why a long history is not judged.
+/// Returns the reason that a history of more than `most` operations is not checked.
 pub fn too_long(most: usize) -> String {
     format!("only histories of up to {most} operations are judged")
 }
 
-/// Why a history with many operations at once is not judged.
+/// The reason that a history with many concurrent operations is not checked.
 pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every order could be tried";
 
 // Interventions.
 
-/// An intervention in words: "Clinic E crashes".
+/// Describes an intervention: "Clinic E crashes".
 pub fn words<L: Lesson>(act: &Intervention<L>, cast: &[Actor]) -> String {
     match act {
         Intervention::Command(node, command) => command_words(*node, command, cast),
@@ -146,7 +150,7 @@ fn command_words(node: NodeId, command: &dyn Display, cast: &[Actor]) -> String 
     format!("{}: {command}", cast[node.index()].name)
 }
 
-/// A decision about a message in words.
+/// Describes a message fault.
 pub fn fate_words(message: MessageName, fate: MessageFault, cast: &[Actor]) -> String {
     let name = |id: NodeId| cast[id.index()].name.as_str();
     let MessageName { from, to, ordinal } = message;
@@ -160,7 +164,7 @@ pub fn fate_words(message: MessageName, fate: MessageFault, cast: &[Actor]) -> S
     }
 }
 
-/// A fault in words.
+/// Describes a node or network fault.
 pub fn fault_words(fault: &Fault, cast: &[Actor]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
     match fault {
@@ -191,7 +195,7 @@ pub fn fault_words(fault: &Fault, cast: &[Actor]) -> String {
     }
 }
 
-/// "the network splits: Clinic A, Clinic B | Clinic C", or the one-way connections that are cut.
+/// Describes a partition ("the network splits: Clinic A, Clinic B | Clinic C") or a one-way cut.
 fn cut_words(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
     let names = |ids: &[NodeId]| {
         let names: Vec<&str> = ids.iter().map(|id| cast[id.index()].name.as_str()).collect();

@@ -1,55 +1,56 @@
-//! A tree beside the stage, declared by a pattern as data: what is worked out from what.
+//! An operator tree beside the stage, such as a query plan, which a pattern declares as data.
 //!
 //! ```text
 //!                           rows   bytes   time   as of       columns, named by the pattern
 //! ● sum of values              1       8   31 ms   1.2 s
-//! └─● join on symbol          24     960   30 ms   1.2 s      a reading says what went up the edge
+//! └─● join on symbol          24     960   30 ms   1.2 s      statistics of the operator's output
 //!   ├─● fetch positions       12     480   14 ms   1.9 s
 //!   └─○ fetch prices           …                              an operator that waits
 //! ```
 //!
-//! A run keeps no trees. The one at an event is sampled from the state of the run there, as cards
-//! are, so that it fills in as the run proceeds and can be taken back exactly.
+//! A trace stores no trees. Like cards, a tree is computed from the run's state at an event, so it
+//! fills in as the run proceeds and rewinds exactly.
 
 use super::inspect::Tone;
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
 
-/// A tree at a moment.
+/// An operator tree at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tree {
-    /// What it works out, in a line: the question that was asked.
+    /// The question that the tree computes, in one line.
     pub title: String,
-    /// What came of it in a few words, once it is there: "7 rows". The rows are those of the root.
+    /// A short summary of the result once it is available, such as "7 rows". The rows are the
+    /// root's output.
     pub result: Option<String>,
-    /// What is to be said of it as a whole, a sentence each: how it was chosen, how it stands.
+    /// Sentences about the whole tree, such as how it was chosen and its current status.
     pub remarks: Vec<String>,
-    /// What the readings of every edge are called: "rows", "bytes".
+    /// The names of the values shown on every edge, such as "rows" and "bytes".
     pub columns: Vec<&'static str>,
-    /// The root first, and every operator before those that it works on, depth first.
+    /// The operators in depth-first preorder.
     pub operators: Vec<Operator>,
-    /// Other trees that work out the same, and this one.
+    /// The equivalent trees, including this one.
     pub alternatives: Vec<Alternative>,
 }
 
-/// How far an operator is.
+/// The execution state of an operator.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Progress {
-    /// It has not begun.
+    /// It has not started.
     #[default]
     Waiting,
-    /// It is at work, or waits for what it asked for.
+    /// It is working, or waiting for a reply.
     Running,
-    /// Everything went up its edge.
+    /// It has produced all its output.
     Done,
-    /// It gave up, and what it should have contributed is missing.
+    /// It gave up, so its output is missing.
     Failed,
-    /// It is not needed: it was proved to contribute nothing.
+    /// It was pruned, because it provably contributes nothing.
     Skipped,
 }
 
 impl Progress {
-    /// In a word.
+    /// Returns the displayed name of the state.
     pub const fn word(self) -> &'static str {
         match self {
             Progress::Waiting => "waiting",
@@ -61,68 +62,66 @@ impl Progress {
     }
 }
 
-/// A node of the tree, with the edge that leads up from it.
+/// A node of the tree, with the edge to its parent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Operator {
-    /// How deep it is; the root alone is at 0. It belongs to the last one before it that is one
-    /// less deep.
+    /// The depth, which is 0 only for the root. The parent is the nearest preceding operator that
+    /// is one level higher.
     pub depth: u16,
-    /// What it does, in a few words: "join on symbol".
+    /// A short description, such as "join on symbol".
     pub label: String,
-    /// Where it runs, in a few words: "feed B".
+    /// A short name for where the operator runs, such as "feed B".
     pub place: String,
-    /// Whom that is: it is selected with the operator.
+    /// The cluster node that runs the operator. Selecting the operator selects that node.
     pub node: Option<NodeId>,
-    /// How far it is.
+    /// The execution state.
     pub progress: Progress,
-    /// What its result means: stale, partial.
+    /// The tone of the result, which may be stale or partial.
     pub tone: Tone,
-    /// What went up its edge, a reading for each column of the tree; fewer when there is no more
-    /// to say.
+    /// The statistics of the output, one for each column of the tree. Trailing ones may be omitted.
     pub readings: Vec<Reading>,
-    /// How much went up its edge, in any unit that is the same all over the tree: the edge is
-    /// drawn the thicker the more it was.
+    /// The volume of the output, in any unit that the whole tree shares. It determines the edge's
+    /// thickness.
     pub weight: u64,
 }
 
-/// A figure on an edge.
+/// A value shown on an edge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// The figure with its unit, short; empty when there is none yet.
+    /// The value with its unit. Empty if it is not known yet.
     pub text: String,
-    /// What it means.
+    /// The value's tone.
     pub tone: Tone,
 }
 
 impl Reading {
-    /// A figure with nothing special about it.
+    /// Creates a value with a plain tone.
     pub fn new(text: impl ToString) -> Reading {
         Reading { text: text.to_string(), tone: Tone::Plain }
     }
 }
 
-/// Another tree for the same question, or the one that was chosen.
+/// A candidate tree for the same question, which may be the chosen one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Alternative {
-    /// In a few words: "hash join".
+    /// A short label, such as "hash join".
     pub label: String,
-    /// What it was estimated to cost: a reading for every name of
-    /// [`Lesson::estimated`](super::Lesson::estimated).
+    /// The estimated costs, one for each metric in [`Lesson::estimated`](super::Lesson::estimated).
     pub estimates: Vec<Reading>,
-    /// Whether it is the one that runs.
+    /// Whether this is the tree that runs.
     pub chosen: bool,
-    /// The parameters that choose it, as links write them: `join=hash&pushdown=off`.
+    /// The settings that select this tree, in link syntax: `join=hash&pushdown=off`.
     pub params: String,
 }
 
-/// What there is to read of one operator.
+/// The details of one operator.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Detail {
-    /// What it does in the language of the field, line by line: the SQL of a sub-query.
+    /// The operator's code, such as the SQL of a subquery. May have several lines.
     pub code: String,
-    /// Sentences about it: why it is where it is, what became of it.
+    /// Sentences about the operator, such as why it runs where it does and how it ended.
     pub remarks: Vec<String>,
-    /// What came of it.
+    /// The operator's output.
     pub table: Table,
 }
 
@@ -131,18 +130,18 @@ pub struct Detail {
 pub struct Table {
     /// Names of the columns.
     pub head: Vec<String>,
-    /// The first rows, a cell for every column.
+    /// The first rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,
-    /// How many rows there are besides.
+    /// Number of rows that are omitted.
     pub more: u64,
 }
 
-/// At most so many operators of a tree are drawn; a longer list is cut.
+/// Maximum number of operators that are drawn. A longer list is truncated.
 pub const OPERATORS_MAX: usize = 60;
 
 impl Trace {
-    /// The tree beside the stage right after event `at`; one without operators when the pattern
-    /// has none, or none yet.
+    /// Returns the tree right after event `at`. It has no operators if the pattern has no tree, or
+    /// none yet.
     pub fn tree(&self, at: u32) -> Tree {
         let mut tree = match self.tree {
             Some(_) => self.stage.tree(at.min(self.last())),
@@ -152,7 +151,7 @@ impl Trace {
         tree
     }
 
-    /// What there is to read of an operator of that tree, by its place in it.
+    /// Returns the details of the operator with index `operator` in the tree after event `at`.
     pub fn operator(&self, at: u32, operator: usize) -> Detail {
         self.stage.operator(at.min(self.last()), operator)
     }

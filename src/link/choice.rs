@@ -1,10 +1,10 @@
-//! The words of a parameter as an enum: one declaration for links, forms, handlers and tests.
+//! Declares the options of a parameter as an enum that links, forms, handlers and tests share.
 //!
 //! ```
 //! use patternscope::lesson::{Choice, choice};
 //!
 //! choice! {
-//!     /// What becomes of writes for clinics that do not answer.
+//!     /// The handling of writes for unreachable clinics.
 //!     pub enum Handoff {
 //!         Off = "off", "they are lost to them until repaired";
 //!         Hints = "hints", "the coordinator keeps hints, which count for nothing";
@@ -15,29 +15,30 @@
 //! assert_eq!(Handoff::read("of"), None);
 //! ```
 
-/// An enum whose variants are the words of a parameter; declare it with [`choice!`].
+/// An enum whose variants are the options of a parameter. Declare it with [`choice!`].
 pub trait Choice: Copy + PartialEq + 'static {
-    /// Every variant, in the order of the form.
+    /// Every variant, in the order in which the form lists them.
     const ALL: &'static [Self];
-    /// The word of each in links, and what it means.
+    /// Each variant's keyword in links, and its description.
     const WORDS: &'static [(&'static str, &'static str)];
 
-    /// Its word in links.
+    /// Returns the variant's keyword in links.
     fn word(self) -> &'static str {
         let at = Self::ALL.iter().position(|one| *one == self).expect("ALL has every variant");
         Self::WORDS[at].0
     }
 
-    /// The variant of this word.
+    /// Returns the variant with this keyword.
     fn read(word: &str) -> Option<Self> {
         let at = Self::WORDS.iter().position(|(one, _)| *one == word)?;
         Some(Self::ALL[at])
     }
 }
 
-/// Declares an enum whose variants are the words of a parameter:
-/// `Variant = "word", "what it means";`, or `enum Name with MEANINGS { Variant = "word"; }` where
-/// what the words mean is said elsewhere.
+/// Declares an enum whose variants are the options of a parameter.
+///
+/// Write each variant as `Variant = "word", "description";`. If the descriptions are kept
+/// elsewhere, write `enum Name with MEANINGS { Variant = "word"; }`.
 #[macro_export]
 macro_rules! choice {
     ($(#[$about:meta])* $seen:vis enum $name:ident with $means:path {
@@ -74,7 +75,7 @@ macro_rules! choice {
 pub use choice;
 
 choice! {
-    /// The words of a switch.
+    /// The options of an on/off parameter.
     pub enum Switch {
         On = "on", "on";
         Off = "off", "off";

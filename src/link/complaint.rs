@@ -1,27 +1,27 @@
-//! What is told to a person whose link asks for something that cannot be.
+//! Reports about invalid parts of a link, which are shown to the user.
 
 use serde::Serialize;
 use std::fmt;
 
-/// A part of a link that could not be used, and what was done instead.
+/// An invalid part of a link, and how it was handled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Complaint {
-    /// The part as it was typed, shortened when it is very long.
+    /// The part as typed, truncated if it is very long.
     pub part: String,
-    /// A sentence: what is wrong, and what is used instead.
+    /// A sentence that says what is wrong and what is used instead.
     pub why: String,
 }
 
 const LONGEST: usize = 60;
 
 impl Complaint {
-    /// A complaint about `part`.
+    /// Creates a complaint about `part`.
     pub fn new(part: &str, why: &str) -> Complaint {
         Complaint { part: shortened(part), why: why.to_string() }
     }
 }
 
-/// What was typed, as far as somebody may want to read it.
+/// Truncates user input to a readable length.
 pub(crate) fn shortened(typed: &str) -> String {
     let mut short: String = typed.chars().take(LONGEST).collect();
     if short.len() < typed.len() {

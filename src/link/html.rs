@@ -1,6 +1,7 @@
-//! What HTML makes of the signs of a link: `&amp;` for `&`, and `¢` for the beginning of `&cent…`.
+//! Undoes HTML damage to a link: escapes such as `&amp;`, and accidental entities such as `¢` for
+//! the start of `&cent…`.
 
-/// What HTML makes of characters that stand in links; `&` comes first, and may come again.
+/// The entities for characters that occur in links. `&` comes first, and may be escaped repeatedly.
 const ENTITIES: &[(&str, &str)] = &[
     ("amp", "&"),
     ("#38", "&"),
@@ -33,8 +34,8 @@ const ENTITIES: &[(&str, &str)] = &[
     ("zerowidthspace", ""),
 ];
 
-/// What HTML makes of `&` and the beginning of a name, even without a semicolon.
-const SIGNS: &[(char, &str)] = &[
+/// Legacy entities that browsers decode even without a semicolon, which corrupts a name after `&`.
+const LEGACY_ENTITIES: &[(char, &str)] = &[
     ('¢', "&cent"),
     ('©', "&copy"),
     ('®', "&reg"),
@@ -46,19 +47,22 @@ const SIGNS: &[(char, &str)] = &[
     ('¤', "&curren"),
 ];
 
-/// `text` with the signs that were meant.
+/// Returns `text` with entities decoded, and accidentally decoded ones restored.
 pub(super) fn without_entities(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(at) = rest.find(|c| c == '&' || SIGNS.iter().any(|(sign, _)| *sign == c)) {
+    while let Some(at) =
+        rest.find(|c| c == '&' || LEGACY_ENTITIES.iter().any(|(sign, _)| *sign == c))
+    {
         out.push_str(&rest[..at]);
         let first = rest[at..].chars().next().unwrap_or('&');
         rest = &rest[at + first.len_utf8()..];
         if first != '&' {
-            // In a word such a sign means itself; before the rest of a name it was a separator.
+            // Restore the entity only before the rest of a parameter name. Elsewhere the character
+            // is literal.
             let end = rest.find(|c: char| !c.is_ascii_lowercase() && c != '_');
             let names = end.is_some_and(|end| end > 0 && rest[end..].starts_with('='));
-            let sign = SIGNS.iter().find(|(sign, _)| names && *sign == first);
+            let sign = LEGACY_ENTITIES.iter().find(|(sign, _)| names && *sign == first);
             match sign {
                 Some((_, text)) => out.push_str(text),
                 None => out.push(first),
@@ -66,7 +70,7 @@ pub(super) fn without_entities(text: &str) -> String {
             continue;
         }
         let mut sign = "&";
-        // What was made HTML twice is `&amp;amp;`.
+        // Text that was escaped twice has `&amp;amp;`.
         while let Some((name, after)) = entity(rest).filter(|_| sign == "&") {
             (sign, rest) = (name, after);
         }
@@ -75,7 +79,7 @@ pub(super) fn without_entities(text: &str) -> String {
     out + rest
 }
 
-/// The character of the entity that `text` goes on with after its `&`, and the rest.
+/// Parses the entity in `text`, which starts just after the `&`. Returns its value and the rest.
 fn entity(text: &str) -> Option<(&'static str, &str)> {
     let end = text.bytes().take(16).position(|byte| byte == b';')?;
     let (name, after) = (text.get(..end)?, text.get(end + 1..)?);

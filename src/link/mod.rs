@@ -1,15 +1,16 @@
-//! Link ⇄ text. Never fails, knows no pattern, and loses nothing that a person typed.
+//! Parses and formats links. Parsing never fails, knows no pattern, and preserves what the user
+//! typed.
 //!
 //! ```text
 //! #/quorum?n=5&r=2&w=2&seed=7&do=12ms.crash.E~40ms.restart.E&skip=2&at=17&run=24-kD93…
-//!   pattern └─── parameters ──┘ └───── interventions ──────┘ └cue┘ └view┘ └── digest ──┘
+//!   pattern └─── parameters ──┘ └───── interventions ──────┘ script └view┘ └── digest ──┘
 //! ```
 //!
-//! An exercise has parts of its own ([`exercise`](crate::exercise)), and so has what somebody
-//! writes beside a run: `note=17.Why+does+D+wait%3F`.
+//! An [`exercise`](crate::exercise) adds parts of its own, and so do annotations of a run:
+//! `note=17.Why+does+D+wait%3F`.
 //!
-//! What mail, chats and wikis do to a link is undone here (`link/pasted.rs`); what people write
-//! otherwise than it is declared is understood by who knows the declarations.
+//! Damage from mail, chat and wiki software is undone here (`pasted.rs`). Misspelled settings and
+//! interventions are interpreted later, once the pattern's declarations are known.
 
 pub mod choice;
 pub mod complaint;
@@ -25,42 +26,42 @@ pub use complaint::Complaint;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// The longest link that is read, in bytes; what is percent-encoded counts as what it stands for.
+/// Maximum length of a link, in bytes. A percent-encoded byte counts as one.
 pub const LENGTH_MAX: usize = 120 * 1_024;
 
-/// The length of `text` as [`LENGTH_MAX`] has it.
+/// Returns the length of `text` as [`LENGTH_MAX`] counts it.
 pub fn length(text: &str) -> usize {
     let is_code = |three: &[u8]| three[0] == b'%' && three[1..].iter().all(u8::is_ascii_hexdigit);
     text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_code(three)).count()
 }
 
-/// The parameter that stands for all of a link that is too long. Nobody declares it.
+/// The name of the placeholder parameter that replaces an overlong link. No pattern declares it.
 pub(crate) const TOO_LONG: &str = "…";
 
-/// What an address says after `#`: the whole input of a run, and where one looks.
+/// The fragment of a URL: the whole input of a run, plus the state of the view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
     /// The pattern's name; empty for the home page.
     pub pattern: String,
-    /// The exercise that the run belongs to, by its name.
+    /// The id of the exercise that the run belongs to.
     pub exercise: Option<String>,
     /// Parameters as typed, unknown ones included, in the order in which they were typed.
     pub params: Vec<(String, String)>,
-    /// What an exercise does by itself: interventions as typed.
+    /// The interventions that the exercise provides, as typed.
     pub given: Vec<String>,
     /// Interventions as typed, in order.
     pub acts: Vec<String>,
-    /// Steps of the story's script that are left out, as typed.
+    /// The lines of the story's script to skip, as typed.
     pub skips: Vec<String>,
-    /// What solves the exercise, as typed.
+    /// The exercise's goals, as typed.
     pub goal: Option<String>,
-    /// What may be done to solve it, as typed.
+    /// The exercise's budget, as typed.
     pub may: Option<String>,
-    /// Its task, in somebody's own words.
+    /// The task text of a custom exercise.
     pub task: Option<String>,
-    /// What somebody wrote beside the run: an event and a text, as typed.
+    /// Annotations of the run, each an event and a text, as typed.
     pub notes: Vec<String>,
-    /// The event that is looked at, as typed.
+    /// The event at the cursor, as typed.
     pub at: Option<String>,
     /// The node, message or event that is selected, as typed.
     pub select: Option<String>,
@@ -68,71 +69,72 @@ pub struct Link {
     pub with: Option<String>,
     /// The cut through the lanes, as typed.
     pub cut: Option<String>,
-    /// Whether the diagram writes every event's logical clock beside it, as typed.
+    /// Whether the diagram shows each event's vector clock, as typed.
     pub clocks: Option<String>,
-    /// Whether only the stage, the diagram and the transport are shown, as typed.
+    /// Whether only the stage, the diagram and the playback controls are shown, as typed.
     pub embed: Option<String>,
     /// The digest of the run that was shared.
     pub run: Option<String>,
 }
 
 impl Link {
-    /// The home page of `pattern` with every default.
+    /// Returns the link to the default run of `pattern`.
     pub fn of(pattern: &str) -> Link {
         Link { pattern: pattern.to_string(), ..Link::default() }
     }
 
-    /// Reads `text`: a link with or without `#/`, a whole address, or a sentence with one in it.
+    /// Parses `text`: a link with or without `#/`, a whole URL, or a sentence that contains one.
     pub fn parse(text: &str) -> Link {
         let size = length(text);
         let link = (size <= LENGTH_MAX).then(|| Link::read(text));
-        // Written out, a link may be longer than it was typed, and that must be read again.
+        // Encoding can make a link longer than it was typed, and the encoded form must also parse.
         let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.address()) <= LENGTH_MAX;
         link.filter(fits).unwrap_or_else(|| Link::too_long(text))
     }
 
     fn read(text: &str) -> Link {
-        let text = pasted::link_in(text);
+        let text = pasted::extract_link(text);
         let (pattern, query) = text.split_once('?').unwrap_or((&text, ""));
         let mut link = Link::of(decode(pattern.trim_end_matches('/')).trim());
         for (name, value) in parts::parts(query) {
-            let said = || Some(decode(value).trim().to_string());
-            match parts::word(&name) {
-                Some("exercise") => link.exercise = said(),
+            let decoded = || Some(decode(value).trim().to_string());
+            match parts::reserved_name(&name) {
+                Some("exercise") => link.exercise = decoded(),
                 Some("given") => link.given.extend(parts::acts(value)),
                 Some("do") => link.acts.extend(parts::acts(value)),
                 Some("skip") => link.skips.extend(parts::skips(value)),
-                Some("goal") => link.goal = said(),
-                Some("may") => link.may = said(),
-                Some("task") => link.task = Some(prose(value)),
-                Some("note") => link.notes.push(prose(value)),
-                Some("at") => link.at = said(),
-                Some("select") => link.select = said(),
-                Some("with") => link.with = said(),
-                Some("cut") => link.cut = said(),
-                Some("clocks") => link.clocks = said(),
-                Some("embed") => link.embed = said(),
-                Some("run") => link.run = said(),
-                _ => link.params.extend(said().map(|value| (name, value))),
+                Some("goal") => link.goal = decoded(),
+                Some("may") => link.may = decoded(),
+                Some("task") => link.task = Some(decode_text(value)),
+                Some("note") => link.notes.push(decode_text(value)),
+                Some("at") => link.at = decoded(),
+                Some("select") => link.select = decoded(),
+                Some("with") => link.with = decoded(),
+                Some("cut") => link.cut = decoded(),
+                Some("clocks") => link.clocks = decoded(),
+                Some("embed") => link.embed = decoded(),
+                Some("run") => link.run = decoded(),
+                _ => link.params.extend(decoded().map(|value| (name, value))),
             }
         }
         link
     }
 
-    /// The pattern of a link that is too long, and its beginning as a parameter that nobody knows.
+    /// Returns the stand-in for an overlong link: its pattern, and its start as an unknown
+    /// parameter.
     fn too_long(text: &str) -> Link {
         let beginning: String = text.chars().take(200).collect();
         let pattern = Link::parse(&beginning).pattern;
         Link { params: vec![(TOO_LONG.to_string(), beginning)], ..Link::of(&pattern) }
     }
 
-    /// What is typed for parameter `name`.
+    /// Returns the last value typed for the parameter `name`.
     pub fn param(&self, name: &str) -> Option<&str> {
         let typed = self.params.iter().rev().find(|(typed, _)| typed == name);
         typed.map(|(_, value)| value.as_str())
     }
 
-    /// The same link with `name` set to `value`, or back to its default.
+    /// Sets the parameter `name` to `value`, or resets it to its default for `None`.
     pub fn with_param(mut self, name: &str, value: Option<&str>) -> Link {
         let place = self.params.iter().position(|(typed, _)| typed == name);
         self.params.retain(|(typed, _)| typed != name);
@@ -143,7 +145,7 @@ impl Link {
         self
     }
 
-    /// The experiment alone: what determines the trace.
+    /// Returns only the parts of the link that determine the trace.
     pub fn experiment(&self) -> Link {
         Link {
             pattern: self.pattern.clone(),
@@ -155,7 +157,7 @@ impl Link {
         }
     }
 
-    /// Whether both ask for the same run.
+    /// Whether both links describe the same run.
     pub fn same_experiment(&self, other: &Link) -> bool {
         self.pattern == other.pattern
             && self.params == other.params
@@ -166,14 +168,14 @@ impl Link {
 }
 
 impl fmt::Display for Link {
-    /// `/quorum?n=3&do=…`, to be put after `#`; `/` for the home page. With a digest it is a link
-    /// for others, written as [`Link::address`] does.
+    /// Formats the text after `#`: `/quorum?n=3&do=…`, or `/` for the home page. A link with a
+    /// digest is meant for sharing, and is formatted like [`Link::address`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&if self.run.is_some() { self.address() } else { self.text("-_.,:%") })
     }
 }
 
-/// As its address.
+/// Serializes the link in its URL-safe form.
 impl Serialize for Link {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.serialize_str(&self.address())
@@ -187,27 +189,30 @@ impl<'de> Deserialize<'de> for Link {
 }
 
 impl Link {
-    /// The link as it stands in an address, so that it survives mail, chats and Markdown: no `%`
-    /// that encodes nothing, and a letter or digit at its end. They take other signs there for the
-    /// end of the sentence: one digest in 32 ends with `_` or `-`.
+    /// Returns the URL-safe form of the link, which survives mail, chat and Markdown. It has no
+    /// bare `%`, and ends with a letter or a digit, because such software treats other trailing
+    /// characters as punctuation. One digest in 32 ends with `_` or `-`.
     pub fn address(&self) -> String {
         let mut text = self.text("-_.,:");
         escape_last(&mut text, &['_', '-']);
         text
     }
 
-    /// The text, in which the signs `also` stand for themselves.
+    /// Formats the link, and leaves the characters in `also` unencoded.
     fn text(&self, also: &str) -> String {
         let mut parts: Vec<String> = Vec::new();
         let encoded = encode(&self.pattern, "-_.");
         if encoded.contains('%') {
-            parts.push(pasted::EXACT.to_string());
+            parts.push(pasted::VERBATIM_MARKER.to_string());
         }
-        // Between several words of a parameter stands a `~`, as between interventions.
+        // `~` separates the options of a multi-valued parameter, just as it separates
+        // interventions.
         let also_between = format!("{also}~");
-        parts.extend(self.exercise.iter().map(|name| format!("exercise={}", said(name, also))));
+        parts.extend(
+            self.exercise.iter().map(|name| format!("exercise={}", encode_value(name, also))),
+        );
         for (name, value) in &self.params {
-            parts.push(format!("{}={}", encode(name, "-_."), said(value, &also_between)));
+            parts.push(format!("{}={}", encode(name, "-_."), encode_value(value, &also_between)));
         }
         for (name, acts) in [("given", &self.given), ("do", &self.acts)] {
             if acts.is_empty() {
@@ -215,7 +220,7 @@ impl Link {
             }
             let all: Vec<String> = acts.iter().map(|act| encode(act, also)).collect();
             let mut all = all.join("~");
-            // A `~` in a word is taken for one between interventions only where no other is.
+            // An encoded `~` is read as a separator unless the list has a literal one, so add one.
             if all.contains('%') && !all.contains('~') && parts::acts(&all) != *acts {
                 all.insert(0, '~');
             }
@@ -226,11 +231,13 @@ impl Link {
             parts.push(format!("skip={}", all.join("~")));
         }
         for (name, value) in [("goal", &self.goal), ("may", &self.may)] {
-            parts.extend(value.iter().map(|it| format!("{name}={}", said(it, &also_between))));
+            parts.extend(
+                value.iter().map(|it| format!("{name}={}", encode_value(it, &also_between))),
+            );
         }
         let texts = self.notes.iter().map(|note| ("note", note));
         for (name, text) in self.task.iter().map(|task| ("task", task)).chain(texts) {
-            parts.push(format!("{name}={}", spelled(text)));
+            parts.push(format!("{name}={}", encode_text(text)));
         }
         for (name, value) in [
             ("at", &self.at),
@@ -242,7 +249,7 @@ impl Link {
             ("run", &self.run),
         ] {
             if let Some(value) = value {
-                parts.push(format!("{name}={}", said(value, also)));
+                parts.push(format!("{name}={}", encode_value(value, also)));
             }
         }
         let mut text = format!("/{encoded}");
@@ -250,24 +257,24 @@ impl Link {
             text.push('?');
             text.push_str(&parts.join("&"));
         }
-        // These would be taken for the end of a sentence.
+        // These would be mistaken for the end of a sentence.
         escape_last(&mut text, &['.', ',', ':']);
         text
     }
 }
 
-/// A text that somebody wrote: a `+` stands for a space.
-fn prose(value: &str) -> String {
+/// Decodes free text, in which `+` stands for a space.
+fn decode_text(value: &str) -> String {
     decode(&value.replace('+', " ")).trim().to_string()
 }
 
-/// The same as it stands in a link.
-fn spelled(text: &str) -> String {
-    said(text.trim(), "-_.").replace("%20", "+")
+/// Encodes free text, with `+` for a space.
+fn encode_text(text: &str) -> String {
+    encode_value(text.trim(), "-_.").replace("%20", "+")
 }
 
-/// A value, encoded. `=3D` would look as if a mail had written it.
-fn said(value: &str, also: &str) -> String {
+/// Percent-encodes a value. A leading `3D` is escaped, because `=3D` looks like quoted-printable.
+fn encode_value(value: &str, also: &str) -> String {
     let text = encode(value, also);
     if text.starts_with("3D") { format!("%33{}", &text[1..]) } else { text }
 }
@@ -280,8 +287,8 @@ fn escape_last(text: &mut String, signs: &[char]) {
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits and `also`. A `%` in `also` stays as it
-/// is unless two hexadecimal digits follow, so that `5%` reads well and nothing is ambiguous.
+/// Percent-encodes everything but ASCII letters, digits and `also`. A `%` in `also` is kept unless
+/// two hexadecimal digits follow, so that `5%` stays readable and unambiguous.
 pub fn encode(text: &str, also: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {
@@ -328,7 +335,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_reads_and_writes() {
+    fn a_link_round_trips() {
         let text = "/quorum?n=5&r=2&w=2&seed=7&do=12ms.crash.E~40ms.restart.E&at=17";
         let link = Link::parse(&format!("#{text}"));
         assert_eq!(link.pattern, "quorum");
@@ -339,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn the_view_half_changes_no_run() {
+    fn view_state_does_not_affect_the_run() {
         let text =
             "/quorum?n=4&at=3&select=event.3&with=event.9&cut=3,4,3,3&clocks=1&embed=1&run=9-x";
         let link = Link::parse(text);
@@ -350,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_is_typed_comes_back() {
+    fn malformed_links_round_trip() {
         for text in
             ["", "/", "?", "#/q?&&=&x", "/q?a=%zz&b=%41%", "/ü?loss=5%&do=~~a%7Eb~", "%25 %2541"]
         {
@@ -361,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn a_parameter_is_set_in_place_and_taken_back() {
+    fn a_parameter_is_set_in_place_and_reset() {
         let link = Link::parse("q?n=3&r=1").with_param("n", Some("4")).with_param("w", Some("2"));
         assert_eq!(link.to_string(), "/q?n=4&r=1&w=2");
         assert_eq!(link.with_param("n", None).to_string(), "/q?r=1&w=2");

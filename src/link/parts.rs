@@ -1,35 +1,35 @@
-//! The parts of a link between `&`, and the interventions between `~`.
+//! Splits a link into its parts at `&`, and a list of interventions at `~`.
 //!
-//! A word that somebody typed into an intervention may hold any sign. So a sign that was encoded or
-//! changed on the way counts as one between parts only where no such word can hold it, or where
-//! nothing else would make sense.
+//! A free-text argument of an intervention may contain any character. So an encoded or mangled
+//! separator counts as a separator only where free text cannot occur, or where no other reading
+//! makes sense.
 
 use super::decode;
 use super::intervention::{holds_text, loose_time};
 use super::spelling::{fold, lower, narrow, plain};
 
-/// The names that every link knows; all others are parameters.
-const WORDS: &[&str] = &[
+/// The reserved names of link parts. All other names are parameters.
+const RESERVED_NAMES: &[&str] = &[
     "do", "skip", "at", "select", "with", "cut", "clocks", "embed", "run", "exercise", "given",
     "goal", "may", "task", "note",
 ];
 
-/// Longer names are none: looking further for the end of one would cost time.
+/// Maximum length of a name, which bounds the search for its end.
 const NAME_MAX: usize = 40;
 
-/// The word of every link that `name` is.
-pub(super) fn word(name: &str) -> Option<&'static str> {
-    let find = |name: &str| WORDS.iter().find(|word| **word == name).copied();
+/// Returns the reserved name that `name` matches, if any.
+pub(super) fn reserved_name(name: &str) -> Option<&'static str> {
+    let find = |name: &str| RESERVED_NAMES.iter().find(|word| **word == name).copied();
     let folded = || Some(name).filter(|name| name.len() <= NAME_MAX).map(fold);
     find(name).or_else(|| find(&folded()?))
 }
 
-/// Whether a part of this name lists interventions.
+/// Whether the part called `name` holds a list of interventions.
 fn lists_acts(name: &str) -> bool {
-    matches!(word(name.trim()), Some("do" | "given"))
+    matches!(reserved_name(name.trim()), Some("do" | "given"))
 }
 
-/// Names, decoded, and values as they stand.
+/// Splits a query into decoded names and raw values.
 pub(super) fn parts(query: &str) -> Vec<(String, &str)> {
     let mut all = Vec::new();
     for part in query.split('&').flat_map(pieces).filter(|part| !part.trim().is_empty()) {
@@ -47,10 +47,10 @@ pub(super) fn parts(query: &str) -> Vec<(String, &str)> {
     all
 }
 
-/// `part`, taken apart at each `;` after which another name follows.
+/// Splits `part` at each `;` that is followed by another name.
 fn pieces(part: &str) -> Vec<&str> {
     let (mut all, mut start) = (Vec::new(), 0);
-    // Where the intervention begins in which a `;` may be a part of a word.
+    // The start of the current intervention, in which a `;` may be free text.
     let mut act = None;
     for (at, c) in part.char_indices() {
         match c {
@@ -64,7 +64,9 @@ fn pieces(part: &str) -> Vec<&str> {
                     !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
                 };
                 let text = || act.is_some_and(|act| holds_text(&part[act..]));
-                if name.is_some_and(|name| names(name) && (word(name).is_some() || !text())) {
+                if name
+                    .is_some_and(|name| names(name) && (reserved_name(name).is_some() || !text()))
+                {
                     all.push(&part[start..at]);
                     (start, act) = (at + 1, None);
                 }
@@ -76,21 +78,21 @@ fn pieces(part: &str) -> Vec<&str> {
     all
 }
 
-/// The interventions in `value`.
+/// Splits `value` into interventions.
 pub(super) fn acts(value: &str) -> Vec<String> {
     let is_exact = value.contains('~');
     let mut all = Vec::new();
     for one in value.split('~').map(str::trim) {
         let text = decode(one);
-        let cuts = cuts(&text, is_exact);
-        if cuts.is_empty() {
+        let separators = separators(&text, is_exact);
+        if separators.is_empty() {
             all.push(text);
             continue;
         }
-        // Whoever encodes a `~` writes a space as `+`.
+        // Software that encodes `~` also writes a space as `+`.
         let text = if is_exact { text } else { decode(&one.replace('+', " ")) };
         let mut start = 0;
-        for (from, to) in cuts {
+        for (from, to) in separators {
             all.push(text[start..from].trim().to_string());
             start = to;
         }
@@ -100,20 +102,20 @@ pub(super) fn acts(value: &str) -> Vec<String> {
     all
 }
 
-/// Whether the last thing that a link says is a word that somebody typed.
+/// Whether `link` ends with free text.
 pub(super) fn ends_with_text(link: &str) -> bool {
-    // A word may hold a `?`, and an `&` only encoded.
+    // Free text may contain `?`, but `&` only in encoded form.
     let query = link.split_once('?').map_or(link, |(_, query)| query);
     let last = query.rsplit('&').next().and_then(|part| part.split_once('='));
-    if last.is_some_and(|(name, _)| matches!(word(name.trim()), Some("task" | "note"))) {
+    if last.is_some_and(|(name, _)| matches!(reserved_name(name.trim()), Some("task" | "note"))) {
         return true;
     }
     let acts = last.filter(|(name, _)| lists_acts(name));
     acts.and_then(|(_, value)| self::acts(value).pop()).is_some_and(|act| holds_text(&act))
 }
 
-/// Where `text` has a sign between two interventions, and where the next of them begins.
-fn cuts(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
+/// Returns the start and end offsets of each separator between two interventions in `text`.
+fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     let mut holds = holds_text(text);
     for (at, c) in text.char_indices() {
@@ -129,7 +131,7 @@ fn cuts(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
         if !next.starts_with(|c: char| c.is_numeric() || c.is_whitespace() || c == '+') {
             continue;
         }
-        // An intervention has a verb; before that a comma stands in its time.
+        // Split only after a verb. Before the verb, a comma is part of the time.
         let start = all.last().map_or(0, |(_, start)| *start);
         let mut verb = text[start.min(at)..at].chars().take(NAME_MAX);
         let follows = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);
@@ -141,7 +143,7 @@ fn cuts(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
     all
 }
 
-/// The lines of the script in `value`.
+/// Splits `value` into the script lines to skip.
 pub(super) fn skips(value: &str) -> Vec<String> {
     let value: String = decode(value).chars().map(narrow).collect();
     let all = value.split(['~', ',', ';', ' ', '+']).map(|one| lower(&plain(one)));

@@ -1,30 +1,30 @@
-//! Finds the link in what was pasted, and undoes what mail, chats and wikis did to it.
+//! Extracts a link from pasted text, and undoes damage from mail, chat and wiki software.
 //!
 //! ```text
-//! <https://…/%23/quorum%3Fn%3D5&amp;do=…>.        as it comes
-//!                quorum?n=5&do=…                  as it was
+//! <https://…/%23/quorum%3Fn%3D5&amp;do=…>.        pasted
+//!                quorum?n=5&do=…                  recovered
 //! ```
 //!
-//! Whatever is undone here is a form that we never write, so that a link of ours stays as it is.
+//! Only forms that the lab never writes are undone, so its own links pass through unchanged.
 
 use super::html::without_entities;
 use super::spelling::{ends_sentence, is_invisible, narrow, opens, quotes};
 use super::{decode, parts};
 
-/// So many signs at most end a sentence; each is compared with all of the link.
+/// Maximum number of trailing punctuation marks to strip. Each one costs a scan of the whole link.
 const PUNCTUATION_MAX: usize = 8;
 
-/// The link in `text`: pattern, `?`, and parts between `&`.
-pub(super) fn link_in(text: &str) -> String {
+/// Returns the link in `text`, in the form `pattern?part&part`.
+pub(super) fn extract_link(text: &str) -> String {
     let mut text: String = text.trim().chars().filter(|c| !is_invisible(*c)).collect();
     if text.contains('\n') {
-        text = without_answer_marks(&text);
+        text = without_quote_markers(&text);
     }
     if text.contains("=\n") || text.contains("=\r\n") {
         text = without_soft_breaks(&text);
     }
     if is_quoted_printable(&text) {
-        text = unquoted(&text);
+        text = decode_quoted_printable(&text);
     }
     text = without_entities(&text);
     if text.contains('\\') {
@@ -34,16 +34,16 @@ pub(super) fn link_in(text: &str) -> String {
         Some(found) => (found, true),
         None => (joined(&text), false),
     };
-    // Lines are broken in the middle of `&amp;`, too.
+    // Decode again, because a line break may have split an `&amp;`.
     let found = without_entities(&found);
     let begun = found.trim_start_matches(is_before);
     let is_wrapped = found.starts_with(|c: char| opens(c) || quotes(c));
-    // A word that somebody typed may end with any sign.
+    // Free text may end with any character, so keep its punctuation.
     let is_whole = !is_address && !is_wrapped && parts::ends_with_text(begun);
-    structured(if is_whole { begun } else { ended(begun) })
+    restore_delimiters(if is_whole { begun } else { without_punctuation(begun) })
 }
 
-/// Whether `=` is written `=3D`, as in the source of a mail.
+/// Whether `text` is quoted-printable, which writes `=` as `=3D`.
 fn is_quoted_printable(text: &str) -> bool {
     let mut rest = text;
     while let Some((_, after)) = rest.split_once('=') {
@@ -55,9 +55,9 @@ fn is_quoted_printable(text: &str) -> bool {
     false
 }
 
-/// Undoes quoted-printable. A browser takes line breaks out of an address: then a `=` is left of
-/// each.
-fn unquoted(text: &str) -> String {
+/// Decodes quoted-printable. A browser strips line breaks from a URL, which leaves only the `=` of
+/// each soft break.
+fn decode_quoted_printable(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('=') {
@@ -74,16 +74,16 @@ fn unquoted(text: &str) -> String {
     out + rest
 }
 
-/// Takes out the `>` that an answer puts before every line of what it answers.
-fn without_answer_marks(text: &str) -> String {
+/// Removes the `>` quote markers that an email reply puts before each line.
+fn without_quote_markers(text: &str) -> String {
     let mark = |c: char| matches!(c, '>' | ' ' | '\t');
     let lines = text.split('\n').enumerate();
     let lines = lines.map(|(at, line)| if at == 0 { line } else { line.trim_start_matches(mark) });
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Takes out the line breaks of quoted-printable where its `=` is the only other trace of it. A
-/// break after the name of a part is no such break: there the `=` is meant.
+/// Removes quoted-printable soft line breaks (`=` and a newline) from otherwise unencoded text. An
+/// `=` after the name of a part is literal, and is kept.
 fn without_soft_breaks(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -107,7 +107,7 @@ fn without_soft_breaks(text: &str) -> String {
     out + rest
 }
 
-/// Takes away the backslashes that Markdown editors and shells put before signs.
+/// Removes the backslash escapes that Markdown editors and shells add.
 fn without_escapes(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
@@ -120,9 +120,10 @@ fn without_escapes(text: &str) -> String {
     out
 }
 
-/// What an address in `text` leads to; `None` when there is none, so that all of it is the link.
+/// Returns the link inside a URL or a Markdown link in `text`. `None` means that all of `text` is
+/// the link.
 fn target(text: &str) -> Option<String> {
-    // [text](address) and [text](#/link)
+    // Markdown: [text](url) or [text](#/link).
     if let Some((before, after)) = text.rsplit_once("](").filter(|(text, _)| text.contains('[')) {
         let inner = after.trim_start_matches(['<', ' ']);
         let is_link = inner.starts_with(['#', '/']) || inner.contains('?');
@@ -136,11 +137,11 @@ fn target(text: &str) -> Option<String> {
     address(text)
 }
 
-/// What the first address in `text` leads to.
+/// Returns the link inside the first URL in `text`.
 fn address(text: &str) -> Option<String> {
-    let Some(scheme) = text.find("://") else { return sentence(text) };
+    let Some(scheme) = text.find("://") else { return link_in_sentence(text) };
     let text = extent(&text[scheme + 3..]);
-    // Mail filters and search engines put the address into one of their own.
+    // Mail filters and search engines wrap the URL in a redirect of their own.
     let wrapped = text.find("%3A%2F%2F").or_else(|| text.find("%3a%2f%2f"));
     if let Some(at) = wrapped.filter(|at| !text[..*at].contains('#')) {
         let inner = text[at + 9..].split('&').next().unwrap_or_default();
@@ -149,14 +150,15 @@ fn address(text: &str) -> Option<String> {
     Some(fragment(&text).to_string())
 }
 
-/// The link at `#/` in a sentence.
-fn sentence(text: &str) -> Option<String> {
+/// Returns the link that starts with `#/` in a sentence.
+fn link_in_sentence(text: &str) -> Option<String> {
     let at = text.find("#/")?;
     let before = text[..at].trim_end_matches(|c: char| opens(c) || quotes(c));
     before.ends_with(char::is_whitespace).then(|| extent(&text[at..]))
 }
 
-/// What an address, from its host on, says after `#`, or where that was lost at its end.
+/// Returns the fragment of a URL that is given without its scheme. If the `#` was lost, returns
+/// everything from the last path segment on.
 fn fragment(address: &str) -> &str {
     for sign in ["#", "%23", "%2523"] {
         if let Some((_, link)) = address.split_once(sign).filter(|(_, link)| !link.is_empty()) {
@@ -168,8 +170,8 @@ fn fragment(address: &str) -> &str {
     path.rfind('/').map_or("", |slash| &address[slash + 1..])
 }
 
-/// The part of `text` that is one link: up to what never stands in an address, or to a space after
-/// which a sentence goes on.
+/// Returns the prefix of `text` that forms one link. It ends at a character that never occurs in a
+/// URL, or at whitespace after which prose continues.
 fn extent(text: &str) -> String {
     let ends = |c: char| matches!(c, '"' | '<' | '>' | '|' | '`' | '”' | '“' | '»' | '«' | '）');
     let text = &text[..text.find(ends).unwrap_or(text.len())];
@@ -187,7 +189,7 @@ fn extent(text: &str) -> String {
         let names = next.trim_end_matches(ends_sentence).contains('.');
         let goes_on = out.ends_with(['&', '=', '~'])
             || next.contains(['&', '=', '~'])
-            // Programs break lines at 72 characters or so, people before.
+            // Software wraps lines at about 72 characters; manual breaks come earlier.
             || broken && line >= 60 && (is_last || names)
             || broken && out.ends_with(['?', '#', '%', '/'])
             || !broken && names_node(&out, next)
@@ -205,7 +207,7 @@ fn extent(text: &str) -> String {
     out + rest
 }
 
-/// Whether `next` goes on with a name such as "Clinic E".
+/// Whether `next` completes a node's name, such as "Clinic E".
 fn names_node(before: &str, next: &str) -> bool {
     let word = before.rsplit(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
     let code = next.trim_end_matches(ends_sentence);
@@ -219,23 +221,23 @@ fn is_unit(next: &str) -> bool {
     matches!(unit, "us" | "µs" | "ms" | "s" | "min" | "h")
 }
 
-/// `text` without the ends of its lines.
+/// Removes the line breaks from `text`.
 fn joined(text: &str) -> String {
     text.split(['\n', '\r']).map(str::trim).collect()
 }
 
-/// What may stand before a link.
+/// Whether `c` may precede a link.
 fn is_before(c: char) -> bool {
     c.is_whitespace() || opens(c) || quotes(c) || matches!(c, '#' | '/' | '!')
 }
 
-/// `text` without what a sentence puts after it.
-fn ended(text: &str) -> &str {
+/// Strips trailing sentence punctuation from `text`.
+fn without_punctuation(text: &str) -> &str {
     let mut text = text;
     for _ in 0..PUNCTUATION_MAX {
         let Some(last) = text.chars().next_back() else { break };
         let inner = &text[..text.len() - last.len_utf8()];
-        // Both ends of what stands in brackets belong to it.
+        // Keep a closing bracket or quote whose opening one is part of the link.
         let pair = match last {
             ')' => Some('('),
             ']' => Some('['),
@@ -258,15 +260,14 @@ fn ended(text: &str) -> &str {
     text
 }
 
-/// `text` with the signs that part it, where those were percent-encoded or typed as wide as Chinese
-/// letters.
-fn structured(text: &str) -> String {
+/// Restores the delimiters of a link that were percent-encoded or typed as full-width characters.
+fn restore_delimiters(text: &str) -> String {
     let mut text = text.split(":~:text=").next().unwrap_or_default().to_string();
-    if text.split_once('?').is_some_and(|(_, query)| query.starts_with(EXACT)) {
+    if text.split_once('?').is_some_and(|(_, query)| query.starts_with(VERBATIM_MARKER)) {
         return text;
     }
     for _ in 0..2 {
-        // A whole link that was encoded shows no sign of its own.
+        // A link that was encoded as a whole has no literal `=`.
         if !text.contains('=') && EQUALS.iter().any(|sign| text.contains(sign)) {
             text = decode(&text);
         }
@@ -278,7 +279,7 @@ fn structured(text: &str) -> String {
     if let Some((at, sign)) = first(head, QUESTION_MARKS) {
         text.replace_range(at..at + sign, "?");
     }
-    // Of an address without its scheme, and of `#` that came twice, the last counts.
+    // Use the last `#`, which skips a URL without a scheme and a repeated `#`.
     let mut head = &text[..text.find('?').unwrap_or(text.len())];
     while let Some((at, sign)) = first(head, &["#", "%23", "%2523"]) {
         head = &head[at + sign..];
@@ -286,15 +287,15 @@ fn structured(text: &str) -> String {
     let end = text.find('?').unwrap_or(text.len());
     let link = text[end - head.len()..].trim_start_matches(['/', '!', ' ']);
     match link.split_once('&') {
-        // The `?` was lost, or written as any other sign between parts.
+        // The `?` was lost, or was replaced by another separator.
         Some((pattern, rest)) if !pattern.contains(['?', '=']) => format!("{pattern}?{rest}"),
-        None if !link.contains('?') => spaced(link),
+        None if !link.contains('?') => join_spaced_parts(link),
         _ => link.to_string(),
     }
 }
 
-/// A link whose parts are words of a line, as of a command: `quorum n=3 r=1`.
-fn spaced(link: &str) -> String {
+/// Converts space-separated parts, as in the command `quorum n=3 r=1`, to link syntax.
+fn join_spaced_parts(link: &str) -> String {
     let mut out = String::with_capacity(link.len());
     let mut parts = 0;
     for word in link.split_whitespace() {
@@ -314,17 +315,17 @@ fn spaced(link: &str) -> String {
     out
 }
 
-/// The first part of a link whose pattern holds signs that part links. We write it so that nothing
-/// is made of them.
-pub(super) const EXACT: char = '=';
+/// A marker at the start of the query that disables delimiter repair. It is written when the
+/// pattern's name contains encoded delimiters.
+pub(super) const VERBATIM_MARKER: char = '=';
 
-/// `?`, encoded once or twice, or a wide one.
+/// `?`, percent-encoded once or twice, or full-width.
 const QUESTION_MARKS: &[&str] = &["%3F", "%3f", "%253F", "%253f", "？", "%EF%BC%9F"];
 
-/// `=`, encoded once or twice, or a wide one.
+/// `=`, percent-encoded once or twice, or full-width.
 const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 
-/// Where the first of `signs` is in `text`, and its length.
+/// Returns the offset and length of the earliest occurrence of any of `signs` in `text`.
 fn first(text: &str, signs: &[&str]) -> Option<(usize, usize)> {
     signs.iter().filter_map(|sign| Some((text.find(sign)?, sign.len()))).min()
 }

@@ -1,4 +1,4 @@
-//! What is worked out of a finished run when it is first asked for, and then kept.
+//! Lazily computed, memoized properties of a trace.
 
 use super::trace::Trace;
 use crate::lesson::inspect::Card;
@@ -8,7 +8,7 @@ use crate::sim::time::Time;
 use crate::sim::vector::row;
 use std::cell::OnceCell;
 
-/// What has been worked out so far.
+/// The memoized values of one trace.
 pub(crate) struct Cache {
     keepers: Vec<NodeId>,
     counters: OnceCell<Vec<NodeId>>,
@@ -18,7 +18,7 @@ pub(crate) struct Cache {
 }
 
 impl Cache {
-    /// Nothing yet, of a run in which `keepers` keep logical clocks.
+    /// Creates an empty cache for a run in which the nodes `keepers` keep vector clocks.
     pub(crate) fn new(keepers: Vec<NodeId>) -> Cache {
         Cache {
             keepers,
@@ -31,13 +31,13 @@ impl Cache {
 }
 
 impl Trace {
-    /// Whether a node keeps a logical clock.
+    /// Whether `node` keeps a vector clock.
     pub fn keeps_clock(&self, node: NodeId) -> bool {
         self.cache.keepers.contains(&node)
     }
 
-    /// Who has an entry in the logical clocks of this run, in order of the cast; nobody when the
-    /// pattern has none.
+    /// Returns the nodes that have an entry in this run's vector clocks, in order of ids. Empty if
+    /// the pattern has no clocks.
     pub fn counters(&self) -> &[NodeId] {
         self.cache.counters.get_or_init(|| {
             let mut all: SortedSet<NodeId> = self.cache.keepers.iter().copied().collect();
@@ -47,19 +47,19 @@ impl Trace {
         })
     }
 
-    /// The logical clock after event `at`, entry by entry in the order of [`Trace::counters`]: what
-    /// was never heard of is 0. `None` when no node made a step that counts.
+    /// Returns the vector clock after event `at`, in the order of [`Trace::counters`], with 0 for
+    /// missing entries. Returns `None` if the event has no clock.
     pub fn counts(&self, at: u32) -> Option<Vec<u64>> {
         let clock = self.record(at).clock.as_ref()?;
         Some(self.counters().iter().map(|who| clock.get(*who)).collect())
     }
 
-    /// The same as a text: `[2, 0, 1]`.
+    /// Formats the vector clock after event `at`: `[2, 0, 1]`.
     pub fn clock_text(&self, at: u32) -> Option<String> {
         Some(row(self.counts(at)?))
     }
 
-    /// Of everybody, in order of ids, the badge with the most characters in this run.
+    /// Returns each node's longest badge in this run, in order of ids.
     pub fn longest_badges(&self) -> &[String] {
         self.cache.longest_badges.get_or_init(|| {
             let first = self.stage.glances(0).into_iter().map(|card| card.badge);
@@ -75,14 +75,15 @@ impl Trace {
         })
     }
 
-    /// Everybody's card at the start and at the end, as the stage shows it: how much room what they
-    /// show will need.
+    /// Returns every node's stage card at the start and at the end of the run. Layouts use them to
+    /// reserve space.
     pub fn ends(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
         self.cache.ends.get_or_init(|| [cards(0), cards(self.last())])
     }
 
-    /// The greatest value that a line of chart `chart` has in the whole run; not below 0.
+    /// Returns the maximum of all lines of chart number `chart` over the whole run. It is at least
+    /// 0.
     pub fn reach(&self, chart: usize) -> f64 {
         const COLUMNS: u64 = 256;
         let reaches = self.cache.reaches.get_or_init(|| {

@@ -1,45 +1,45 @@
-//! Happened-before over a run: what each event could have known (Lamport 1978).
+//! The happened-before relation between the events of a run (Lamport 1978).
 //!
 //! ```text
-//! A  ──●─────────●────────▶     an event follows from what was before it at its node,
-//!       ╲       ╱               and from what brought it about: a sending, an arming, an asking
+//! A  ──●─────────●────────▶     an event depends on the previous event at its node
+//!       ╲       ╱               and on its cause, such as a send or the arming of a timer
 //! B  ────●─────●──────●───▶
 //! ```
 //!
-//! Every event's reasons are earlier events, so one pass over the records in order is enough.
+//! An event's direct predecessors have lower indexes, so one pass over the records is enough.
 
 use super::trace::{Ending, Message, Record, RecordKind, Relation, Trace};
 use crate::sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
 impl Trace {
-    /// Messages on their way after event `at`: sent by then, and not yet arrived or lost.
+    /// Returns the messages in flight after event `at`: sent, but not yet delivered or lost.
     pub fn in_flight(&self, at: u32) -> impl Iterator<Item = (u32, &Message)> {
-        // Letters are in order of sending.
-        let sent = self.letters.partition_point(|letter| letter.sent_by <= at);
-        (0..).zip(&self.letters[..sent]).filter(move |(_, letter)| match letter.ending {
+        // Messages are sorted by the event that sent them.
+        let sent = self.letters.partition_point(|message| message.sent_by <= at);
+        (0..).zip(&self.letters[..sent]).filter(move |(_, message)| match message.ending {
             Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
             Ending::Open(_) => true,
         })
     }
 
-    /// Every event that `event` could have known of, itself included.
+    /// Returns the causal past of `event`, including the event itself.
     pub fn past(&self, event: u32) -> SortedSet<u32> {
-        let past = self.known_by(event, 0);
+        let past = self.past_mask(event, 0);
         (0..=self.last()).filter(|at| past[*at as usize]).collect()
     }
 
-    /// Every event that could have known of `event`, itself included.
+    /// Returns the causal future of `event`, including the event itself.
     pub fn future(&self, event: u32) -> SortedSet<u32> {
-        let future = self.knowing(event);
+        let future = self.future_mask(event);
         let later = event..=self.last();
         later.filter(|at| future[*at as usize]).collect()
     }
 
-    /// How `a` and `b` are related by happened-before.
+    /// Returns the happened-before relation between `a` and `b`.
     pub fn relation(&self, a: u32, b: u32) -> Relation {
         let (first, second) = (a.min(b), a.max(b));
-        match self.known_by(second, first)[first.min(self.last()) as usize] {
+        match self.past_mask(second, first)[first.min(self.last()) as usize] {
             _ if a == b => Relation::Same,
             false => Relation::Concurrent,
             true if a < b => Relation::Before,
@@ -47,11 +47,11 @@ impl Trace {
         }
     }
 
-    /// How every event is related to `event`, in order of events.
+    /// Returns the relation of every event to `event`, in event order.
     pub fn relations(&self, event: u32) -> Vec<Relation> {
         let event = event.min(self.last());
-        let past = self.known_by(event, 0);
-        let future = self.knowing(event);
+        let past = self.past_mask(event, 0);
+        let future = self.future_mask(event);
         let relation = |(at, (past, future)): (u32, (bool, bool))| match (past, future) {
             _ if at == event => Relation::Same,
             (true, _) => Relation::Before,
@@ -61,14 +61,14 @@ impl Trace {
         (0..).zip(past.into_iter().zip(future)).map(relation).collect()
     }
 
-    /// A shortest chain of causes from `a` to `b`, both included; `None` when `a` did not happen
+    /// Returns a shortest causal chain from `a` to `b`, inclusive, or `None` if `a` did not happen
     /// before `b`.
     pub fn chain(&self, a: u32, b: u32) -> Option<Vec<u32>> {
         let last = self.last();
         if a >= b || b > last {
             return None;
         }
-        // From `b` back; what was reached remembers what it was reached from.
+        // Breadth-first search backward from `b`, recording each event's successor on the path.
         let mut next: Vec<Option<u32>> = vec![None; b as usize + 1];
         let mut open = VecDeque::from([b]);
         while let Some(at) = open.pop_front() {
@@ -86,9 +86,9 @@ impl Trace {
         None
     }
 
-    /// What an event follows from directly: its cause, and what was before it at its node. A copy
-    /// made by hand also follows from the sending of what it is a copy of. An event of a log may
-    /// have received several messages.
+    /// Returns the direct causal predecessors of `event`: its cause and the previous event at its
+    /// node. Duplicating a message also depends on the original's sending. An imported event may
+    /// depend on several received messages.
     pub fn reasons(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
         let record = self.record(event);
         let copied = self.copied(record).filter(|sent_by| *sent_by < event);
@@ -96,7 +96,8 @@ impl Trace {
         [record.cause, record.before, copied].into_iter().flatten().chain(merged)
     }
 
-    /// The sending of what a person made a copy of in this event.
+    /// If `record` is an intervention that duplicates a message, returns the event that sent the
+    /// original.
     fn copied(&self, record: &Record) -> Option<u32> {
         if record.kind != RecordKind::Fate || record.sent.is_empty() {
             return None;
@@ -104,8 +105,9 @@ impl Trace {
         Some(self.letters.get(record.message? as usize)?.sent_by)
     }
 
-    /// Whether each event could be known by `event`; those before `least` are not looked at.
-    fn known_by(&self, event: u32, least: u32) -> Vec<bool> {
+    /// Returns, for each event, whether it is in the causal past of `event`. The search stops at
+    /// event `least`.
+    fn past_mask(&self, event: u32, least: u32) -> Vec<bool> {
         let event = event.min(self.last());
         let mut known = vec![false; self.records.len()];
         known[event as usize] = true;
@@ -119,14 +121,15 @@ impl Trace {
         known
     }
 
-    /// Whether each event could know of `event`.
-    fn knowing(&self, event: u32) -> Vec<bool> {
+    /// Returns, for each event, whether it is in the causal future of `event`.
+    fn future_mask(&self, event: u32) -> Vec<bool> {
         let event = event.min(self.last());
-        let mut knowing = vec![false; self.records.len()];
-        knowing[event as usize] = true;
+        let mut future_mask = vec![false; self.records.len()];
+        future_mask[event as usize] = true;
         for later in event + 1..=self.last() {
-            knowing[later as usize] = self.reasons(later).any(|reason| knowing[reason as usize]);
+            future_mask[later as usize] =
+                self.reasons(later).any(|reason| future_mask[reason as usize]);
         }
-        knowing
+        future_mask
     }
 }

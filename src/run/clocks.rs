@@ -1,13 +1,12 @@
-//! What everybody's clock showed, all along a run: how each was set at the start, and every time
-//! that it was set anew.
+//! The history of each node's physical clock: its initial setting and every later change.
 //!
 //! ```text
-//! Node A   ├── 100 % ──┤├────── 150 %, +2 s ──────▶      pieces; within one a clock is even
+//! Node A   ├── 100 % ──┤├────── 150 %, +2 s ──────▶      intervals, each with a constant rate
 //! ```
 
 use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 
-/// A clock from an event on.
+/// The setting of a node's clock from one event on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Setting {
     node: NodeId,
@@ -16,48 +15,48 @@ struct Setting {
     clock: Clock,
 }
 
-/// A stretch of a run in which a clock is not touched.
+/// An interval during which a clock's setting does not change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Piece {
-    /// The event that began it.
+    /// The event that began the interval.
     pub from: u32,
-    /// When it began.
+    /// The start time.
     pub since: Time,
-    /// When it ended; `None` with the run.
+    /// The end time, or `None` if the interval lasts to the end of the run.
     pub until: Option<Time>,
     /// The clock.
     pub clock: Clock,
 }
 
 impl Piece {
-    /// Whether the clock shows true time, and goes on doing so.
+    /// Whether the clock has neither offset nor drift.
     pub fn is_true(&self) -> bool {
         self.clock.rate_ppm() == TRUE_RATE_PPM
             && i64::try_from(self.since.0) == Ok(self.clock.local(self.since).0)
     }
 }
 
-/// The clocks of a run.
+/// The history of all physical clocks in a run.
 #[derive(Clone, Debug, Default)]
 pub struct Dials {
-    /// In order of events. Who is not named has a true clock.
+    /// The settings, in event order. A node without one has a perfect clock.
     settings: Vec<Setting>,
-    /// To whom time matters.
+    /// The nodes that measure durations on their own clock.
     keepers: Vec<NodeId>,
 }
 
 impl Dials {
-    /// From this event on the clock of `node` is so.
+    /// Records that `node` has this `clock` from event `from` on.
     pub(crate) fn set(&mut self, node: NodeId, (from, since): (u32, Time), clock: &Clock) {
         self.settings.push(Setting { node, from, since, clock: clock.clone() });
     }
 
-    /// Time matters to these.
-    pub(crate) fn kept_by(&mut self, keepers: Vec<NodeId>) {
+    /// Sets the nodes that measure durations on their own clock.
+    pub(crate) fn set_keepers(&mut self, keepers: Vec<NodeId>) {
         self.keepers = keepers;
     }
 
-    /// The pieces of a node's clock, in order; there is at least one.
+    /// Returns the intervals of a node's clock, in order. There is at least one.
     pub fn of(&self, node: NodeId) -> Vec<Piece> {
         let piece = |from, since, clock| Piece { from, since, until: None, clock };
         let mut pieces = vec![piece(0, Time(0), Clock::default())];
@@ -66,18 +65,19 @@ impl Dials {
             pieces[last].until = Some(set.since);
             pieces.push(piece(set.from, set.since, set.clock.clone()));
         }
-        // Of what was set at one time only the last was there for any time.
+        // Of several simultaneous settings, only the last lasts for any time.
         pieces.retain(|piece| piece.until.is_none_or(|until| until > piece.since));
         pieces
     }
 
-    /// The clock of a node after event `at`.
+    /// Returns the clock of `node` after event `at`.
     pub fn after(&self, node: NodeId, at: u32) -> Clock {
         let mut set = self.settings.iter().filter(|set| set.node == node && set.from <= at);
         set.next_back().map_or_else(Clock::default, |set| set.clock.clone())
     }
 
-    /// Whether time matters to this node: the pattern says so, or its clock was ever set.
+    /// Whether the clock of `node` is relevant: the pattern says so, or the clock was set at some
+    /// point.
     pub fn matters(&self, node: NodeId) -> bool {
         self.keepers.contains(&node) || self.settings.iter().any(|set| set.node == node)
     }
@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_is_there_in_pieces() {
+    fn clock_settings_split_a_run_into_intervals() {
         let (a, b) = (NodeId(0), NodeId(1));
         let mut dials = Dials::default();
         let mut clock = Clock::new(2_000, 1_500_000);
@@ -105,7 +105,7 @@ mod tests {
         assert_eq!(dials.after(a, 9).offset_us(), -500);
         assert_eq!(dials.after(b, 9), Clock::default());
         assert!(dials.of(b)[0].is_true() && !pieces[0].is_true() && !pieces[1].is_true());
-        dials.kept_by(vec![NodeId(2)]);
+        dials.set_keepers(vec![NodeId(2)]);
         assert!(dials.matters(a) && !dials.matters(b) && dials.matters(NodeId(2)));
     }
 }

@@ -1,49 +1,50 @@
-//! A cut across a run: for every node, the last of its events that lies before the cut.
+//! Cuts of a run, and whether they are consistent. A cut gives the last included event of each
+//! node.
 //!
 //! ```text
 //! A  ──●───●──│───────▶     inside: everything to the left of the cut
-//!       ╲     │  ╱          a message that goes out of the cut is in a channel
-//! B  ────●────│●─────▶      one that comes into it has arrived before it is sent
+//!       ╲     │  ╱          a message that leaves the cut is in a channel
+//! B  ────●────│●─────▶      a message that enters it is an orphan: received, but not sent
 //! ```
 //!
-//! A cut is consistent when it is closed under happened-before: nothing inside follows from
-//! anything outside. Then it is a state in which the cluster could have been, and the messages on
-//! their way out of it are the state of the channels (Chandy & Lamport 1985, "Distributed
-//! snapshots: determining global states of distributed systems").
+//! A cut is consistent if it is closed under happened-before: no event inside depends on an event
+//! outside. It is then a global state that the cluster could have been in, and the messages that
+//! cross it are the state of the channels (Chandy & Lamport 1985, "Distributed snapshots:
+//! determining global states of distributed systems").
 //!
-//! A loss is the network's event and no node's: nobody knows of it, so no cut is inconsistent for
-//! it. What concerns no single node is inside when it lies before the cut at every node.
+//! A message loss is an event of the network that no node observes, so it never makes a cut
+//! inconsistent. A global event is inside if it precedes the cut at every node.
 
 use super::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 
-/// A cut: the last event inside, for every node.
+/// A cut: the last included event of each node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
     frontier: Vec<u32>,
 }
 
-/// What a cut is.
+/// The result of checking a cut for consistency.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judged {
-    /// Whether nothing inside follows from anything outside.
+    /// Whether no event inside depends on an event outside.
     pub consistent: bool,
-    /// The messages sent inside and neither arrived nor lost inside.
+    /// The messages that were sent inside the cut, and neither delivered nor lost inside it.
     pub in_channels: Vec<u32>,
-    /// The messages that arrived inside and were sent outside.
+    /// The orphan messages: delivered inside the cut, but sent outside it.
     pub orphans: Vec<u32>,
-    /// The events inside that came of an event outside otherwise than by a message: a person saw
-    /// the one and asked for the other.
+    /// The events inside that depend on an event outside other than through a message, such as a
+    /// command that was issued in reaction to that event.
     pub prompted: Vec<u32>,
 }
 
 impl Cut {
-    /// Upright, right after `event`. Such a cut is always consistent.
+    /// Returns the vertical cut right after `event`, which is always consistent.
     pub fn at(trace: &Trace, event: u32) -> Cut {
         Cut { frontier: vec![event.min(trace.last()); trace.cast.len()] }
     }
 
-    /// The same cut, but for `node` right after `event`.
+    /// Returns this cut with the frontier of `node` moved to right after `event`.
     pub fn with(&self, node: NodeId, event: u32) -> Cut {
         let mut cut = self.clone();
         if let Some(last) = cut.frontier.get_mut(node.index()) {
@@ -52,12 +53,12 @@ impl Cut {
         cut
     }
 
-    /// The last event inside at `node`: none of its events after this one is.
+    /// Returns the frontier of `node`: its later events are outside the cut.
     pub fn event(&self, node: NodeId) -> u32 {
         self.frontier.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// The cut in a link: "12", or "12,9,12" in order of nodes.
+    /// Formats the cut for a link: "12" if it is vertical, or else "12,9,12" in order of nodes.
     pub fn text(&self) -> String {
         let mut texts: Vec<String> = self.frontier.iter().map(u32::to_string).collect();
         texts.dedup();
@@ -67,7 +68,7 @@ impl Cut {
         texts.join(",")
     }
 
-    /// Reads what [`text`](Self::text) wrote; what lies after the end of this run is at its end.
+    /// Parses the output of [`text`](Self::text). Events beyond the end of the run are clamped.
     pub fn read(trace: &Trace, text: &str) -> Option<Cut> {
         let mut frontier = Vec::new();
         for part in text.split(',') {
@@ -82,7 +83,7 @@ impl Cut {
         }
     }
 
-    /// Whether event `at` is inside.
+    /// Whether event `at` is inside the cut.
     pub fn contains(&self, trace: &Trace, at: u32) -> bool {
         match trace.record(at).node {
             Some(node) => at <= self.event(node),
@@ -90,19 +91,19 @@ impl Cut {
         }
     }
 
-    /// Whether the cut is consistent, and why not; what is in the channels.
+    /// Checks whether the cut is consistent, and finds the messages in its channels.
     pub fn judge(&self, trace: &Trace) -> Judged {
         let inside: Vec<bool> = (0..=trace.last()).map(|at| self.contains(trace, at)).collect();
         let inside = |at: u32| inside[at as usize];
         let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
-        for (id, letter) in (0..).zip(&trace.letters) {
-            let sent = inside(origin(trace, letter));
-            let ended = match letter.ending {
+        for (id, message) in (0..).zip(&trace.letters) {
+            let sent = inside(origin(trace, message));
+            let ended = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => inside(event),
                 Ending::Open(_) => false,
             };
-            match (sent, ended, letter.ending) {
-                (true, false, _) if inside(letter.sent_by) => in_channels.push(id),
+            match (sent, ended, message.ending) {
+                (true, false, _) if inside(message.sent_by) => in_channels.push(id),
                 (false, true, Ending::Arrived(_)) => orphans.push(id),
                 _ => {}
             }
@@ -113,38 +114,38 @@ impl Cut {
     }
 }
 
-/// Whether an event happens at its node, so that the node knows of it.
-fn at_a_node(record: &Record) -> bool {
+/// Whether a node observes the event, which excludes global events and message losses.
+fn is_observed(record: &Record) -> bool {
     record.node.is_some() && record.kind != RecordKind::Lost
 }
 
-/// The event in which a node sent this message. A copy made by hand was sent when the original
-/// was.
-fn origin(trace: &Trace, letter: &Message) -> u32 {
-    let by_hand = trace.record(letter.sent_by).kind == RecordKind::Fate;
-    let original = letter.copy_of.filter(|_| by_hand);
+/// Returns the event in which a node sent `message`. A duplicate made by an intervention counts as
+/// sent with its original.
+fn origin(trace: &Trace, message: &Message) -> u32 {
+    let by_hand = trace.record(message.sent_by).kind == RecordKind::Fate;
+    let original = message.copy_of.filter(|_| by_hand);
     original
         .and_then(|id| trace.letters.get(id as usize))
-        .map_or(letter.sent_by, |letter| letter.sent_by)
+        .map_or(message.sent_by, |message| message.sent_by)
 }
 
-/// The events inside that follow from something outside, and not because of an orphan.
+/// Returns the events inside that depend on an event outside, other than through an orphan message.
 fn prompted(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u32]) -> Vec<u32> {
-    // Whether something outside could be known by this event.
+    // For each event, whether it depends on an event outside the cut.
     let mut knows = vec![false; trace.records.len()];
     let mut prompted = Vec::new();
     for at in 0..=trace.last() {
         let record = trace.record(at);
-        let outside = |reason: u32| at_a_node(trace.record(reason)) && !inside(reason);
+        let outside = |reason: u32| is_observed(trace.record(reason)) && !inside(reason);
         let tainted = |reason: u32| {
-            outside(reason) || !at_a_node(trace.record(reason)) && knows[reason as usize]
+            outside(reason) || !is_observed(trace.record(reason)) && knows[reason as usize]
         };
         let mut reasons = trace.reasons(at);
         let wrong = reasons.any(tainted);
         knows[at as usize] = wrong;
         let arrived = record.kind == RecordKind::Deliver;
         let orphan = record.message.is_some_and(|id| arrived && orphans.binary_search(&id).is_ok());
-        if wrong && !orphan && at_a_node(record) && inside(at) {
+        if wrong && !orphan && is_observed(record) && inside(at) {
             prompted.push(at);
         }
     }
@@ -152,24 +153,24 @@ fn prompted(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u32]) -> Vec
 }
 
 impl Judged {
-    /// The verdict and the reason for it.
+    /// Describes the verdict and its reason.
     pub fn sentence(&self, trace: &Trace) -> String {
-        if let Some(letter) = self.orphans.first().and_then(|id| trace.letters.get(*id as usize)) {
+        if let Some(message) = self.orphans.first().and_then(|id| trace.letters.get(*id as usize)) {
             let more = match self.orphans.len() - 1 {
                 0 => String::new(),
                 1 => " 1 more message arrives before it is sent.".to_string(),
                 more => format!(" {more} more messages arrive before they are sent."),
             };
-            let arrived = match letter.ending {
+            let arrived = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => event,
                 Ending::Open(_) => 0,
             };
-            let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
+            let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
             return format!(
                 "Not consistent: {} has arrived at {to} (event {arrived}), but {from} has not \
                  sent it yet (event {} lies after the cut).{more}",
-                crate::lesson::text::in_sentence(trace.message_title(letter)),
-                origin(trace, letter),
+                crate::lesson::text::in_sentence(trace.message_title(message)),
+                origin(trace, message),
             );
         }
         if let Some(at) = self.prompted.first() {
@@ -196,8 +197,8 @@ mod tests {
     use super::*;
     use crate::link::Link;
 
-    /// A asks (1), B (2), A itself (3) and C (4) write; C's (5) and B's (6) answers and A's own
-    /// (7) arrive.
+    /// Events: A sends the write (1). B (2), A (3) and C (4) apply it. The acks of C (5), B (6) and
+    /// A (7) arrive.
     fn run() -> Trace {
         let link = Link::parse("quorum?n=3&r=2&w=2&skip=all&do=6ms.write.A.x");
         crate::patterns::catalog().get("quorum").expect("a pattern").run(&link)
@@ -211,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_is_told_consistent_or_not_and_why() {
+    fn a_cut_reports_its_consistency_with_a_reason() {
         let fine = "Consistent: no message arrives before it is sent.";
         for (text, channels) in [
             ("0", "No message is in a channel."),
@@ -242,12 +243,12 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_cut_is_not_read() {
+    fn malformed_cuts_are_rejected() {
         let trace = run();
         for text in ["", "x", "1,2", "1,2,3,4", "1,,2", "-1", "1,2,99999999999", " 1"] {
             assert_eq!(Cut::read(&trace, text), None, "{text:?}");
         }
-        // A run may have become shorter since the link was made.
+        // The run may have become shorter since the link was made.
         assert_eq!(Cut::read(&trace, "99"), Some(Cut::at(&trace, 7)));
     }
 }

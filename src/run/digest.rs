@@ -1,15 +1,16 @@
-//! The short digest that a shared link carries, and what it says when the link is opened.
+//! The short digest in a shared link, which verifies that opening the link reproduces the run.
 //!
-//! `f24-kD93xQ…` is the number of events, then one character for each of up to 64 checkpoints.
-//! Every checkpoint digests all events before it, so the first that differs tells where two runs
-//! part: exactly in runs of up to 64 events, and to a small stretch in longer ones. A character
-//! misses a difference one time in 64, the next one too one time in 4,096, and so on.
+//! A digest such as `f24-kD93xQ…` has the number of events, a four-character hash of the whole run,
+//! and one character for each of up to 64 checkpoints. Each checkpoint hashes all events up to it,
+//! so the first mismatch locates the divergence: exactly in runs of up to 64 events, and within a
+//! short range in longer ones. One checkpoint misses a difference with probability 1/64, two in a
+//! row with 1/4,096, and so on.
 //!
-//! It is made of `Facts`. No word that a person reads goes in, so a text can be improved and
-//! every shared link still says the same.
+//! The digest hashes only `Facts`, never displayed text, so rewording does not invalidate shared
+//! links.
 //!
-//! The first version, `24-kD93xQ…` without a letter, was made of sentences. It still shows that a
-//! run is the same, but no longer that it is another one: a sentence may have been improved since.
+//! The first version, `24-kD93xQ…` without a prefix, hashed the captions. A match still proves that
+//! the run is the same. A mismatch proves nothing, because a caption may have been reworded.
 
 use super::trace::{Record, RecordKind, Trace};
 use crate::link::spelling::{narrow, plain};
@@ -17,133 +18,133 @@ use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::search::hash;
 use crate::sim::time::{NodeId, Time};
 
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CHECKPOINTS: u32 = 64;
-const SEAL: usize = 4;
-/// The letter before a digest that is made of facts.
-const FACTS: char = 'f';
+const RUN_HASH_LEN: usize = 4;
+/// The prefix of a digest that hashes facts.
+const VERSION_PREFIX: char = 'f';
 
-/// What a digest knows of an event.
+/// The properties of an event that the digest hashes.
 #[derive(Hash)]
 pub(crate) struct Facts<'m> {
     pub(crate) time: Time,
     pub(crate) kind: RecordKind,
     pub(crate) node: Option<NodeId>,
     pub(crate) cause: Option<u32>,
-    /// The message that arrived, was lost or was decided about.
+    /// The message that was delivered, lost, or targeted by a message fault.
     pub(crate) message: Option<u32>,
-    /// How many messages were sent.
+    /// Number of messages sent.
     pub(crate) sent: u32,
-    pub(crate) had_its_effect: bool,
+    pub(crate) took_effect: bool,
     pub(crate) fault: Option<&'m Fault>,
     pub(crate) fate: Option<MessageFault>,
-    /// The states of the nodes that may have changed.
+    /// A fingerprint of the nodes that may have changed.
     pub(crate) states: u64,
 }
 
-/// What a shared link's digest says of the run it led to.
+/// The result of comparing a shared link's digest with the run that the link produced.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Reproduced {
-    /// The same run. It may go on now where the shared one ended, because stories grow at their
-    /// end.
+    /// The run is the same. It may continue past the end of the shared run, because stories get
+    /// extended.
     Yes,
-    /// The first difference is between these two events, both included.
+    /// The first difference lies between these two events, inclusive.
     Differs(u32, u32),
-    /// Too little of the digest has arrived to compare anything.
+    /// The digest is too truncated to compare.
     Unreadable,
     /// The digest is from an earlier version: it hashed sentences that have been reworded, or its
     /// run hit a bug that has been fixed. Holds the number of events of the shared run.
     Earlier(u32),
 }
 
-/// The last event of each checkpoint of a run of `events`.
+/// Returns the last event of each checkpoint in a run of `events` events.
 fn checkpoints(events: u32) -> impl Iterator<Item = u32> {
     let count = events.min(CHECKPOINTS);
     (1..=count).map(move |k| (u64::from(events) * u64::from(k) / u64::from(count)) as u32 - 1)
 }
 
-fn letters(mut chain: u64, count: usize) -> impl Iterator<Item = char> {
+fn encode_hash(mut chain: u64, count: usize) -> impl Iterator<Item = char> {
     std::iter::repeat_with(move || {
-        let letter = LETTERS[(chain & 63) as usize];
+        let letter = ALPHABET[(chain & 63) as usize];
         chain >>= 6;
         char::from(letter)
     })
     .take(count)
 }
 
-/// The digest of a run, for a link.
+/// Returns the digest of `trace`, for a link.
 pub fn digest(trace: &Trace) -> String {
     let events = trace.last() + 1;
-    let mut text = format!("{FACTS}{events}-");
-    text.extend(letters(trace.digest(), SEAL));
+    let mut text = format!("{VERSION_PREFIX}{events}-");
+    text.extend(encode_hash(trace.digest(), RUN_HASH_LEN));
     for event in checkpoints(events) {
-        text.extend(letters(trace.record(event).chain >> 24, 1));
+        text.extend(encode_hash(trace.record(event).chain >> 24, 1));
     }
     text
 }
 
-/// Compares `trace` with the digest of the run that was shared, as far as that has arrived: the end
-/// of a link is what mail and chats cut off, or add a full stop to.
+/// Compares `trace` with the digest `shared`. The digest may be damaged, because mail and chat
+/// software truncates links or appends a period.
 pub fn compare(shared: &str, trace: &Trace) -> Reproduced {
     if shared == digest(trace) {
         return Reproduced::Yes;
     }
     let (before, _) = shared.split_at(shared.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
     let shared = &shared[before.len()..];
-    if before.ends_with(|last: char| last.eq_ignore_ascii_case(&FACTS)) {
+    if before.ends_with(|last: char| last.eq_ignore_ascii_case(&VERSION_PREFIX)) {
         let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
-        return match arrived(shared, &chains) {
+        return match compare_mangled(shared, &chains) {
             Reproduced::Differs(_, last) if trace.corrected.is_some_and(|event| event <= last) => {
                 Reproduced::Earlier(events(shared).unwrap_or(0))
             }
             verdict => verdict,
         };
     }
-    match arrived(shared, &sentences(trace)) {
+    match compare_mangled(shared, &legacy_chains(trace)) {
         Reproduced::Differs(..) => Reproduced::Earlier(events(shared).unwrap_or(0)),
         same => same,
     }
 }
 
-/// Compares what may have suffered on its way.
-fn arrived(shared: &str, chains: &[u64]) -> Reproduced {
-    // A text processor makes one dash of two; which were two cannot be seen.
+/// Compares a digest that may have been mangled in transit.
+fn compare_mangled(shared: &str, chains: &[u64]) -> Reproduced {
+    // Word processors turn `--` into one dash, so also try the dashes as doubled.
     let dashes = |c: char| narrow(c) == '-' && c != '-';
-    let as_typed = compared(&plain(shared), chains);
+    let as_typed = compare_hashes(&plain(shared), chains);
     match as_typed {
         Reproduced::Yes => as_typed,
         _ if !shared.contains(dashes) => as_typed,
-        _ => match compared(&plain(&shared.replace(dashes, "--")), chains) {
+        _ => match compare_hashes(&plain(&shared.replace(dashes, "--")), chains) {
             Reproduced::Yes => Reproduced::Yes,
             _ => as_typed,
         },
     }
 }
 
-/// How many events the shared run had.
+/// Returns the number of events in the shared run.
 fn events(shared: &str) -> Option<u32> {
     let digits = shared.split(|c: char| !c.is_ascii_digit()).next()?;
     digits.parse().ok().filter(|events| (1..=1_000_000).contains(events))
 }
 
-/// Compares a digest with that of a run whose events have these `chains`.
-fn compared(shared: &str, chains: &[u64]) -> Reproduced {
+/// Compares the digest `shared` with a run whose events have the running hashes `chains`.
+fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
     let Some((_, marks)) = shared.split_once('-') else {
         return Reproduced::Unreadable;
     };
     let Some(events) = events(shared) else { return Reproduced::Unreadable };
     let last = chains.len() as u32 - 1;
-    // Signs that are none of ours came in on the way.
-    let marks: Vec<u8> = marks.bytes().filter(|mark| LETTERS.contains(mark)).collect();
-    // A link typed or sent in capitals alone has lost the case of its letters.
+    // Drop characters outside the alphabet, which were inserted in transit.
+    let marks: Vec<u8> = marks.bytes().filter(|mark| ALPHABET.contains(mark)).collect();
+    // Ignore case if the digest has only one: it may have been typed or sent in capitals.
     let has = |is: fn(&u8) -> bool| marks.iter().any(is);
     let cased = has(u8::is_ascii_lowercase) && has(u8::is_ascii_uppercase);
     let same = |mark: u8, letter: Option<char>| {
         let mark = char::from(mark);
         letter.is_some_and(|own| own == mark || !cased && own.eq_ignore_ascii_case(&mark))
     };
-    let (seal, marks) = marks.split_at(marks.len().min(SEAL));
-    if seal.len() < SEAL {
+    let (run_hash, marks) = marks.split_at(marks.len().min(RUN_HASH_LEN));
+    if run_hash.len() < RUN_HASH_LEN {
         return Reproduced::Unreadable;
     }
     let mut first = 0;
@@ -151,36 +152,43 @@ fn compared(shared: &str, chains: &[u64]) -> Reproduced {
         if event > last {
             return Reproduced::Differs(first.min(last + 1), last + 1);
         }
-        if !same(*mark, letters(chains[event as usize] >> 24, 1).next()) {
+        if !same(*mark, encode_hash(chains[event as usize] >> 24, 1).next()) {
             return Reproduced::Differs(first, event);
         }
         first = event + 1;
     }
-    let sealed =
-        |end: &u64| seal.iter().zip(letters(*end, SEAL)).all(|(mark, own)| same(*mark, Some(own)));
-    if chains[..events.min(last + 1) as usize].last().is_some_and(sealed) && events <= last + 1 {
+    let matches_run_hash = |end: &u64| {
+        run_hash
+            .iter()
+            .zip(encode_hash(*end, RUN_HASH_LEN))
+            .all(|(mark, own)| same(*mark, Some(own)))
+    };
+    if chains[..events.min(last + 1) as usize].last().is_some_and(matches_run_hash)
+        && events <= last + 1
+    {
         return Reproduced::Yes;
     }
     Reproduced::Differs(first.min(events), events)
 }
 
-/// The digest of everything up to an event; `before` is that of everything before it.
-pub(crate) fn after(before: u64, event: &Facts<'_>) -> u64 {
+/// Extends the running hash `before` with `event`.
+pub(crate) fn extend_chain(before: u64, event: &Facts<'_>) -> u64 {
     hash(&(before, event))
 }
 
-/// FNV-1a over text, the same everywhere: what the digests of the first version are made of.
+/// Extends the running hash `before` with `text`, using FNV-1a, which is the same on all platforms.
+/// First-version digests use this hash.
 pub fn chain(before: u64, text: &str) -> u64 {
     let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     let hash = text.bytes().fold(before, step);
     step(hash, b'\n')
 }
 
-/// That chain before the first event.
+/// The initial value of that running hash: the FNV-1a offset basis.
 pub const CHAIN_START: u64 = 0xcbf2_9ce4_8422_2325;
 
-/// The chains of the first version, over the sentences of every event.
-fn sentences(trace: &Trace) -> Vec<u64> {
+/// Returns the running hashes of the first version, which cover each event's caption and notes.
+fn legacy_chains(trace: &Trace) -> Vec<u64> {
     let chained = |before: &mut u64, record: &Record| {
         let mut line = format!("{} {}", record.time.exact(), record.text);
         for note in &record.notes {

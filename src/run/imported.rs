@@ -1,6 +1,7 @@
-//! A run that nobody plays: it was read from the log of some system, and is drawn like any other.
+//! Traces that are imported from another system's log instead of simulated. They are drawn like any
+//! other.
 //!
-//! Of such a run nothing is known but its events and messages, so its stage has nothing to show.
+//! A log provides only events and messages, so an imported trace has no node states to show.
 
 use super::cache::Cache;
 use super::clocks::Dials;
@@ -18,37 +19,37 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-/// What stands where other runs have the name of their pattern.
+/// The placeholder pattern name of an imported trace.
 pub const NAME: &str = "your-log";
 
-/// What a log says of a run.
+/// The contents of a run that a log provides.
 #[derive(Clone, Debug, Default)]
 pub struct Recorded {
-    /// Who is in it, in order of ids.
+    /// The nodes, in order of ids.
     pub cast: Vec<Actor>,
-    /// Every event, the start first. What an event follows from is earlier.
+    /// Every event, beginning with the start event. Causes precede their effects.
     pub records: Vec<Record>,
     /// Every message, in order of sending.
     pub letters: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// What events follow from besides their cause and what was before them at their node: the
-    /// event and the earlier one, in order of events.
+    /// Extra causal edges, beyond an event's cause and its predecessor at the same node. Each is
+    /// (event, earlier event), sorted by event.
     pub merges: Vec<(u32, u32)>,
-    /// Who has an entry in the logical clocks.
+    /// The nodes that have an entry in the vector clocks.
     pub keepers: Vec<NodeId>,
-    /// Whether the log says when its events were.
+    /// Whether the log has timestamps.
     pub is_timed: bool,
 }
 
-/// What a trace keeps of it.
-pub(crate) struct Kept {
+/// The data that only an imported trace has.
+pub(crate) struct ImportedData {
     merges: Vec<(u32, u32)>,
     is_timed: bool,
 }
 
 impl Recorded {
-    /// What `trace` says that a log could say too.
+    /// Extracts the parts of `trace` that a log could also provide.
     pub fn of(trace: &Trace) -> Recorded {
         let kept = trace.recorded.as_ref();
         let titled =
@@ -64,14 +65,15 @@ impl Recorded {
         }
     }
 
-    /// The run.
+    /// Builds the trace.
     ///
     /// # Panics
-    /// When it has no event: a run begins with its start.
+    ///
+    /// If there are no events: every run has a start event.
     pub fn trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
-        let kept = Kept { merges: self.merges, is_timed: self.is_timed };
+        let kept = ImportedData { merges: self.merges, is_timed: self.is_timed };
         Trace {
             pattern: NAME,
             cast: self.cast,
@@ -96,7 +98,7 @@ impl Recorded {
             opening: 0,
             statements: Statements::default(),
             entrances: vec![0; nodes],
-            stage: Box::new(Unseen(nodes)),
+            stage: Box::new(EmptyStage(nodes)),
             cache: Cache::new(self.keepers),
             waits: Waits::new(nodes),
             corrected: None,
@@ -106,17 +108,19 @@ impl Recorded {
 }
 
 impl Trace {
-    /// Whether it was read from a log: it can be looked at, and nothing can be done to it.
+    /// Whether the trace was imported from a log. Such a trace can be viewed, but takes no
+    /// interventions.
     pub fn is_recorded(&self) -> bool {
         self.recorded.is_some()
     }
 
-    /// Whether it is known when its events were.
+    /// Whether the events have known times.
     pub fn is_timed(&self) -> bool {
         self.recorded.as_ref().is_none_or(|kept| kept.is_timed)
     }
 
-    /// What `event` follows from besides its cause and what was before it at its node.
+    /// Returns the extra causal edges of `event`, beyond its cause and its predecessor at the same
+    /// node.
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
         let all = self.recorded.as_ref().map_or(&[][..], |kept| &kept.merges);
         let from = all.partition_point(|(at, _)| *at < event);
@@ -125,10 +129,10 @@ impl Trace {
     }
 }
 
-/// The stage of so many nodes of which nothing is known.
-struct Unseen(usize);
+/// The stage of an imported trace: the given number of nodes, without any state.
+struct EmptyStage(usize);
 
-impl Stage for Unseen {
+impl Stage for EmptyStage {
     fn cards(&self, _: u32) -> Vec<Card> {
         vec![Card::default(); self.0]
     }
@@ -186,14 +190,14 @@ impl Stage for Unseen {
     }
 
     fn walk(&self, _: u32) -> Box<dyn Walk + '_> {
-        Box::new(Still)
+        Box::new(EmptyWalk)
     }
 }
 
-/// Nothing is sampled of it.
-struct Still;
+/// A `Walk` that has no events and no samples.
+struct EmptyWalk;
 
-impl Walk for Still {
+impl Walk for EmptyWalk {
     fn step(&mut self) -> bool {
         false
     }

@@ -1,18 +1,18 @@
-//! A run that is derived bit by bit, so that a page with much to work out goes on drawing itself.
+//! Derives a run incrementally, so that the page stays responsive during long computations.
 //!
 //! ```text
-//! recorder   event ─ breath ─ event ─ breath ─ …  ─▶ Trace     one function, which may be left
-//! page         └ 8 ms ┘ frame └ 8 ms ┘ frame                   at every breath and gone on with
+//! recorder   event ─ yield ─ event ─ yield ─ …  ─▶ Trace       one async function, which can be
+//! page         └ 8 ms ┘ frame └ 8 ms ┘ frame                   suspended at every yield point
 //! ```
 //!
-//! Steps, texts and properties are plain functions, which cannot be left halfway. One that works
-//! out something long does so [`in_slices`] and keeps how far it came; when it was cut short, what
-//! it says is thrown away, and it is [`tried`] again:
+//! Protocol steps, captions and properties are synchronous functions, so they cannot yield. A
+//! function with much work does it [`in_slices`] and memoizes its progress. If it runs out of
+//! budget, its result is discarded and [`retry_until_complete`] calls it again:
 //!
 //! ```text
-//! first try    join ▓▓▓▓▓░░░                   cut short
-//! second try   join ─────▓▓▓  sum ▓▓▓░░        cut short
-//! third try                   sum ───▓▓ ─▶     what it says counts
+//! attempt 1    join ▓▓▓▓▓░░░                   interrupted
+//! attempt 2    join ─────▓▓▓  sum ▓▓▓░░        interrupted
+//! attempt 3                   sum ───▓▓ ─▶     its result is used
 //! ```
 
 use super::trace::Trace;
@@ -22,36 +22,38 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// So many rows, or the like, one try may handle: one or two milliseconds' work.
-const TRY: u64 = 4_000;
+/// The work budget of one attempt, in rows or similar units: about one or two milliseconds.
+const ATTEMPT_BUDGET: u64 = 4_000;
 
-/// What a function may still work off.
+/// The remaining work budget of the running function.
 #[derive(Copy, Clone, PartialEq)]
-enum Allowance {
-    /// Everything: it is not being tried.
+enum Budget {
+    /// No limit: the function is not running under `retry_until_complete`.
     All,
-    /// So much in this try.
+    /// The units left in this attempt.
     Left(u64),
-    /// It has been cut short.
-    None,
+    /// The attempt has been interrupted.
+    Exhausted,
 }
 
 thread_local! {
-    static ALLOWANCE: Cell<Allowance> = const { Cell::new(Allowance::All) };
+    static BUDGET: Cell<Budget> = const { Cell::new(Budget::All) };
 }
 
-/// Works off something long: `go_on` handles about so many `rows` (or the like) and says whether
-/// they were the last. False when it was cut short: whoever called is tried again, and may say
-/// anything until then.
+/// Runs a long computation in slices. Each call of `go_on` processes about `rows` rows (or similar
+/// units) and returns whether the computation is finished.
+///
+/// Returns false if the budget ran out. The caller may then return any value, because its result is
+/// discarded and it is called again.
 pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
     loop {
-        match ALLOWANCE.get() {
-            Allowance::All => {}
-            Allowance::Left(left @ 1..) => {
-                ALLOWANCE.set(Allowance::Left(left.saturating_sub(rows)));
+        match BUDGET.get() {
+            Budget::All => {}
+            Budget::Left(left @ 1..) => {
+                BUDGET.set(Budget::Left(left.saturating_sub(rows)));
             }
-            Allowance::Left(0) | Allowance::None => {
-                ALLOWANCE.set(Allowance::None);
+            Budget::Left(0) | Budget::Exhausted => {
+                BUDGET.set(Budget::Exhausted);
                 return false;
             }
         }
@@ -61,38 +63,41 @@ pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
     }
 }
 
-/// What `work` says when it is not cut short, after as many tries as that takes. Each may work off
-/// a little more than the one before, so that even one that keeps nothing comes to an end.
-pub(crate) async fn tried<T>(mut work: impl FnMut() -> T) -> T {
-    let mut most = TRY;
+/// Calls `work` until it finishes within its budget, and yields between attempts. The budget grows
+/// with each attempt, so even a function that memoizes nothing terminates.
+pub(crate) async fn retry_until_complete<T>(mut work: impl FnMut() -> T) -> T {
+    let mut most = ATTEMPT_BUDGET;
     loop {
-        ALLOWANCE.set(Allowance::Left(most));
+        BUDGET.set(Budget::Left(most));
         most += most / 32;
-        let said = work();
-        if ALLOWANCE.replace(Allowance::All) != Allowance::None {
-            return said;
+        let result = work();
+        if BUDGET.replace(Budget::All) != Budget::Exhausted {
+            return result;
         }
-        breath().await;
+        yield_now().await;
     }
 }
 
-/// A run on its way.
+/// A run that is being derived incrementally.
 pub struct Deriving {
     run: Pin<Box<dyn Future<Output = Trace>>>,
-    share: Share,
+    share: SharedProgress,
 }
 
-/// How much of a run is derived, from 0 to 1.
-pub(crate) type Share = Rc<Cell<f64>>;
+/// The fraction of a run that is derived, from 0 to 1.
+pub(crate) type SharedProgress = Rc<Cell<f64>>;
 
 impl Deriving {
-    /// A run before its first event; `run` tells in `share` how far it is.
-    pub(crate) fn new(run: impl Future<Output = Trace> + 'static, share: Share) -> Deriving {
+    /// Wraps `run`, which has not started yet and reports its progress through `share`.
+    pub(crate) fn new(
+        run: impl Future<Output = Trace> + 'static,
+        share: SharedProgress,
+    ) -> Deriving {
         Deriving { run: Box::pin(run), share }
     }
 
-    /// Goes on event by event for as long as there is time, but at least by one; the run when that
-    /// was the last one. Not to be called again then.
+    /// Advances the run to its next yield point, and further while `is_time` returns true. Returns
+    /// the trace once the run is complete, and must not be called after that.
     pub fn advance(&mut self, mut is_time: impl FnMut() -> bool) -> Option<Trace> {
         let mut context = Context::from_waker(Waker::noop());
         loop {
@@ -105,7 +110,7 @@ impl Deriving {
         }
     }
 
-    /// The whole run, however long it takes.
+    /// Runs to completion and returns the trace.
     pub fn finish(mut self) -> Trace {
         loop {
             if let Some(trace) = self.advance(|| true) {
@@ -114,14 +119,14 @@ impl Deriving {
         }
     }
 
-    /// How much of it is done, from 0 to 1, as far as anybody can tell before the end.
+    /// Returns the estimated progress, from 0 to 1.
     pub fn share(&self) -> f64 {
         self.share.get()
     }
 }
 
-/// Where a run may be left for a while.
-pub(crate) async fn breath() {
+/// A yield point, at which the run can be suspended.
+pub(crate) async fn yield_now() {
     let mut taken = false;
     poll_fn(|_| if std::mem::replace(&mut taken, true) { Poll::Ready(()) } else { Poll::Pending })
         .await;
@@ -129,15 +134,15 @@ pub(crate) async fn breath() {
 
 #[cfg(test)]
 mod tests {
-    use super::{TRY, in_slices, tried};
+    use super::{ATTEMPT_BUDGET, in_slices, retry_until_complete};
     use crate::link::Link;
     use std::future::Future;
     use std::pin::pin;
     use std::task::{Context, Poll, Waker};
 
-    /// However often it is left, a run is the same; and it is further on every time.
+    /// Yielding does not change a run, and its progress never decreases.
     #[test]
-    fn a_run_in_pieces_is_the_same_run() {
+    fn an_incremental_run_equals_a_whole_run() {
         let catalog = crate::patterns::catalog();
         for lesson in catalog.iter() {
             let link = Link::of(lesson.about().name);
@@ -150,35 +155,35 @@ mod tests {
                 shares.push(run.share());
             };
             assert_eq!(trace.digest(), whole.digest());
-            assert!(shares.len() > whole.records.len(), "a breath at every event");
+            assert!(shares.len() > whole.records.len(), "a yield at every event");
             assert!(shares.is_sorted() && shares.iter().all(|share| *share < 1.0), "{shares:?}");
         }
     }
-    /// A sum that keeps how far it is comes to the same in however many tries; one that keeps
-    /// nothing comes to an end, too.
+    /// A sum that memoizes its progress is correct after any number of attempts. A sum that
+    /// restarts every time also terminates.
     #[test]
-    fn what_is_cut_short_is_tried_again() {
+    fn interrupted_work_is_retried() {
         let mut context = Context::from_waker(Waker::noop());
         for keeps in [true, false] {
             let (mut at, mut sum) = (0, 0);
-            let mut work = pin!(tried(|| {
+            let mut work = pin!(retry_until_complete(|| {
                 if !keeps {
                     (at, sum) = (0, 0);
                 }
                 in_slices(1, || {
                     (at, sum) = (at + 1, sum + at);
-                    at > 3 * TRY
+                    at > 3 * ATTEMPT_BUDGET
                 });
                 sum
             }));
             let mut waits = 0;
-            let said = loop {
+            let result = loop {
                 match work.as_mut().poll(&mut context) {
-                    Poll::Ready(said) => break said,
+                    Poll::Ready(result) => break result,
                     Poll::Pending => waits += 1,
                 }
             };
-            assert_eq!(said, 3 * TRY * (3 * TRY + 1) / 2);
+            assert_eq!(result, 3 * ATTEMPT_BUDGET * (3 * ATTEMPT_BUDGET + 1) / 2);
             assert!(waits > 1, "{waits}");
         }
     }

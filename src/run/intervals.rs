@@ -1,30 +1,31 @@
-//! What lasted at nodes, and where two of what only one may have were there at once.
+//! Intervals of node states, and overlaps between intervals that should be mutually exclusive.
 //!
 //! ```text
 //! A   ├──── holds, 33 ────────┤
-//! B                     ├─────▒────── holds, 34 ────┤      ▒ both at once
+//! B                     ├─────▒────── holds, 34 ────┤      ▒ overlap
 //! ```
 
 use super::trace::Trace;
 use crate::lesson::inspect::Lasting;
 use crate::sim::time::{NodeId, Time};
 
-/// Something that lasted at a node, from an event to another or to the end.
+/// An interval of a node's state, such as holding a lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// Where.
+    /// The node.
     pub node: NodeId,
-    /// The event that began it.
+    /// The event that began the interval.
     pub from: u32,
-    /// The event that ended it, or the first at which its node could see that it was over.
+    /// The event that ended the interval, or the first at which the node could see that it had
+    /// expired. `None` if there is no such event.
     pub to: Option<u32>,
-    /// What it was, as it was when its node last looked.
+    /// The state, as of the node's last step in the interval.
     pub what: Lasting,
 }
 
 impl Bar {
-    /// When it was over: at the event that ended it, or before, by the clock of its node. `None`
-    /// when the run ended first.
+    /// Returns the end time: that of the ending event, or the expiry by the node's clock if that is
+    /// earlier. `None` if the run ended first.
     pub fn end(&self, trace: &Trace) -> Option<Time> {
         let seen = self.to.map(|to| trace.record(to).time);
         let last = trace.record(trace.last()).time;
@@ -33,19 +34,19 @@ impl Bar {
     }
 }
 
-/// Two bars that were there at once, though only one of their kind may be.
+/// An overlap of two intervals that should be mutually exclusive.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Overlap {
-    /// Indexes into [`Trace::bars`], the one that began first first.
+    /// Indexes into [`Trace::bars`], in order of their start.
     pub bars: (u32, u32),
-    /// From when.
+    /// The start of the overlap.
     pub from: Time,
-    /// Until when.
+    /// The end of the overlap.
     pub to: Time,
 }
 
 impl Trace {
-    /// Where bars that exclude each other were there at once, in order of their beginnings.
+    /// Returns the overlaps of mutually exclusive intervals, in order of their start.
     pub fn overlaps(&self) -> Vec<Overlap> {
         let last = self.record(self.last()).time;
         let mut open: Vec<(u32, Time)> = Vec::new();

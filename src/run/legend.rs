@@ -1,10 +1,10 @@
-//! Signs with which a run is drawn and that nobody knows by birth: what a key says of them.
+//! The diagram's legend: the symbols in a run that need an explanation.
 
 use super::trace::Trace;
 use crate::lesson::inspect::grouped;
 
 impl Trace {
-    /// Every such sign of this run, and what it means.
+    /// Returns each symbol that this run uses, with its meaning.
     pub fn legend(&self) -> Vec<(&'static str, String)> {
         let notes = || self.records.iter().flat_map(|record| &record.notes);
         let flags = || notes().filter_map(|note| note.flag.as_deref());
@@ -41,7 +41,7 @@ impl Trace {
     }
 }
 
-/// Whether a text has a row of counts in it: `[1, 0]`.
+/// Whether `text` contains a vector of counters, such as `[1, 0]`.
 fn has_counts(text: &str) -> bool {
     let inside = text.split_once('[').and_then(|(_, rest)| rest.split_once(']'));
     inside.is_some_and(|(row, _)| {
@@ -55,7 +55,7 @@ mod tests {
     use crate::patterns::catalog;
 
     #[test]
-    fn a_key_names_the_signs_that_are_there() {
+    fn the_legend_lists_only_the_symbols_in_use() {
         for (link, signs) in [
             ("vector-clock", &["[2, 1]", "<", "∥"][..]),
             ("version-vector", &["[2, 1]", "<", "∥"]),

@@ -1,8 +1,8 @@
-//! Time travel is honest: the cluster that a trace shows after event k is the one that was there.
+//! Tests that seeking to an event restores exactly the state that the run had there.
 //!
-//! A trace keeps key frames and replays what lies between them. Here the same link is played a
-//! second time without any recorder, by the simulation alone, and after every step the living
-//! world is compared with the one the trace shows for it.
+//! A trace stores key frames and replays the events between them. These tests run each link a
+//! second time without a recorder, and compare the live state with the trace's state after every
+//! step.
 
 use crate::lesson::lesson::{ACTS_MAX, AnyLesson, EVENTS_MAX, Lesson, limits_within};
 use crate::lesson::story::{Cue, Moment};
@@ -13,14 +13,14 @@ use crate::sim::random::{Random, Tag, below};
 use crate::sim::search::hash;
 use crate::sim::simulation::{Priority, Simulation};
 
-/// Every world is hashed whole, which of 200 members costs a thousand times as much as of five: of
-/// most random runs so many events do…
+/// Number of events compared in most random runs. Each comparison hashes the whole state, which
+/// costs a thousand times as much for 200 nodes as for five.
 const EVENTS: u32 = 1_500;
-/// …and one in so many is replayed to its end.
+/// One random run in this many is compared to its end.
 const WHOLE: u64 = 12;
 
-/// Compares live and replayed worlds of the first `events` events of `link` at every step; the
-/// error names the first that differs.
+/// Compares the live and the replayed state after each of the first `events` events of `link`. The
+/// error names the first event that differs.
 pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     let trace = super::recorder::record_within::<L>(link, events);
     let mut step = 0;
@@ -35,8 +35,8 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
             false => Err(format!("{link}: event {} is not replayed as it was", step - 1)),
         }
     })?;
-    // Also to and fro: on from what was looked at before, and back from there. Of a long run only
-    // at some places, for each is a replay from its key frame.
+    // Also seek forward and backward from cached states. Long runs are only sampled, because each
+    // seek replays from a key frame.
     for at in (0..lived.len()).step_by(1 + lived.len() / 400) {
         let there = at * 5 % lived.len();
         for at in [there, at / 2, there.saturating_sub(1)] {
@@ -51,7 +51,7 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     }
 }
 
-/// Plays `events` events of `link` and shows the digest of the living world after every step.
+/// Simulates `events` events of `link`, and calls `look` with the state's hash after every step.
 fn live<L: Lesson>(
     link: &Link,
     events: u32,
@@ -86,7 +86,7 @@ fn live<L: Lesson>(
     Ok(())
 }
 
-/// Posts what has a time; what waits for its moment comes back.
+/// Schedules the interventions that have a fixed time, and returns those that wait for a trigger.
 fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) -> Vec<Cue<L>> {
     let cast = super::recorder::cast(lesson);
     for text in link.acts.iter().take(ACTS_MAX) {
@@ -105,7 +105,7 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
     waiting
 }
 
-/// Random parameters, a fault of every kind, and whatever commands there are.
+/// Returns a link with random settings and random faults of every kind.
 fn drawn(lesson: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = Random::stream(0x4e91, Tag::Test, [number, 0, 0]);
     let params = lesson.params();
@@ -141,7 +141,7 @@ fn drawn(lesson: &dyn AnyLesson, number: u64) -> Link {
 }
 
 #[test]
-fn every_step_of_every_story_is_replayed_as_it_was() {
+fn replay_matches_every_step_of_every_experiment() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let presets = lesson.presets().iter().map(|preset| preset.link);
@@ -152,7 +152,7 @@ fn every_step_of_every_story_is_replayed_as_it_was() {
 }
 
 #[test]
-fn every_step_of_random_runs_is_replayed_as_it_was() {
+fn replay_matches_every_step_of_random_runs() {
     for lesson in catalog().iter() {
         for number in 0..60 {
             let whole = number % WHOLE == 0;

@@ -1,26 +1,26 @@
-//! What many runs measured of one metric, in short, and how sure that is.
+//! Summary statistics and confidence intervals for one metric over many runs.
 
 use crate::sim::sorted::sort_by;
 
-/// The half width of a 95 % interval of the normal distribution, in standard deviations.
+/// The z-score of a two-sided 95% confidence interval.
 const Z: f64 = 1.959_964;
 
-/// A sample in short.
+/// Summary statistics of a sample.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Summary {
-    /// How many runs had the metric.
+    /// Number of runs that had a value for the metric.
     pub count: u32,
-    /// Their mean.
+    /// The sample mean.
     pub mean: f64,
-    /// The 95 % confidence interval of the mean.
+    /// The 95% confidence interval of the mean.
     pub band: (f64, f64),
-    /// The 99.9th percentile; of fewer than a thousand runs, the largest.
+    /// The 99.9th percentile. For fewer than 1,000 runs, this is the maximum.
     pub tail: f64,
 }
 
 impl Summary {
-    /// Of these figures; `None` when there are none. The interval is Student's, and one figure
-    /// alone has an interval of no width: nothing is known of how it varies.
+    /// Summarizes `values` with a Student's t interval, or returns `None` if there are none. A
+    /// single value gives an interval of zero width, because its variance is unknown.
     pub fn of(values: &[f64]) -> Option<Summary> {
         let count = values.len();
         if count == 0 {
@@ -40,9 +40,8 @@ impl Summary {
         })
     }
 
-    /// Of these figures, each of which is 1 for a run in which something happened and 0 for one in
-    /// which it did not: the interval is Wilson's (1927), which tells also how rare something is
-    /// that was never seen.
+    /// Summarizes a proportion, where each value is 0 or 1. Uses the Wilson (1927) score interval,
+    /// which gives an upper bound even for an outcome that was never observed.
     pub fn share(values: &[f64]) -> Option<Summary> {
         let plain = Summary::of(values)?;
         let (p, n) = (plain.mean, f64::from(plain.count));
@@ -52,19 +51,19 @@ impl Summary {
         Some(Summary { band: ((middle - half).max(0.0), (middle + half).min(1.0)), ..plain })
     }
 
-    /// Half the width of the interval.
+    /// Returns half the width of the confidence interval.
     pub fn margin(&self) -> f64 {
         (self.band.1 - self.band.0) / 2.0
     }
 
-    /// Whether the interval, made wider by `slack` at both ends, holds `value`.
+    /// Whether the interval, widened by `slack` at both ends, contains `value`.
     pub fn holds(&self, value: f64, slack: f64) -> bool {
         (self.band.0 - slack..=self.band.1 + slack).contains(&value)
     }
 }
 
-/// The two-sided 95 % quantile of Student's t, by the expansion of Cornish and Fisher (1937):
-/// within a thousandth from 9 degrees of freedom on.
+/// Returns the two-sided 95% quantile of Student's t, using the Cornish-Fisher (1937) expansion.
+/// The error is below 0.001 for 9 or more degrees of freedom.
 fn student(freedom: f64) -> f64 {
     let (z3, z5) = (Z * Z * Z, Z * Z * Z * Z * Z);
     let first = (z3 + Z) / 4.0;
@@ -77,9 +76,9 @@ fn student(freedom: f64) -> f64 {
 mod tests {
     use super::*;
 
-    /// Student's table.
+    /// The expected values come from a table of Student's t.
     #[test]
-    fn few_runs_have_wide_bands() {
+    fn small_samples_have_wide_intervals() {
         for (freedom, t) in [(9.0, 2.2622), (19.0, 2.0930), (29.0, 2.0452), (1e6, 1.9600)] {
             assert!((student(freedom) - t).abs() < 1e-3, "{freedom}: {}", student(freedom));
         }
@@ -92,9 +91,10 @@ mod tests {
         assert_eq!((Summary::of(&[]), Summary::share(&[])), (None, None));
     }
 
-    /// Brown, Cai, DasGupta (2001): 0 of 20 is at most 16.1 %, 4 of 20 are 8.1 % to 41.6 %.
+    /// Brown, Cai and DasGupta (2001): 0 of 20 gives at most 16.1%, and 4 of 20 gives 8.1% to
+    /// 41.6%.
     #[test]
-    fn what_never_happened_may_still_happen() {
+    fn an_unobserved_outcome_has_a_nonzero_upper_bound() {
         let share = |hits: usize| {
             let values: Vec<f64> = (0..20).map(|at| f64::from(u8::from(at < hits))).collect();
             Summary::share(&values).expect("twenty figures")

@@ -1,21 +1,21 @@
-//! How long nodes still wait: of the timer that a pattern shows, when it was armed and is due.
+//! Records the timer that a pattern displays for each node, so that views can show a countdown.
 
 use super::trace::Trace;
 use crate::sim::time::{NodeId, Time};
 
-/// A timer that is armed.
+/// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// What happens then, as the timer displays itself: "the election timeout is over".
+    /// The timer's `Display` text, such as "the election timeout is over".
     pub what: String,
-    /// When it was armed.
+    /// The time at which the timer was armed.
     pub start: Time,
-    /// When it will go off, unless it is armed again or taken back.
+    /// The time at which the timer fires, unless it is reset or canceled.
     pub due: Time,
 }
 
 impl Wait {
-    /// The share of it that is left at `now`: 1 when it has just been armed, 0 when it is due.
+    /// Returns the fraction that is left at `now`: 1 when just armed, and 0 when due.
     pub fn left(&self, now: Time) -> f64 {
         let whole = self.due.since(self.start).0;
         match whole {
@@ -24,25 +24,25 @@ impl Wait {
         }
     }
 
-    /// "120ms of 180ms left, then the election timeout is over".
+    /// Describes the countdown: "120ms of 180ms left, then: the election timeout is over".
     pub fn words(&self, now: Time) -> String {
         let (left, whole) = (self.due.since(now), self.due.since(self.start));
         format!("{left} of {whole} left, then: {}", self.what)
     }
 }
 
-/// What every node waited for, from event to event.
+/// For each node, the changes of its displayed timer, by event.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Waits(Vec<Vec<(u32, Option<Wait>)>>);
 
 impl Waits {
-    /// Nothing yet, of so many nodes.
+    /// Creates an empty history for `nodes` nodes.
     pub(crate) fn new(nodes: usize) -> Waits {
         Waits(vec![Vec::new(); nodes])
     }
 
-    /// What `node` waits for after event `at`.
-    pub(crate) fn look(&mut self, now: Option<Wait>, node: NodeId, at: u32) {
+    /// Records the displayed timer of `node` after event `at`.
+    pub(crate) fn update(&mut self, now: Option<Wait>, node: NodeId, at: u32) {
         let all = &mut self.0[node.index()];
         if all.last().and_then(|(_, wait)| wait.as_ref()) != now.as_ref() {
             all.push((at, now));
@@ -51,14 +51,14 @@ impl Waits {
 }
 
 impl Trace {
-    /// What `node` waits for after event `at`, of what the pattern shows.
+    /// Returns the displayed timer of `node` after event `at`, if it is armed.
     pub fn wait(&self, node: NodeId, at: u32) -> Option<&Wait> {
         let all = &self.waits.0[node.index()];
         let after = all.partition_point(|(from, _)| *from <= at);
         all.get(after.checked_sub(1)?)?.1.as_ref()
     }
 
-    /// Whether `node` ever waits for what the pattern shows.
+    /// Whether `node` has a displayed timer at any point in the run.
     pub fn waits(&self, node: NodeId) -> bool {
         !self.waits.0[node.index()].is_empty()
     }

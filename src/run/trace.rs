@@ -1,8 +1,8 @@
-//! The finished, erased, immutable run: everything that views and exports may know of it.
+//! The `Trace`: a finished, immutable, type-erased run, which is all that views and exports read.
 
 use super::cache::Cache;
 use super::clocks::Dials;
-use super::imported::Kept;
+use super::imported::ImportedData;
 pub use super::intervals::Bar;
 use super::timers::Waits;
 use crate::draw::{Item, Room, Scene};
@@ -24,18 +24,18 @@ use crate::sim::vector::VectorClock;
 use crate::sim::world::Status;
 use serde::{Deserialize, Serialize};
 
-/// A participant.
+/// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Actor {
     /// Short name used in links.
     pub code: String,
     /// Full name.
     pub name: String,
-    /// What kind of participant: "clinic".
+    /// The kind of node, such as "clinic".
     pub kind: &'static str,
 }
 
-/// What a message is for; decides shape, line and colour together.
+/// The role of a message, which determines its marker, line style and color.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Look {
     /// A request, write or proposal: filled circle, solid line.
@@ -46,7 +46,7 @@ pub enum Look {
     Question,
 }
 
-/// What kind of thing an event is. Digests know a kind by its place here: a new one comes last.
+/// The kind of an event. Digests hash the discriminant, so new variants must be added last.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordKind {
     /// The cluster starts.
@@ -55,179 +55,181 @@ pub enum RecordKind {
     Deliver,
     /// A message is lost.
     Lost,
-    /// A timer goes off.
+    /// A timer fires.
     Timer,
-    /// A forced write is durable.
+    /// An fsync completes.
     Forced,
-    /// A person asks for something.
+    /// A client command is issued.
     Command,
-    /// Something breaks or is mended.
+    /// A fault is injected or repaired.
     Fault,
-    /// A person decides about a message.
+    /// A message fault is injected, such as dropping or holding a message.
     Fate,
 }
 
 impl RecordKind {
-    /// Whether the node at which it is made a step of the protocol.
+    /// Whether an event of this kind runs the protocol's code at its node.
     pub fn is_a_step(self) -> bool {
         use RecordKind::{Command, Deliver, Forced, Timer};
         matches!(self, Deliver | Timer | Forced | Command)
     }
 }
 
-/// Something a node announced.
+/// A note that a node reported during a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Announcement {
-    /// Who.
+    /// The reporting node.
     pub node: NodeId,
-    /// What, by a short word that never changes; empty where the pattern has none.
+    /// A stable id for what happened. Empty if the pattern has none.
     pub fact: &'static str,
-    /// What, as a sentence.
+    /// The sentence shown to the learner.
     pub text: String,
-    /// A few characters for a flag on the diagram, when it deserves one.
+    /// A short label for a flag on the diagram, if the note has one.
     pub flag: Option<String>,
-    /// What is meant by it.
+    /// The flag's tone.
     pub tone: Tone,
 }
 
 /// One event.
 #[derive(Clone, Debug)]
 pub struct Record {
-    /// When.
+    /// The time of the event.
     pub time: Time,
-    /// What kind of thing.
+    /// The kind of the event.
     pub kind: RecordKind,
-    /// Where; `None` for what concerns no single node.
+    /// The node at which it happened, or `None` for a global event.
     pub node: Option<NodeId>,
-    /// A sentence.
+    /// The caption.
     pub text: String,
-    /// The event without which it would not be: the sending, the arming, the asking.
+    /// The event that caused this one, for example by sending the message or arming the timer.
     pub cause: Option<u32>,
-    /// The event before it at the same node; of what concerns no single node, the one before.
+    /// The previous event at the same node. For a global event, the previous global event.
     pub before: Option<u32>,
     /// The message that arrived or was lost.
     pub message: Option<u32>,
     /// The messages it sent.
     pub sent: Vec<u32>,
-    /// What was announced.
+    /// The notes that nodes reported.
     pub notes: Vec<Announcement>,
-    /// The node's badge after it, when it changed.
+    /// The node's new badge, if the event changed it.
     pub chip: Option<(String, Tone)>,
-    /// The logical clock of the node that made this step, after it; `None` when the pattern has
-    /// none or no node made a step.
+    /// The node's vector clock after this step. `None` if the pattern has no clocks or no node took
+    /// a step.
     pub clock: Option<VectorClock>,
-    /// The intervention or script line that it is: an index into [`Trace::acts`].
+    /// The intervention or script line behind this event, as an index into [`Trace::acts`].
     pub act: Option<u32>,
-    /// The lines of the algorithm that it came to, also those that are switched off.
+    /// The pseudocode lines that the step reached, including disabled ones.
     pub lines: Lines,
-    /// Properties first found broken here: indexes into [`Trace::verdicts`].
+    /// The properties first violated at this event, as indexes into [`Trace::verdicts`].
     pub breaks: Vec<u32>,
     /// Digest of this and every earlier event.
     pub chain: u64,
 }
 
-/// How a message ended.
+/// The final state of a message.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Ending {
     /// It arrived at this event.
     Arrived(u32),
     /// It was lost at this event.
     Lost(u32, Loss),
-    /// The run ended before it did; it was due then, if anything was known.
+    /// It was still in flight when the run ended. Holds its due time, if it had one.
     Open(Option<Time>),
 }
 
-/// A message, or a copy of one.
+/// A message, or a duplicate of one.
 #[derive(Clone, Debug)]
 pub struct Message {
-    /// Its name; a copy shares it with the original.
+    /// The message's name. A duplicate shares it with the original.
     pub name: MessageName,
-    /// Its label in exports. The page shows [`Trace::message_title`].
+    /// The label in exports. The page shows [`Trace::message_title`].
     pub label: String,
-    /// What it is for.
+    /// The message's role.
     pub look: Look,
-    /// Whether it carries no news.
+    /// Whether it is routine traffic, such as a heartbeat.
     pub is_routine: bool,
     /// The event that sent it.
     pub sent_by: u32,
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When a person first held it.
+    /// The time at which an intervention first held it.
     pub held: Option<Time>,
-    /// For a copy, what it is a copy of: an index into [`Trace::letters`].
+    /// For a duplicate, the index of the original in [`Trace::letters`].
     pub copy_of: Option<u32>,
-    /// How it ended.
+    /// The final state.
     pub ending: Ending,
 }
 
-/// A stretch of a node's lane or of the whole network, from an event to another or to the end.
+/// An interval during which a node or the network is faulty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// The event that began it.
+    /// The event that began the fault.
     pub from: u32,
-    /// The event that ended it.
+    /// The event that ended the fault, or `None` if it lasts to the end of the run.
     pub to: Option<u32>,
-    /// What it is.
+    /// The kind of fault.
     pub kind: StretchKind,
 }
 
-/// What a stretch is.
+/// The kind of a fault interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StretchKind {
     /// The node is down.
     Down(NodeId),
     /// The node is paused.
     Paused(NodeId),
-    /// The node's clock is not true.
+    /// The node's clock is offset or drifts.
     Skewed(NodeId),
-    /// A forced write of the node takes a set time, mostly longer than usual.
+    /// The node's fsync latency is overridden, usually with a longer one.
     Slow(NodeId),
     /// These directed links are cut.
     Cut(Vec<(NodeId, NodeId)>),
 }
 
-/// A beat of the story as it was told.
+/// A part of the story, as it occurred in a run.
 #[derive(Clone, Debug)]
 pub struct NarratedPart {
-    /// Its id, which never changes; its title where the pattern has none.
+    /// The stable id, or the title if the pattern has no ids.
     pub name: &'static str,
-    /// Its title.
+    /// The title.
     pub title: &'static str,
-    /// What was said, or why nothing was.
+    /// The narration, or an explanation of why the part did not occur.
     pub text: String,
-    /// The event at which it came; `None` when it did not happen this time.
+    /// The event that triggered the part, or `None` if it did not occur in this run.
     pub at: Option<u32>,
-    /// Its place in the order in which the pattern tells of its beats, from 0.
+    /// The part's position in the pattern's declared order, from 0.
     pub place: u32,
-    /// A question to stop at.
+    /// A prediction question at which playback stops.
     pub predict: Option<Question>,
 }
 
-/// A prediction with the answer the run gave.
+/// A prediction question, with the answer that the run gave.
 #[derive(Clone, Debug)]
 pub struct Question {
     /// The question.
     pub question: &'static str,
     /// The answers to choose from.
     pub options: &'static [&'static str],
-    /// The right one and the event that shows it; `None` when the run ended without showing.
+    /// The index of the correct option and the event that reveals it. `None` if the run ended
+    /// first.
     pub answer: Option<(usize, u32)>,
-    /// Runs in which another answer is right: the answer, and the link without the pattern's name.
+    /// Runs in which another option is correct: the option, and the link without the pattern's
+    /// name.
     pub elsewhere: Vec<(usize, &'static str)>,
 }
 
-/// How a property stands at the end of the run.
+/// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// It held at every event.
     Held,
-    /// It was first found broken at this event, and why.
+    /// It was first violated at this event, for this reason.
     Broken(u32, String),
     /// It was first reached at this event.
     Reached(u32),
     /// It was never reached.
     NeverReached,
-    /// It could not be judged, and why.
+    /// It could not be evaluated, for this reason.
     Unjudged(String),
 }
 
@@ -236,102 +238,104 @@ pub enum Standing {
 pub struct Verdict {
     /// The name of the property.
     pub name: &'static str,
-    /// Its id, which never changes; `None` where the pattern has none.
+    /// The stable id, or `None` if the pattern has no ids.
     pub id: Option<&'static str>,
-    /// How exports call it.
+    /// The name used in exports.
     pub exported: &'static str,
     /// The property as a sentence.
     pub title: &'static str,
-    /// More about it.
+    /// A longer description.
     pub about: &'static str,
     /// "always", "sometimes" or "finally".
     pub when: &'static str,
-    /// Whether these parameters promise it; if not, why.
+    /// Whether the settings guarantee the property. The error says why not.
     pub promised: Result<(), String>,
-    /// How it stands.
+    /// The property's status.
     pub standing: Standing,
 }
 
-/// Where an act came from.
+/// The origin of an intervention.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub enum Source {
     /// The story's script, by line from 1.
     Script(u32),
-    /// The link, by its place in `do` from 0.
+    /// The link, by position in `do`, from 0.
     Link(u32),
-    /// The exercise, by its place in `given` from 0.
+    /// The exercise, by position in `given`, from 0.
     Given(u32),
 }
 
-/// An act of the script or of the link.
+/// An intervention from the script or the link, and its outcome.
 #[derive(Clone, Debug)]
 pub struct Planned {
-    /// Where it came from.
+    /// The origin.
     pub source: Source,
-    /// In words: "Clinic E crashes".
+    /// A description, such as "Clinic E crashes".
     pub text: String,
-    /// When it was planned; `None` for a script line whose moment did not come.
+    /// The scheduled time, or `None` for a script line that was never triggered.
     pub time: Option<Time>,
-    /// The event that it became.
+    /// The resulting event.
     pub event: Option<u32>,
-    /// Why it had no effect.
+    /// The reason that it had no effect, if it had none.
     pub void: Option<&'static str>,
-    /// Whether the link leaves this line of the script out.
+    /// Whether the link skips this script line.
     pub skipped: bool,
-    /// Why it cannot be read; then its text is what was typed.
+    /// The parse error, if any. In that case `text` is the original input.
     pub unread: Option<String>,
 }
 
-/// How two events are related.
+/// The happened-before relation between two events.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// They are the same.
+    /// They are the same event.
     Same,
     /// The first happened before the second.
     Before,
     /// The second happened before the first.
     After,
-    /// Neither could have known of the other.
+    /// Neither happened before the other.
     Concurrent,
 }
 
-/// What only the typed run can answer.
+/// Queries that need the typed state of a run, behind a type-erased interface.
 pub trait Stage {
-    /// Every node's card after event `at`, in order of ids.
+    /// Returns every node's card after event `at`, in order of ids.
     fn cards(&self, at: u32) -> Vec<Card>;
-    /// Every node's card after event `at` as the stage shows it, perhaps without its rows.
+    /// Returns every node's card after event `at` for the stage, which may omit the rows.
     fn glances(&self, at: u32) -> Vec<Card>;
-    /// The card of a node after event `at`.
+    /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;
-    /// What lasts at a node after event `at`.
+    /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
     fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting>;
-    /// Every node's status after event `at`.
+    /// Returns every node's status after event `at`.
     fn statuses(&self, at: u32) -> Vec<Status>;
-    /// Every node's own clock at event `at`.
+    /// Returns every node's local time at event `at`.
     fn clocks(&self, at: u32) -> Vec<LocalTime>;
-    /// How long a forced write of every node takes after event `at`; `None` where as usual.
+    /// Returns every node's fsync latency after event `at`, or `None` where it is not overridden.
     fn disks(&self, at: u32) -> Vec<Option<Span>>;
-    /// The directed links that are cut after event `at`.
+    /// Returns the directed links that are cut after event `at`.
     fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
-    /// The groups of nodes that are outlined after event `at`.
+    /// Returns the groups of nodes that are outlined after event `at`.
     fn outlines(&self, at: u32) -> Vec<Outline>;
-    /// A digest of the whole cluster after event `at`, for tests of time travel.
+    /// Returns a hash of the whole cluster after event `at`, for replay tests.
     fn digest(&self, at: u32) -> u64;
-    /// The value of every line of a chart at `now`, when the cluster is as after event `at`.
+    /// Returns the value of every line of `chart` at time `now`, in the state after event `at`.
     fn values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>>;
-    /// How a line of the chart of this name is distributed then.
+    /// Returns the distribution behind a line (chart name and line index) at time `now`, in the
+    /// state after event `at`.
     fn distribution(&self, line: (&str, usize), at: u32, now: Time) -> Option<Distribution>;
-    /// The tree beside the stage after event `at`.
+    /// Returns the tree beside the stage after event `at`.
     fn tree(&self, at: u32) -> Tree;
-    /// What there is to read of an operator of that tree, by its place.
+    /// Returns the details of an operator in the tree after event `at`, by its index.
     fn operator(&self, at: u32, operator: usize) -> Detail;
-    /// The run at event `at`, to be walked on from there.
+    /// Returns a cursor that replays the run forward from event `at`.
     fn walk(&self, at: u32) -> Box<dyn Walk + '_>;
-    /// The pattern's scene after event `at` of `trace`, which must be the trace of this stage.
+    /// Draws the pattern's scene after event `at` of `trace`, which must be the trace of this
+    /// stage.
     fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
         None
     }
-    /// The pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
+    /// Draws the pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
         Vec::new()
     }
@@ -341,46 +345,46 @@ pub trait Stage {
 pub struct Trace {
     /// The pattern's name in links.
     pub pattern: &'static str,
-    /// Who is on stage, in order of ids.
+    /// The nodes, in order of ids.
     pub cast: Vec<Actor>,
-    /// Who may talk to whom, in a cast that is small enough to be seen one by one: every pair once,
-    /// the lower id first. In a larger one who does talk.
+    /// The connections to draw, each pair once with the lower id first. A small cluster has all
+    /// allowed connections, and a large one only those that carried a message.
     pub links: Vec<(NodeId, NodeId)>,
     /// Every event; the first is the start.
     pub records: Vec<Record>,
     /// Every message, in order of sending.
     pub letters: Vec<Message>,
-    /// Crashes, pauses and partitions.
+    /// The fault intervals, such as crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// How clocks were set.
+    /// The history of the nodes' clock settings.
     pub dials: Dials,
-    /// What lasted at nodes, in order of beginnings.
+    /// The intervals of node states, in order of their start.
     pub bars: Vec<Bar>,
-    /// The story as told: what happened in order of events, then what did not.
+    /// The story's parts: those that occurred, in event order, then those that did not.
     pub beats: Vec<NarratedPart>,
-    /// Every property.
+    /// The verdict of every property.
     pub verdicts: Vec<Verdict>,
-    /// Script and interventions.
+    /// The script's lines and the link's interventions.
     pub acts: Vec<Planned>,
-    /// What could not be used.
+    /// The invalid parts of the link.
     pub complaints: Vec<Complaint>,
-    /// The algorithm beside it.
+    /// The pseudocode shown beside the run.
     pub algorithm: Algorithm,
-    /// What there is to draw over time.
+    /// The time-series charts.
     pub charts: Vec<Chart>,
-    /// What the tree beside the stage is called, if there is one.
+    /// The name of the tree beside the stage, if there is one.
     pub tree: Option<&'static str>,
-    /// The metrics that alternatives of the tree are compared by.
+    /// The metrics by which the tree's alternatives are compared.
     pub estimated: &'static [&'static str],
-    /// What it cost.
+    /// The run's costs.
     pub costs: Costs,
-    /// What statistics count.
+    /// The run's metrics.
     pub metrics: Vec<Metric>,
-    /// Why it ended.
+    /// The reason that the run ended.
     pub end: End,
-    /// The event at which a page opens, unless its link says another.
+    /// The event at which the page opens, unless the link selects another.
     pub opening: u32,
-    /// The event from which a story needs each node, in order of ids.
+    /// The event from which the story needs each node, in order of ids.
     pub(crate) entrances: Vec<u32>,
     /// The titles that the pattern gives to messages, sorted by name.
     pub(crate) titles: Vec<(MessageName, String)>,
@@ -390,49 +394,49 @@ pub struct Trace {
     pub(crate) cache: Cache,
     pub(crate) waits: Waits,
     pub(crate) statements: Statements,
-    /// What is there only of a run that was read from a log.
-    pub(crate) recorded: Option<Kept>,
+    /// Extra data for a run that was imported from a log.
+    pub(crate) recorded: Option<ImportedData>,
 }
 
 impl Trace {
-    /// The number of the last event. There is always a first one.
+    /// Returns the index of the last event. A trace has at least one.
     pub fn last(&self) -> u32 {
         self.records.len() as u32 - 1
     }
 
-    /// Event `at`, or the last when there are fewer.
+    /// Returns event `at`, or the last event if `at` is out of range.
     pub fn record(&self, at: u32) -> &Record {
         &self.records[at.min(self.last()) as usize]
     }
 
-    /// The cluster at an event.
+    /// Returns the interface for querying the cluster's state at any event.
     pub fn stage(&self) -> &dyn Stage {
         self.stage.as_ref()
     }
 
-    /// The full name of a node.
+    /// Returns the full name of a node.
     pub fn name(&self, node: NodeId) -> &str {
         &self.cast[node.index()].name
     }
 
-    /// Whether a story that has come to event `at` needs this node.
+    /// Whether the story needs `node` by event `at`.
     pub fn is_needed(&self, node: NodeId, at: u32) -> bool {
         self.entrances[node.index()] <= at
     }
 
-    /// The node with this code.
+    /// Returns the node with this code.
     pub fn node(&self, code: &str) -> Option<NodeId> {
         let at = self.cast.iter().position(|actor| actor.code == code)?;
         u16::try_from(at).ok().map(NodeId)
     }
 
-    /// The last event not after `time`.
+    /// Returns the last event at or before `time`.
     pub fn event_at(&self, time: Time) -> u32 {
         let after = self.records.partition_point(|record| record.time <= time);
         (after as u32).saturating_sub(1)
     }
 
-    /// The sentence of the guarantee that the pattern calls `name`.
+    /// Returns the title of the guarantee called `name`.
     pub fn title_of(&self, name: &'static str) -> &'static str {
         let verdict = self.verdicts.iter().find(|verdict| verdict.name == name);
         verdict.map_or(name, |verdict| verdict.title)
@@ -450,15 +454,16 @@ impl Trace {
         found.map_or(&message.label, |at| &self.titles[at].1)
     }
 
-    /// When a letter arrived or was lost; when it was due, if it is still open.
-    pub fn end_time(&self, letter: &Message) -> Option<Time> {
-        match letter.ending {
+    /// Returns the time at which a message arrived or was lost, or its due time if it is still in
+    /// flight.
+    pub fn end_time(&self, message: &Message) -> Option<Time> {
+        match message.ending {
             Ending::Arrived(event) | Ending::Lost(event, _) => Some(self.record(event).time),
             Ending::Open(due) => due,
         }
     }
 
-    /// The digest of the whole run.
+    /// Returns the digest of the whole run.
     pub fn digest(&self) -> u64 {
         self.record(self.last()).chain
     }

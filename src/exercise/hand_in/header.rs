@@ -17,7 +17,7 @@ const NAME_WORDS: &str = "name surname firstname lastname fullname vorname nachn
     nombre apellido apellidos nome cognome sobrenome naam voornaam achternaam namn navn imię \
     nazwisko имя фамилия фио 姓名 氏名 名前 이름";
 
-/// Other words of which headings are made.
+/// Other words that occur in headings.
 const HEADING_WORDS: &str = "first last full given family student user username who id \
     identifier number no email e mail address login sis group section link url hand in handin \
     answer response submission solution online text your timestamp time date submitted score \
@@ -61,7 +61,8 @@ impl Header {
             || self.labels_ids(below)
     }
 
-    /// Whether a column before the links holds numbers, dates or addresses in all rows but this.
+    /// Whether a column before the links holds numbers, dates or email addresses in every row
+    /// except this one.
     fn labels_ids(&self, mut below: Reader<'_>) -> bool {
         let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
         let rows: Vec<(usize, Vec<Field>)> =

@@ -10,9 +10,9 @@ use crate::link::intervention::split_time;
 use crate::run::trace::Actor;
 use std::ops::Range;
 
-/// Most links, and most candidates for one, that are examined in a field.
+/// Maximum number of links, and of candidates for one link, that are examined in a field.
 pub(super) const LINKS_MAX: usize = 16;
-/// Most fields that are appended one by one to the end of a link.
+/// Maximum number of fields that are appended one by one to the end of a link.
 const PIECES_MAX: usize = 256;
 /// HTML entities that stand for a character that ends a link.
 const ENTITY_BREAKS: [&str; 6] = ["&nbsp;", "&#160;", "&#xa0;", "&lt;", "&gt;", "&quot;"];
@@ -28,7 +28,7 @@ pub(super) fn find_all(text: &str) -> Vec<Range<usize>> {
     all
 }
 
-/// Returns the first address of a run, or else the first text that may be a link.
+/// Returns the first URL of a run, or else the first text that may be a link.
 fn find(text: &str) -> Option<Range<usize>> {
     let from = |start: usize| start..start + token(&text[start..]).len();
     let starts = |sign: &'static str| text.match_indices(sign).map(|(at, _)| at).take(LINKS_MAX);
@@ -37,7 +37,7 @@ fn find(text: &str) -> Option<Range<usize>> {
     let is_run = |span: &Range<usize>| {
         ["#/", "%23", "exercise", "do="].iter().any(|sign| text[span.clone()].contains(sign))
     };
-    // `quorum?exercise=…`, as the native command takes it.
+    // `quorum?exercise=…`, the form that the command line accepts.
     let bare = |mark: usize| {
         let in_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
         let start = text[..mark].trim_end_matches(in_name).len();
@@ -131,7 +131,7 @@ fn intervention(text: &str) -> Option<(&str, &str)> {
     verb.starts_with(char::is_alphabetic).then_some((verb, args))
 }
 
-/// How well a field fits as the end of a link.
+/// The confidence that a field continues a link.
 enum Fit {
     No,
     /// The link is valid with and without it.

@@ -6,12 +6,12 @@ use crate::export::csv::{Field, Reader, unguard};
 use crate::run::trace::Actor;
 use std::slice::from_ref;
 
-/// Longest name, in characters.
+/// Maximum length of a name, in characters.
 const NAME_MAX: usize = 100;
 /// Number of records, such as a title, that may precede the header.
 const PREAMBLE_MAX: usize = 5;
 
-/// One entry of a list of hand-ins, not yet marked.
+/// One entry of a list of hand-ins, not yet graded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandIn {
     /// The line on which the entry starts, from 1.

@@ -14,7 +14,7 @@ const FRAME_MS: u32 = 33;
 /// A shape during consecutive frames.
 struct Cel {
     markup: String,
-    /// In percent.
+    /// The opacity, in percent.
     opacity: u32,
     /// The time of its first frame, in ms.
     from: u32,

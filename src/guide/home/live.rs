@@ -49,7 +49,7 @@ impl Transfer {
         stage::scene(&self.trace, event, room, &Direction { focus, ..Direction::default() })
     }
 
-    /// Returns the flipbook up to the crash, and that of the crash.
+    /// Returns two flipbooks: the run up to the crash, and the crash itself.
     fn flipbooks(&self, room: Room) -> Option<[Flipbook; 2]> {
         let mut before = Flipbook::new(self.scene(0, room)?);
         // The event that only schedules the crash shows nothing.

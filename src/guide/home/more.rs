@@ -1,4 +1,4 @@
-//! The foot of the home page: four ways to go on, and links to the other pages of the guide.
+//! The bottom of the home page: four featured pages, and links to the rest of the guide.
 
 use crate::exercise::declared;
 use crate::guide::read::sections;
@@ -6,45 +6,45 @@ use crate::guide::{CLOSINGS, Page, WHICH};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
-/// A page of the guide that has an icon and a sentence.
-struct Way {
+/// A featured page of the guide, with an icon and a description.
+struct Feature {
     page: Page,
     title: &'static str,
     text: String,
-    /// Path data around the origin.
+    /// SVG path data, centered on the origin.
     icon: &'static str,
     test_id: &'static str,
 }
 
-fn ways(catalog: &Catalog) -> [Way; 4] {
+fn features(catalog: &Catalog) -> [Feature; 4] {
     let problems: usize = sections(WHICH).iter().map(|section| section.items.len()).sum();
     let closings = CLOSINGS.iter().flat_map(|(_, text)| sections(text));
     let questions = closings.filter(|section| section.kind == "ask").count();
     let patterns = catalog.listed().iter();
     let exercises: usize = patterns.map(|it| declared(it.about.name, it.exercises).len()).sum();
     [
-        Way {
+        Feature {
             page: Page::Which,
             title: Page::Which.title(),
             text: format!("Start from one of {problems} common problems and find its pattern."),
             icon: "M0-9v18M0-7h6l3 2.5-3 2.5H0M0 0h-6l-3 2.5 3 2.5H0",
             test_id: "which",
         },
-        Way {
+        Feature {
             page: Page::Interview,
             title: "Interview",
             text: format!("Answer {questions} questions aloud, then watch each answer run."),
             icon: "M-9-7H9V4H0l-5 4V4h-4zM-5-3H5M-5 0H1",
             test_id: "interview",
         },
-        Way {
+        Feature {
             page: Page::Exercises,
             title: Page::Exercises.title(),
             text: format!("Break a system or keep it whole, in {exercises} checked exercises."),
             icon: "M-6 9V-8H8L4-3.5 8 1H-6",
             test_id: "all-exercises",
         },
-        Way {
+        Feature {
             page: Page::Mark,
             title: "For teachers",
             text: "Paste the links that your students hand in, and get them marked.".to_string(),
@@ -56,15 +56,16 @@ fn ways(catalog: &Catalog) -> [Way; 4] {
 
 /// Returns a link to every page of the guide.
 pub(super) fn links(catalog: &Catalog) -> Markup {
-    let ways = ways(catalog);
-    let others = Page::all().into_iter().filter(|page| ways.iter().all(|way| way.page != *page));
+    let features = features(catalog);
+    let others =
+        Page::all().into_iter().filter(|page| features.iter().all(|feature| feature.page != *page));
     html! {
         nav.ways aria-label="More to do" {
-            @for way in &ways {
-                a href={ "#/" (way.page.name()) } data-test=(way.test_id) {
-                    svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(way.icon) {} }
-                    strong { (way.title) }
-                    span { (way.text) }
+            @for feature in &features {
+                a href={ "#/" (feature.page.name()) } data-test=(feature.test_id) {
+                    svg viewBox="-20 -20 40 40" aria-hidden="true" { path d=(feature.icon) {} }
+                    strong { (feature.title) }
+                    span { (feature.text) }
                 }
             }
         }

@@ -1,14 +1,14 @@
-//! Reader for listings in pseudocode, and their variants by line id.
+//! Parses pseudocode listings, and edits them by line id to form variants.
 //!
 //! ```text
 //! ## Participant: each node with an account     a role, and who plays it
 //! on Prepare(change):            # on-prepare   the line with this id
 //!   if balance + change < 0:     # check-money
-//!     send Vote(me, no)          # +check-money lit and switched off with that line
-//!   lock the account  // a comment              never lit
+//!     send Vote(me, no)          # +check-money highlighted and switched off with that line
+//!   lock the account  // a comment              never highlighted
 //! ```
 //!
-//! | Tag | Lit | Switched off |
+//! | Tag | Highlighted | Switched off |
 //! |---|---|---|
 //! | `# id` | when the engine runs the line | if it is a rule |
 //! | `# +id` | with the line | with the line |
@@ -46,7 +46,7 @@ impl<L: Named> Pseudocode<L> {
         self.splice(self.rows.len()..self.rows.len(), text);
     }
 
-    /// Changes the words of `line`, and keeps its indentation.
+    /// Replaces the text of `line`, and keeps its indentation.
     pub(crate) fn reword(&mut self, line: L, words: &str) {
         super::find(&mut self.rows, line.into()).parts = parts(words);
     }
@@ -78,7 +78,7 @@ impl<L: Named> Pseudocode<L> {
         self.splice(end..end, text);
     }
 
-    /// Numbers the lines. A replacement does not count, so a switch changes no number.
+    /// Numbers the lines. Replacement lines do not count, so switching a rule changes no number.
     pub(crate) fn finish(mut self, asides: Lines) -> Algorithm {
         let (mut number, mut named) = (0, Lines::NONE);
         for row in &mut self.rows {

@@ -1,8 +1,8 @@
-//! Interventions as people type them: `12 ms.crash.Clinic E`, `0,5s.crash.e`, `12ms.kill.E`.
+//! Lenient parsing of hand-typed interventions: `12 ms.crash.Clinic E`, `0,5s.crash.e`,
+//! `12ms.kill.E`.
 //!
-//! A text that is exact is never brought here. What is made of the others is exact text again, so
-//! that one reader decides what can be done. Words that somebody typed as an argument stay as they
-//! are.
+//! This module sees only text that the strict parser rejected. It rewrites that text in canonical
+//! form, so the strict parser alone decides what is valid. Free-text arguments are left unchanged.
 
 use super::{ArgKind, CommandSpec, Specs};
 use crate::link::spelling::amounts::{numbers, split, times, unit};
@@ -10,14 +10,14 @@ use crate::link::spelling::{fold, narrow, plain, same};
 use crate::run::trace::Actor;
 use crate::sim::time::{Exact, parse_us};
 
-/// The words that mean the same in every pattern.
+/// The built-in verbs, which every pattern supports.
 pub(crate) const VERBS: &[&str] = &[
     "crash", "restart", "pause", "resume", "heal", "split", "cut", "clock", "disk", "drop", "dup",
     "hold", "deliver", "delay",
 ];
 
-/// What people call them.
-const ALIKE: &[(&str, &[&str])] = &[
+/// Synonyms for the built-in verbs.
+const SYNONYMS: &[(&str, &[&str])] = &[
     ("crash", &["kill", "stop", "fail", "die", "halt", "shutdown", "down"]),
     ("restart", &["start", "recover", "reboot", "revive", "boot", "up"]),
     ("pause", &["freeze", "sleep", "suspend"]),
@@ -32,24 +32,24 @@ const ALIKE: &[(&str, &[&str])] = &[
     ("delay", &["slow", "postpone"]),
 ];
 
-/// No time is longer than this, in bytes.
+/// Maximum length of a time, in bytes.
 const TIME_MAX: usize = 40;
 
-/// An intervention in exact text.
-pub(crate) struct Meant {
+/// An intervention rewritten in canonical form.
+pub(crate) struct Normalized {
     pub(crate) text: String,
-    /// What could be meant otherwise, as a sentence.
+    /// A warning about other possible interpretations.
     pub(crate) doubt: Option<String>,
 }
 
-/// The time at which an intervention begins, in exact text, and the rest of it.
+/// Splits a leading time off `text`. Returns the time in canonical form, and the rest.
 pub fn loose_time(text: &str) -> Option<(String, &str)> {
     let (guesses, rest) = time(text)?;
     Some((guesses.into_iter().next()?, rest))
 }
 
-/// Every time that may be meant, and the rest. Only the beginning of `text` is looked at: it may be
-/// all of a long link.
+/// Returns every interpretation of the leading time, and the rest. Only a prefix is examined,
+/// because `text` may be the whole of a long link.
 fn time(text: &str) -> Option<(Vec<String>, &str)> {
     let before = |c: char| !c.is_alphanumeric() && c != '-' && c != '−';
     let head: String = beginning(text).chars().map(narrow).collect();
@@ -70,34 +70,34 @@ fn time(text: &str) -> Option<(Vec<String>, &str)> {
         None => return None,
     };
     let verb = after.trim_start_matches(['.', ' ', ':', '+']);
-    // Every character has been read as one, though perhaps as a shorter one.
+    // `narrow` preserves the number of characters but not of bytes, so count characters.
     let read = head.chars().count() - verb.chars().count();
     let (at, _) = text.char_indices().nth(read)?;
     (verb.len() < after.len()).then_some((guesses, &text[at..]))
 }
 
-/// As much of `text` as a time and a verb may take.
+/// Returns the prefix of `text` that a time and a verb can occupy.
 fn beginning(text: &str) -> &str {
     let end = (0..=text.len().min(TIME_MAX)).rev().find(|end| text.is_char_boundary(*end));
     &text[..end.unwrap_or(0)]
 }
 
-/// Whether a word that somebody typed may end the intervention at the start of `text`: then any
-/// sign may be a part of it.
+/// Whether the intervention at the start of `text` may end in a free-text argument, which can
+/// contain any character.
 pub fn holds_text(text: &str) -> bool {
     let Some((_, rest)) = loose_time(text) else { return true };
     let verb = beginning(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
     let verb = verb.unwrap_or_default();
     let alike = |(verb, others): &(&str, &[&str])| others.contains(verb);
-    !VERBS.contains(&verb.as_str()) && !ALIKE.iter().any(|(_, others)| alike(&(&verb, others)))
+    !VERBS.contains(&verb.as_str()) && !SYNONYMS.iter().any(|(_, others)| alike(&(&verb, others)))
 }
 
-/// What is meant by `text`; `None` when nothing can be made of it.
-pub(crate) fn meant(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<Meant> {
+/// Rewrites `text` in canonical form, or returns `None` if it cannot be interpreted.
+pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<Normalized> {
     let (times, rest) = time(text)?;
-    let mut meaning = Meaning { cast, doubts: Vec::new() };
+    let mut normalizer = Normalizer { cast, doubts: Vec::new() };
     if let [time, other, ..] = times.as_slice() {
-        meaning.doubts.push(format!("its time is read as {time}, not as {other}"));
+        normalizer.doubts.push(format!("its time is read as {time}, not as {other}"));
     }
     let dot = |c: char| narrow(c) == '.';
     let (word, args) = match rest.split_once(dot) {
@@ -109,21 +109,21 @@ pub(crate) fn meant(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<Mean
     let verb = same(word, commands).or_else(|| same(word, VERBS.iter().copied()));
     let verb = verb.or_else(|| {
         let folded = Some(word).filter(|word| word.len() <= TIME_MAX).map(fold)?;
-        let (verb, _) = ALIKE.iter().find(|(_, others)| others.contains(&folded.as_str()))?;
-        meaning.doubts.push(format!("“{word}” is read as {verb}"));
+        let (verb, _) = SYNONYMS.iter().find(|(_, others)| others.contains(&folded.as_str()))?;
+        normalizer.doubts.push(format!("“{word}” is read as {verb}"));
         Some(*verb)
     })?;
     let args = match specs.iter().find(|spec| spec.verb == verb) {
-        Some(spec) if !VERBS.contains(&verb) => meaning.command(spec, args),
-        _ => meaning.general(verb, &plain(args)),
+        Some(spec) if !VERBS.contains(&verb) => normalizer.command(spec, args),
+        _ => normalizer.general(verb, &plain(args)),
     };
     let end = if args.is_empty() { "" } else { "." };
     let text = format!("{}.{verb}{end}{args}", times.first()?);
-    let doubt = (!meaning.doubts.is_empty()).then(|| meaning.doubts.join("; "));
-    Some(Meant { text, doubt })
+    let doubt = (!normalizer.doubts.is_empty()).then(|| normalizer.doubts.join("; "));
+    Some(Normalized { text, doubt })
 }
 
-/// A node, an event or a message, as links select it: `B`, `event.12`, `A-B.3`.
+/// Normalizes a reference to a node, an event or a message: `B`, `event.12`, `A-B.3`.
 pub fn thing(cast: &[Actor], text: &str) -> String {
     let text = plain(text);
     let folded = fold(beginning(&text));
@@ -132,20 +132,20 @@ pub fn thing(cast: &[Actor], text: &str) -> String {
     {
         return format!("event.{number}");
     }
-    let mut meaning = Meaning { cast, doubts: Vec::new() };
+    let mut normalizer = Normalizer { cast, doubts: Vec::new() };
     match text.contains(['-', '→', '>']) {
-        true => meaning.general("drop", &text),
-        false => meaning.node(&text),
+        true => normalizer.general("drop", &text),
+        false => normalizer.node(&text),
     }
 }
 
-struct Meaning<'c> {
+struct Normalizer<'c> {
     cast: &'c [Actor],
     doubts: Vec<String>,
 }
 
-impl Meaning<'_> {
-    /// The code of the node that is meant, or the text itself.
+impl Normalizer<'_> {
+    /// Returns the code of the node that `text` refers to, or else `text` itself.
     fn node(&self, text: &str) -> String {
         let codes = || self.cast.iter().map(|actor| actor.code.as_str());
         let names = || self.cast.iter().map(|actor| actor.name.as_str());
@@ -159,7 +159,7 @@ impl Meaning<'_> {
             let mut all = self.cast.iter().filter(|actor| fold(&last(&actor.name)) == folded);
             all.next().filter(|_| all.next().is_none())
         });
-        // "node E" and "the clinic E" are no names, and say enough.
+        // "node E" and "the clinic E" are not names, but they are unambiguous.
         let general = |word: &str| {
             let kinds = self.cast.iter().map(|actor| actor.kind);
             same(word, kinds.chain(["node", "server", "replica", "member", "machine"])).is_some()
@@ -176,7 +176,7 @@ impl Meaning<'_> {
         all.join(",")
     }
 
-    /// `A,B-C`, however the arrow was drawn.
+    /// Normalizes senders and receivers to `A,B-C`, whatever kind of arrow was typed.
     fn ends(&self, text: &str) -> String {
         let drawn = ["->", "=>", "→", "⇒", ">"].iter().find(|arrow| text.contains(**arrow));
         match text.split_once(drawn.copied().unwrap_or("-")) {
@@ -197,7 +197,7 @@ impl Meaning<'_> {
         }
     }
 
-    /// The arguments of a word that every pattern knows.
+    /// Normalizes the arguments of a built-in verb.
     fn general(&mut self, verb: &str, text: &str) -> String {
         let (first, rest) = text.split_once('.').unwrap_or((text, ""));
         let and = |rest: String| if rest.is_empty() { rest } else { format!(".{rest}") };
@@ -233,7 +233,7 @@ impl Meaning<'_> {
         }
     }
 
-    /// The node and the arguments of a pattern's own command.
+    /// Normalizes the target node and the arguments of a pattern's own command.
     fn command(&mut self, spec: &CommandSpec, text: &str) -> String {
         let mut parts = text.splitn(spec.args.len() + 1, |c| narrow(c) == '.');
         let mut all = vec![self.node(parts.next().unwrap_or_default())];
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn interventions_as_people_type_them() {
+    fn hand_typed_interventions_are_normalized() {
         let spec = |verb, args| CommandSpec { verb, label: verb, to: "clinic", args };
         let specs = [spec("write", WORD), spec("read", &[])];
         for (text, is) in [
@@ -288,7 +288,7 @@ mod tests {
             ("1ms.split.a,b|c,d,e", "1ms.split.A,B.C,D,E"),
             ("0.Heal", "0.heal"),
             ("6 ms.Write.a.Penicillin. V", "6ms.write.A.Penicillin. V"),
-            // What cannot be read stays for whoever typed it.
+            // Text that cannot be parsed is kept, so that the user can correct it.
             ("crash.A", "crash.A"),
             ("1.crash.A", "1.crash.A"),
             ("12ms.crash.Z", "12ms.crash.Z"),
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn things_as_people_name_them() {
+    fn hand_typed_selections_are_normalized() {
         for (text, is) in [
             ("b", "B"),
             ("Clinic B.", "B"),

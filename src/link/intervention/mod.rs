@@ -1,12 +1,12 @@
-//! Interventions as text: `12ms.crash.E`, `6ms.write.A.penicillin`, `18ms.drop.A-B.3`.
+//! Parses interventions such as `12ms.crash.E`, `6ms.write.A.penicillin` and `18ms.drop.A-B.3`.
 //!
 //! ```text
 //! <time>.crash.X      .crash.X.k (in the middle of a step, after k more messages)
 //!        restart.X    pause.X    resume.X    heal
-//!        split.A,B.C,D,E  (groups; who is not named is in a last group)
+//!        split.A,B.C,D,E  (groups; the unlisted nodes form one more group)
 //!        cut.A,B-C        (one way only)
 //!        clock.X.-1.5s,120%   (offset, rate)
-//!        disk.X.500ms   disk.X.normal   (how long a forced write takes)
+//!        disk.X.500ms   disk.X.normal   (fsync latency)
 //!        drop|dup|hold|deliver.A-B.3    delay.A-B.3.8ms   (the third message from A to B)
 //!        <command of the pattern>.X.<its arguments>
 //! ```
@@ -23,57 +23,57 @@ use crate::run::trace::Actor;
 use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
-/// What an argument of a command may be.
+/// The type of a command's argument.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum ArgKind {
-    /// Letters and digits; suggestions for the form, the first is its default.
+    /// Free text. Holds the form's suggestions, the first of which is the default.
     Word(&'static [&'static str]),
-    /// A whole number between the two; the third is the form's default.
+    /// An integer: the minimum, the maximum and the form's default.
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// A row of the asked node's card whose name begins with the first of these words: the form
-    /// offers those there are, and a link says the rest of the name, such as the second. It stands
-    /// last, for it may hold dots.
+    /// A row of the target node's card: a prefix of the row's name, and an example of the rest. The
+    /// form offers the rows with that prefix, and a link gives the rest of the name. This must be
+    /// the last argument, because it may contain dots.
     Row(&'static str, &'static str),
 }
 
-/// An argument of a command.
+/// The declaration of a command's argument.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct ArgSpec {
-    /// How the form calls it.
+    /// The label in the form.
     pub label: &'static str,
-    /// What it may be.
+    /// The argument's type.
     pub kind: ArgKind,
 }
 
-/// A command as forms and links know it.
+/// The declaration of a client command, for forms and links.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct CommandSpec {
-    /// Its word in links.
+    /// The command's verb in links.
     pub verb: &'static str,
-    /// How the form calls it: "Write".
+    /// The label in the form, such as "Write".
     pub label: &'static str,
-    /// The kind of node it is given to.
+    /// The kind of node that accepts the command.
     pub to: &'static str,
-    /// What else it needs, in order.
+    /// The further arguments, in order.
     pub args: &'static [ArgSpec],
 }
 
-/// An argument, read.
+/// A parsed argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
-    /// Letters and digits.
+    /// Free text.
     Word(String),
-    /// A whole number within its bounds.
+    /// An integer within its bounds.
     Number(i64),
-    /// A node of the right kind.
+    /// A node of the declared kind.
     Node(NodeId),
 }
 
 const LONGEST_WORD: usize = 40;
 
-/// Reads one intervention; the error is a sentence without the text itself.
+/// Parses one intervention. The error is a message for the user, and does not repeat `text`.
 pub fn parse<L: Lesson>(
     lesson: &L,
     cast: &[Actor],
@@ -82,13 +82,13 @@ pub fn parse<L: Lesson>(
     understand(lesson, cast, text).map(|(time, act, _)| (time, act))
 }
 
-/// The same, with a sentence about what else could be meant, if anything could.
+/// Like `parse`, but also returns a warning if `text` is ambiguous.
 pub fn understand<L: Lesson>(
     lesson: &L,
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Understood { time, read, doubt, .. } = understood(&|| lesson.commands(), cast, text)?;
+    let Parsed { time, read, doubt, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
     let act = match read {
         Read::Command(node, verb, args) => {
             Intervention::Command(node, lesson.command(verb, &args)?)
@@ -99,36 +99,39 @@ pub fn understand<L: Lesson>(
     Ok((time, act, doubt))
 }
 
-/// `text` as we would write it; unchanged when it is exact, and when it cannot be read.
+/// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
+/// unchanged.
 pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
-    let Ok(read) = understood(&|| commands.to_vec(), cast, text) else { return text.to_string() };
+    let Ok(read) = parse_with_fallback(&|| commands.to_vec(), cast, text) else {
+        return text.to_string();
+    };
     let text = read.exact.unwrap_or_else(|| text.to_string());
     let rest = split_time(&text).map_or(text.as_str(), |(_, rest)| rest);
-    // Spaces in a time are read, and mean nothing.
+    // The parser accepts spaces in a time, but the canonical form has none.
     let time = text[..text.len() - rest.len()].split_whitespace().collect::<String>();
     time + rest
 }
 
-struct Understood {
+struct Parsed {
     time: Time,
     read: Read,
-    /// The text that was read in place of the one typed.
+    /// The canonical text, if the input had to be rewritten.
     exact: Option<String>,
     doubt: Option<String>,
 }
 
-/// Exact text means what it says; only of other text is it asked what is meant.
-fn understood(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<Understood, String> {
+/// Parses `text` strictly, and falls back to lenient parsing only if that fails.
+fn parse_with_fallback(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<Parsed, String> {
     let why = match read(specs, cast, text) {
-        Ok((time, read)) => return Ok(Understood { time, read, exact: None, doubt: None }),
+        Ok((time, read)) => return Ok(Parsed { time, read, exact: None, doubt: None }),
         Err(why) => why,
     };
-    let meant = lenient::meant(specs, cast, text).ok_or(why)?;
-    let (time, read) = read(specs, cast, &meant.text)?;
-    Ok(Understood { time, read, exact: Some(meant.text), doubt: meant.doubt })
+    let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
+    let (time, read) = read(specs, cast, &normalized.text)?;
+    Ok(Parsed { time, read, exact: Some(normalized.text), doubt: normalized.doubt })
 }
 
-/// An intervention whose command only the pattern can make.
+/// A parsed intervention without the pattern's types. Only the pattern can build a command from it.
 enum Read {
     Command(NodeId, &'static str, Vec<Arg>),
     Fault(Fault),
@@ -168,7 +171,7 @@ fn read(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<(Time, Read), St
     Ok((time, read))
 }
 
-/// Splits `12.5ms.crash.E` into its time and the rest. Times beyond a day are refused.
+/// Splits `12.5ms.crash.E` into its time and the rest. Times beyond one day are rejected.
 pub fn split_time(text: &str) -> Option<(Time, &str)> {
     const DAY_US: u64 = 86_400_000_000;
     let number = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
@@ -181,7 +184,8 @@ pub fn split_time(text: &str) -> Option<(Time, &str)> {
     (time <= DAY_US).then_some((Time(time), rest))
 }
 
-/// The message that an intervention (its time included) decides about, as links call it: `A-B.3`.
+/// Returns the name of the message that a message fault targets, such as `A-B.3`. `text` includes
+/// the time.
 pub fn message(text: &str) -> Option<&str> {
     let (verb, rest) = split_time(text)?.1.split_once('.')?;
     let (ends, ordinal) = rest.split_once('.')?;
@@ -248,7 +252,8 @@ impl Reader<'_> {
         };
         let us = parse_us(size).and_then(|us| i64::try_from(us).ok()).ok_or(form)?;
         let rate = rate.trim_end_matches('%');
-        // A rate in percent with up to four decimals is read like a time: 100 s are a million ppm.
+        // Reuse the duration parser for a percentage with up to four decimals: 100 s is a million
+        // ppm.
         let ppm = parse_us(&format!("{rate}s")).filter(|us| us % 100 == 0).ok_or(form)? / 100;
         let ppm = u32::try_from(ppm)
             .ok()
@@ -312,7 +317,7 @@ impl Reader<'_> {
                 let fits = !text.is_empty() && text.chars().count() <= LONGEST_WORD;
                 let fits = fits && text.chars().all(|c| !c.is_control());
                 let why = || format!("the {} needs 1 to {LONGEST_WORD} characters", spec.label);
-                fits.then(|| Arg::Word(typed(text))).ok_or_else(why)
+                fits.then(|| Arg::Word(clean_text(text))).ok_or_else(why)
             }
             ArgKind::Number(least, most, _) => {
                 let number = text.parse().ok().filter(|number| (least..=most).contains(number));
@@ -340,8 +345,8 @@ impl Reader<'_> {
     }
 }
 
-/// A word as it was typed, before a chat put what cannot be seen into it.
-fn typed(text: &str) -> String {
+/// Removes the invisible characters and no-break spaces that chat programs insert into text.
+fn clean_text(text: &str) -> String {
     let seen = text.chars().filter(|c| !is_invisible(*c));
     seen.map(|c| if c == '\u{a0}' { ' ' } else { c }).collect()
 }

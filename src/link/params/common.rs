@@ -1,4 +1,4 @@
-//! Parameters that most patterns have: how long messages take, and which rule is left out.
+//! Parameters that most patterns share: message latency, and rules to leave out.
 
 use super::{Group, Kind, Param, Value, Values};
 use crate::lesson::phrase::said_of;
@@ -7,7 +7,7 @@ use crate::link::choice::{Choice, choice};
 use crate::sim::{Delay, Span};
 
 choice! {
-    /// How long messages take, around a mean.
+    /// The distribution of message latency around its mean.
     pub enum Latency {
         Constant = "constant", "always the mean";
         Uniform = "uniform", "between half the mean and one and a half";
@@ -16,7 +16,7 @@ choice! {
 }
 
 impl Latency {
-    /// The one-way delays around `mean`.
+    /// Returns the distribution of one-way delays with this `mean`.
     pub fn around(self, mean: Span) -> Delay {
         match self {
             Latency::Constant => Delay::Constant(mean),
@@ -27,8 +27,8 @@ impl Latency {
 }
 
 impl Param {
-    /// `latency`: how long messages take, by the words of `C`, among them those of [`Latency`];
-    /// uniform unless somebody says otherwise.
+    /// Declares `latency`, the latency distribution, which defaults to uniform. The options of `C`
+    /// must include those of [`Latency`].
     pub fn latency<C: Choice>() -> Param {
         let phrase = said_of("latency", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title)
@@ -37,7 +37,8 @@ impl Param {
             .default(|_| Value::Choice(Latency::Uniform.word()))
     }
 
-    /// `delay`: the mean one-way delay, from 100 µs to a second unless the pattern says otherwise.
+    /// Declares `delay`, the mean one-way delay. Its range is 100 µs to 1 s unless the pattern
+    /// overrides it.
     pub fn delay(mean: fn(&Values) -> Value) -> Param {
         let phrase = said_of("delay", text::SETTINGS);
         Param::span(phrase.id, phrase.title)
@@ -47,8 +48,7 @@ impl Param {
             .default(mean)
     }
 
-    /// `off`: the rules of the algorithm that are switched off, by the [names][words] of their
-    /// lines.
+    /// Declares `off`, the set of rules that are switched off, by the [ids][words] of their lines.
     ///
     /// [words]: crate::lesson::algorithm::words
     pub fn off(rules: &'static [(&'static str, &'static str)]) -> Param {
@@ -59,7 +59,7 @@ impl Param {
             .default(|_| Value::Several(0))
     }
 
-    /// `mistake`: a rule left out on purpose, none of them by default.
+    /// Declares `mistake`, which selects a deliberately broken variant. The default is none.
     pub fn mistake<C: Choice>() -> Param {
         let phrase = said_of("mistake", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title).about(phrase.text).group(Group::Mistake)

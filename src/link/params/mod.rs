@@ -1,4 +1,5 @@
-//! Parameters: one declaration, many readers (form, link, defaults, bounds, complaints, tests).
+//! Parameter declarations, from which forms, link parsing, defaults, validation and random tests
+//! are all derived.
 
 mod common;
 mod reading;
@@ -19,58 +20,58 @@ pub use values::Values;
 /// The value of a parameter.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
-    /// A whole number; with `decimals` d it counts units of 10^−d.
+    /// A fixed-point number. With d `decimals`, it counts units of 10^−d.
     Number(i64),
-    /// A length of time.
+    /// A duration.
     Span(Span),
-    /// One of the declared words.
+    /// One of the declared options.
     Choice(&'static str),
-    /// Switched off, for parameters that can be.
+    /// Switched off, for parameters that allow it.
     Off,
-    /// Any of the declared words, a bit for each.
+    /// A subset of the declared options, as a bit mask.
     Several(u64),
 }
 
-/// What values a parameter takes.
+/// The type of a parameter.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Kind {
-    /// A number with so many decimals and a unit ("" for none).
+    /// A fixed-point number with `decimals` decimal places and a unit ("" for none).
     Number { decimals: u8, unit: &'static str },
-    /// A length of time.
+    /// A duration.
     Span,
-    /// One of these words, each with what it means.
+    /// One of these options, each a keyword with its description.
     Choice(&'static [(&'static str, &'static str)]),
-    /// Any of these words.
+    /// Any subset of these options.
     Several(&'static [(&'static str, &'static str)]),
 }
 
-/// Where a form shows a parameter.
+/// The section of the form that shows a parameter.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
-    /// What the pattern is about.
+    /// The pattern's main settings.
     Pattern,
     /// Further settings of the pattern.
     More,
-    /// The network and the luck.
+    /// The network and the seed.
     Network,
     /// Deliberately wrong variants.
     Mistake,
 }
 
-/// One parameter, declared.
+/// The declaration of a parameter.
 #[derive(Clone, Debug)]
 pub struct Param {
-    /// Its name in links.
+    /// The name in links.
     pub name: &'static str,
-    /// How the form calls it: "N replicas".
+    /// The label in the form, such as "N replicas".
     pub label: &'static str,
-    /// A sentence for a newcomer.
+    /// A one-sentence explanation for beginners.
     pub about: &'static str,
-    /// What values it takes.
+    /// The parameter's type.
     pub kind: Kind,
-    /// Where the form shows it.
+    /// The section of the form that shows the parameter.
     pub group: Group,
-    /// Whether `off` is a value.
+    /// Whether `off` is a valid value.
     pub can_be_off: bool,
     range: fn(&Values) -> (i64, i64),
     default: fn(&Values) -> Value,
@@ -78,7 +79,7 @@ pub struct Param {
     offers: fn(&Values, &str) -> bool,
 }
 
-/// A complaint lists so many words that would have been understood.
+/// Maximum number of valid options that a complaint lists.
 const WORDS_LISTED: usize = 16;
 
 impl Param {
@@ -99,7 +100,7 @@ impl Param {
         }
     }
 
-    /// A number with `decimals` and a unit; say its range and default next.
+    /// Declares a number with `decimals` decimal places and a unit. Set its range and default next.
     pub fn number(
         name: &'static str,
         label: &'static str,
@@ -109,75 +110,75 @@ impl Param {
         Param::new(name, label, Kind::Number { decimals, unit })
     }
 
-    /// A length of time; its range is in microseconds.
+    /// Declares a duration. Its range is in microseconds.
     pub fn span(name: &'static str, label: &'static str) -> Param {
         Param::new(name, label, Kind::Span)
     }
 
-    /// One of the words of `C`; the first is the default.
+    /// Declares a choice among the variants of `C`. The first is the default.
     pub fn choice<C: Choice>(name: &'static str, label: &'static str) -> Param {
         let default = |_: &Values| Value::Choice(C::WORDS[0].0);
         Param { default, ..Param::new(name, label, Kind::Choice(C::WORDS)) }
     }
 
-    /// On or off; off by default.
+    /// Declares an on/off switch, which is off by default.
     pub fn switch(name: &'static str, label: &'static str) -> Param {
         Param::choice::<Switch>(name, label).default(|_| Value::Choice(Switch::Off.word()))
     }
 
-    /// What a newcomer should know.
+    /// Sets the explanation for beginners.
     pub fn about(self, about: &'static str) -> Param {
         Param { about, ..self }
     }
 
-    /// Where the form shows it.
+    /// Sets the section of the form.
     pub fn group(self, group: Group) -> Param {
         Param { group, ..self }
     }
 
-    /// Least and most, both allowed, as a function of the parameters declared before.
+    /// Sets the inclusive range, as a function of the parameters declared earlier.
     pub fn range(self, range: fn(&Values) -> (i64, i64)) -> Param {
         Param { range, ..self }
     }
 
-    /// The default, as a function of the parameters declared before.
+    /// Sets the default, as a function of the parameters declared earlier.
     pub fn default(self, default: fn(&Values) -> Value) -> Param {
         Param { default, ..self }
     }
 
-    /// When it does something, as a function of the parameters declared before. Where it does
-    /// not, no form asks for it, and no value of it changes a run.
+    /// Sets when the parameter applies, as a function of the parameters declared earlier. If it
+    /// does not apply, the form hides it, and its value must not affect the run.
     pub fn when(self, applies: fn(&Values) -> bool) -> Param {
         Param { applies, ..self }
     }
 
-    /// Which of its words do something, as a function of the parameters declared before. The
-    /// default always must.
+    /// Sets which options apply, as a function of the parameters declared earlier. The default must
+    /// always apply.
     pub fn offering(self, offers: fn(&Values, &str) -> bool) -> Param {
         Param { offers, ..self }
     }
 
-    /// `off` becomes a value.
+    /// Allows the value `off`.
     pub fn or_off(self) -> Param {
         Param { can_be_off: true, ..self }
     }
 
-    /// The default beside `values` (those declared before).
+    /// Returns the default, given the `values` of the earlier parameters.
     pub fn default_for(&self, values: &Values) -> Value {
         (self.default)(values)
     }
 
-    /// Least and most beside `values`; microseconds for a span.
+    /// Returns the inclusive range under `values`. Durations are in microseconds.
     pub fn range_for(&self, values: &Values) -> (i64, i64) {
         (self.range)(values)
     }
 
-    /// Whether it does something beside `values`.
+    /// Whether the parameter applies under `values`.
     pub fn applies(&self, values: &Values) -> bool {
         (self.applies)(values)
     }
 
-    /// Whether `value` does something beside `values`.
+    /// Whether the option `value` applies under `values`.
     pub fn offers(&self, values: &Values, value: Value) -> bool {
         match value {
             Value::Choice(word) => (self.offers)(values, word),
@@ -185,7 +186,8 @@ impl Param {
         }
     }
 
-    /// Reads `text` as we write it; the complaint is a sentence without name and default.
+    /// Parses `text` in canonical syntax. The error mentions neither the parameter's name nor its
+    /// default.
     fn exact(&self, text: &str, values: &Values) -> Result<Value, String> {
         let text = text.trim();
         if self.can_be_off && text == "off" {
@@ -241,12 +243,13 @@ impl Param {
         }
     }
 
-    /// The textual form of `value`: what link, form and golden text show.
+    /// Formats `value` as links, forms and golden files show it.
     pub fn text(&self, value: Value) -> String {
         match (value, self.kind) {
             (Value::Number(amount), Kind::Number { decimals, unit }) => {
                 let tens = 10_u64.pow(u32::from(decimals));
-                // Between −1 and 0 the whole part has no sign of its own.
+                // Format the sign separately, because the integer part of a value between −1 and 0
+                // has none.
                 let sign = if amount < 0 { "-" } else { "" };
                 let (whole, rest) = (amount.unsigned_abs() / tens, amount.unsigned_abs() % tens);
                 if rest == 0 {
@@ -267,7 +270,7 @@ impl Param {
         }
     }
 
-    /// `amount` as a value of this parameter's kind.
+    /// Converts `amount` to a value of this parameter's type.
     pub fn of(&self, amount: i64) -> Value {
         match self.kind {
             Kind::Span => Value::Span(Span(amount.unsigned_abs())),
@@ -275,7 +278,7 @@ impl Param {
         }
     }
 
-    /// A random value for tests: within bounds, small more often than large.
+    /// Returns a random value for tests. It is within bounds and biased toward small values.
     pub fn draw(&self, rng: &mut Pcg32, values: &Values) -> Value {
         if let Kind::Choice(words) = self.kind {
             return Value::Choice(words[below(rng, words.len() as u64) as usize].0);
@@ -294,10 +297,11 @@ impl Param {
     }
 }
 
-/// What stands for no word where there may be several.
+/// The text for an empty set of options.
 const NO_WORD: &str = "none";
 
-/// `12.5` with one decimal is 125; `None` when it is not a number or has too many decimals.
+/// Parses a fixed-point number: `12.5` with one decimal is 125. Returns `None` if `text` is not a
+/// number or has too many decimals.
 fn fixed(text: &str, decimals: u8) -> Option<i64> {
     let (sign, digits) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
@@ -318,15 +322,17 @@ fn fixed(text: &str, decimals: u8) -> Option<i64> {
     whole.parse::<i64>().ok()?.checked_mul(tens)?.checked_add(rest)?.checked_mul(sign)
 }
 
-/// The parameters of a pattern, in the order in which they depend on each other.
+/// The parameters of a pattern, in dependency order.
 #[derive(Clone, Debug)]
 pub struct Params(Vec<Param>);
 
 impl Params {
-    /// `own`, followed by what every pattern has: loss, duplication and seed.
+    /// Creates the list from `own`, followed by the parameters of every pattern: loss, duplication
+    /// and seed.
     ///
     /// # Panics
-    /// When two share a name.
+    ///
+    /// If two parameters have the same name.
     pub fn new(own: Vec<Param>) -> Params {
         let mut all = own;
         let number = |id: &str, decimals, unit, most: fn(&Values) -> (i64, i64)| {
@@ -348,22 +354,22 @@ impl Params {
         Params(all)
     }
 
-    /// All of them, in order.
+    /// Returns all parameters, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Param> {
         self.0.iter()
     }
 
-    /// Those that do something beside `values`.
+    /// Returns the parameters that apply under `values`.
     pub fn applying(&self, values: &Values) -> impl Iterator<Item = &Param> {
         self.0.iter().filter(|param| param.applies(values))
     }
 
-    /// The one called `name`.
+    /// Returns the parameter called `name`.
     pub fn get(&self, name: &str) -> Option<&Param> {
         self.0.iter().find(|param| param.name == name)
     }
 
-    /// Random values for tests; of what does nothing the default.
+    /// Returns random values for tests. Parameters that do not apply get their default.
     pub fn draw(&self, rng: &mut Pcg32) -> Values {
         let mut values = Values::default();
         for param in &self.0 {
@@ -374,7 +380,7 @@ impl Params {
         values
     }
 
-    /// What of `values` a link must say: everything that is not its default.
+    /// Returns the values that differ from their defaults, as name and text pairs for a link.
     pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
         self.0
             .iter()

@@ -1,25 +1,25 @@
-//! A value as people type it: exact words first, then what else the text may stand for.
+//! Parses a hand-typed parameter value: strictly first, then leniently.
 
 use super::{Kind, Param, Value, Values};
 use crate::link::spelling::amounts::{Guess, numbers, times};
 use crate::link::spelling::{NO, YES, did_you_mean, fold, same, short_for};
 
-/// A value, and what is to be told when the text could mean another one.
+/// A parsed value, with a warning if the text was ambiguous.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
     /// The value.
     pub value: Value,
-    /// "read as 100ms, not as 100s"; `None` when nothing else can be meant.
+    /// A warning such as "read as 100ms, not as 100s", or `None` if the text is unambiguous.
     pub doubt: Option<String>,
 }
 
 impl Param {
-    /// Reads `text`; the complaint is a sentence without the name and without the default.
+    /// Parses `text`. The error mentions neither the parameter's name nor its default.
     pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
         self.read(text, values).map(|reading| reading.value)
     }
 
-    /// The same, with what is to be told. A text that is exact means what it says.
+    /// Like `parse`, but also returns a warning if `text` is ambiguous. Canonical text never is.
     pub fn read(&self, text: &str, values: &Values) -> Result<Reading, String> {
         let mut why = match self.exact(text, values) {
             Ok(value) => return Ok(Reading { value, doubt: None }),
@@ -36,25 +36,25 @@ impl Param {
                 _ => {}
             }
         }
-        let said = |value: Value| self.text(value);
+        let show = |value: Value| self.text(value);
         match fits.as_slice() {
             [] => Err(why + &self.suggestion(text)),
             [(value, false)] => Ok(Reading { value: *value, doubt: None }),
             [(value, true)] => {
-                Ok(Reading { value: *value, doubt: Some(format!("read as {}", said(*value))) })
+                Ok(Reading { value: *value, doubt: Some(format!("read as {}", show(*value))) })
             }
             [(value, _), (other, _), ..] => {
-                let doubt = format!("read as {}, not as {}", said(*value), said(*other));
+                let doubt = format!("read as {}, not as {}", show(*value), show(*other));
                 Ok(Reading { value: *value, doubt: Some(doubt) })
             }
         }
     }
 
-    /// The exact texts that `text` may stand for.
+    /// Returns the canonical texts that `text` may stand for.
     fn guesses(&self, text: &str) -> Vec<Guess> {
         let folded = fold(text);
-        let says = |all: &[&str]| all.contains(&folded.as_str());
-        if self.can_be_off && says(NO) {
+        let is_one_of = |all: &[&str]| all.contains(&folded.as_str());
+        if self.can_be_off && is_one_of(NO) {
             return vec![Guess::sure("off")];
         }
         let words = match self.kind {
@@ -68,7 +68,7 @@ impl Param {
         }
         for all in [NO, YES] {
             let mut declared = words.clone().filter(|word| all.contains(word));
-            if let (true, Some(word), None) = (says(all), declared.next(), declared.next()) {
+            if let (true, Some(word), None) = (is_one_of(all), declared.next(), declared.next()) {
                 return vec![Guess::sure(word)];
             }
         }
@@ -80,7 +80,7 @@ impl Param {
             Kind::Choice(words) => did_you_mean(text, words.iter().map(|(word, _)| *word)),
             Kind::Several(words) => {
                 let names = || words.iter().map(|(word, _)| *word);
-                let unknown = apart(text).find(|one| !names().any(|word| word == *one));
+                let unknown = split_options(text).find(|one| !names().any(|word| word == *one));
                 unknown.map_or_else(String::new, |one| did_you_mean(one, names()))
             }
             _ => String::new(),
@@ -88,20 +88,20 @@ impl Param {
     }
 }
 
-/// The words of a text that may hold several.
-fn apart(text: &str) -> impl Iterator<Item = &str> {
+/// Splits a list of options at any common separator.
+fn split_options(text: &str) -> impl Iterator<Item = &str> {
     let all = text.split(['~', ',', ';', '|', '+']).map(str::trim);
     all.filter(|one| !one.is_empty())
 }
 
-/// Each of several words, as far as it is understood.
+/// Interprets a list of options. Returns no guess unless every option is recognized.
 fn several(text: &str, words: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
     let names = || words.iter().map(|(word, _)| *word);
     if NO.contains(&fold(text).as_str()) {
         return vec![Guess::sure("none")];
     }
     let read = |one| same(one, names()).or_else(|| short_for(one, names()));
-    let all: Option<Vec<&str>> = apart(text).take(words.len() + 1).map(read).collect();
-    let told = apart(text).any(|one| same(one, names()).is_none());
+    let all: Option<Vec<&str>> = split_options(text).take(words.len() + 1).map(read).collect();
+    let told = split_options(text).any(|one| same(one, names()).is_none());
     all.map(|all| Guess { text: all.join("~"), told }).into_iter().collect()
 }

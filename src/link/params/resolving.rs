@@ -1,13 +1,13 @@
-//! What a link says of the parameters: which is meant by a name, and what is used of each.
+//! Resolves a link's parameters: matches each name to a declaration, and parses its value.
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;
 use crate::link::spelling::{did_you_mean, fold, same};
 use crate::link::{LENGTH_MAX, TOO_LONG};
 
-/// Names that people use for the same thing. One stands for another where a pattern declares only
-/// one of them.
-const ALIKE: &[&[&str]] = &[
+/// Groups of synonymous names. A synonym is accepted if the pattern declares exactly one name of
+/// its group.
+const SYNONYMS: &[&[&str]] = &[
     &["n", "nodes", "replicas", "servers", "members", "participants", "services", "machines"],
     &["loss", "drop", "drops", "lossrate", "packetloss"],
     &["dup", "dups", "duplicate", "duplicates"],
@@ -18,9 +18,9 @@ const ALIKE: &[&[&str]] = &[
     &["heartbeat", "ping", "interval"],
 ];
 
-/// What sites append to every link that is posted there. It means nothing here, and nobody typed
-/// it, so nothing is said of it.
-const APPENDED: &[&str] = &[
+/// Tracking parameters that sites append to posted links. The user did not type them, so they are
+/// ignored without a complaint.
+const TRACKING_PARAMS: &[&str] = &[
     "fbclid",
     "gclid",
     "gbraid",
@@ -40,32 +40,32 @@ const APPENDED: &[&str] = &[
     "_gl",
     "si",
 ];
-const APPENDED_FAMILIES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
+const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
 
-/// So many complaints at most come with a suggestion: finding one is work.
+/// Maximum number of complaints that get a spelling suggestion, which is expensive to compute.
 const SUGGESTIONS: usize = 50;
 
-/// How surely a name means a parameter.
+/// The confidence that a name refers to a parameter.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Sure {
-    Perhaps,
-    Plainly,
-    Exactly,
+enum Confidence {
+    Guessed,
+    Folded,
+    Exact,
 }
 
-/// Is told how what was typed is understood: its place, the parameter, its value if it has one, and
-/// the values of the parameters declared before.
-type Used<'u> = &'u mut dyn FnMut(usize, &Param, Option<Value>, &Values);
+/// A callback for each typed pair that is used. It receives the pair's index, the parameter, the
+/// value if it is valid, and the values of the earlier parameters.
+type OnUsed<'u> = &'u mut dyn FnMut(usize, &Param, Option<Value>, &Values);
 
 impl Params {
-    /// Values for everything: what `typed` says where it can be used, and defaults elsewhere.
-    /// What cannot be used becomes a complaint. Of a name typed twice the last counts.
+    /// Returns a value for every parameter: the one in `typed` if it is valid, and the default
+    /// otherwise. Invalid pairs become complaints. If a name is repeated, the last one wins.
     pub fn resolve(&self, typed: &[(String, String)]) -> (Values, Vec<Complaint>) {
         self.resolved(typed, &mut |_, _, _, _| {})
     }
 
-    /// `typed` in the words of the declarations. What is exact stays as it is, and so does what
-    /// cannot be used; what sites appended is gone.
+    /// Returns `typed` with canonical names and values. Pairs that are already canonical or are
+    /// invalid stay unchanged, and tracking parameters are removed.
     pub fn exactly(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
         let mut exact = typed.to_vec();
         self.resolved(typed, &mut |at, param, value, values| {
@@ -78,25 +78,26 @@ impl Params {
             }
         });
         let mut known = typed.iter().map(|(name, _)| self.named(name).is_some());
-        let is_kept = |name: &str| !is_appended(name) && name != TOO_LONG;
+        let is_kept = |name: &str| !is_tracking_param(name) && name != TOO_LONG;
         exact.retain(|(name, _)| known.next() == Some(true) || is_kept(name));
         exact
     }
 
-    fn resolved(&self, typed: &[(String, String)], used: Used<'_>) -> (Values, Vec<Complaint>) {
-        let named: Vec<Option<(usize, Sure)>> =
+    fn resolved(&self, typed: &[(String, String)], used: OnUsed<'_>) -> (Values, Vec<Complaint>) {
+        let named: Vec<Option<(usize, Confidence)>> =
             typed.iter().map(|(name, _)| self.named(name)).collect();
         let (mut values, mut complaints) = (Values::default(), Vec::new());
         for (number, param) in self.0.iter().enumerate() {
             let mut value = param.default_for(&values);
             let about = (0..).zip(&named).filter_map(|(at, named)| {
-                named.filter(|(of, _)| *of == number).map(|(_, sure)| (at, sure))
+                named.filter(|(of, _)| *of == number).map(|(_, confidence)| (at, confidence))
             });
-            // An exact name counts before all others, and then the last one.
-            let said = about.clone().max_by_key(|(_, sure)| *sure);
-            if let Some((at, sure)) = said {
+            // An exact name wins over inexact ones. Among equals, the last one wins.
+            let chosen = about.clone().max_by_key(|(_, confidence)| *confidence);
+            if let Some((at, confidence)) = chosen {
                 let (name, text) = &typed[at];
-                let others = about.filter(|(other, sure)| *other != at && *sure != Sure::Exactly);
+                let others = about
+                    .filter(|(other, confidence)| *other != at && *confidence != Confidence::Exact);
                 for (other, _) in others {
                     let part = format!("{}={}", typed[other].0, typed[other].1);
                     let why = format!("{name}={text} says the same, and is used");
@@ -111,7 +112,7 @@ impl Params {
                     Ok(read) => {
                         value = read.value;
                         match read.doubt {
-                            _ if sure == Sure::Perhaps => {
+                            _ if confidence == Confidence::Guessed => {
                                 complain(&format!("read as {}={}", param.name, param.text(value)));
                             }
                             Some(doubt) => complain(&doubt),
@@ -124,32 +125,33 @@ impl Params {
             values.set(param.name, value);
         }
         let mut unknown = typed.iter().zip(&named).filter(|(_, named)| named.is_none());
-        for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_appended(name)) {
+        for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
+        {
             complaints.push(self.unknown(name, text, complaints.len() < SUGGESTIONS));
         }
         (values, complaints)
     }
 
-    /// The parameter that is meant by `name`.
-    fn named(&self, name: &str) -> Option<(usize, Sure)> {
+    /// Returns the index of the parameter that `name` refers to, and the confidence of the match.
+    fn named(&self, name: &str) -> Option<(usize, Confidence)> {
         let place = |name: &str| self.0.iter().position(|param| param.name == name);
         if let Some(at) = place(name) {
-            return Some((at, Sure::Exactly));
+            return Some((at, Confidence::Exact));
         }
         let names = || self.0.iter().map(|param| param.name);
         if let Some(at) = same(name, names()).and_then(place) {
-            return Some((at, Sure::Plainly));
+            return Some((at, Confidence::Folded));
         }
         let labels = self.0.iter().map(|param| param.label);
         if let Some(label) = same(name, labels) {
             let at = self.0.iter().position(|param| param.label == label)?;
-            return Some((at, Sure::Perhaps));
+            return Some((at, Confidence::Guessed));
         }
         let folded = Some(name).filter(|name| name.len() < 100).map(fold)?;
-        let alike = ALIKE.iter().find(|all| all.contains(&folded.as_str()))?;
+        let alike = SYNONYMS.iter().find(|all| all.contains(&folded.as_str()))?;
         let mut declared = names().filter(|name| alike.contains(name));
         let only = declared.next().filter(|_| declared.next().is_none())?;
-        Some((place(only)?, Sure::Perhaps))
+        Some((place(only)?, Confidence::Guessed))
     }
 
     fn unknown(&self, name: &str, text: &str, suggest: bool) -> Complaint {
@@ -165,7 +167,7 @@ impl Params {
     }
 }
 
-fn is_appended(name: &str) -> bool {
+fn is_tracking_param(name: &str) -> bool {
     let family = |family: &&str| name.starts_with(*family);
-    APPENDED.contains(&name) || APPENDED_FAMILIES.iter().any(family)
+    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(family)
 }

@@ -1,12 +1,13 @@
-//! What a pattern is given: a value for each of its parameters.
+//! The resolved parameter values from which a pattern is constructed.
 
 use crate::link::choice::{Choice, Switch};
 use crate::link::params::Value;
 use crate::sim::Span;
 
-/// A value for every parameter of a pattern, in the order of their declaration. The readers panic
-/// on a name that is not declared or has another kind: that is a mistake in a pattern, found by its
-/// first test.
+/// A value for every parameter of a pattern, in declaration order.
+///
+/// The getters panic if a name is not declared or has another type. That is a bug in the pattern,
+/// which its first test finds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Values(Vec<(&'static str, Value)>);
 
@@ -19,13 +20,13 @@ impl Values {
         }
     }
 
-    /// The value of `name`.
+    /// Returns the value of `name`.
     pub fn get(&self, name: &str) -> Value {
         let known = self.0.iter().find(|(other, _)| *other == name);
         known.unwrap_or_else(|| panic!("no parameter called {name}")).1
     }
 
-    /// A number, in units of its last decimal.
+    /// Returns a number, in units of its last decimal place.
     pub fn number(&self, name: &str) -> i64 {
         match self.get(name) {
             Value::Number(amount) => amount,
@@ -33,17 +34,17 @@ impl Values {
         }
     }
 
-    /// A number that is small and not negative.
+    /// Returns a number that fits in a `u32`.
     pub fn count(&self, name: &str) -> u32 {
         u32::try_from(self.number(name)).unwrap_or_else(|_| panic!("{name} is no count"))
     }
 
-    /// A length of time.
+    /// Returns a duration.
     pub fn span(&self, name: &str) -> Span {
         self.span_or_off(name).unwrap_or_else(|| panic!("{name} is off"))
     }
 
-    /// A length of time, `None` when off.
+    /// Returns a duration, or `None` if the parameter is off.
     pub fn span_or_off(&self, name: &str) -> Option<Span> {
         match self.get(name) {
             Value::Span(span) => Some(span),
@@ -52,7 +53,7 @@ impl Values {
         }
     }
 
-    /// A number in units of its last decimal, `None` when off.
+    /// Returns a number in units of its last decimal place, or `None` if the parameter is off.
     pub fn number_or_off(&self, name: &str) -> Option<i64> {
         match self.get(name) {
             Value::Off => None,
@@ -60,7 +61,7 @@ impl Values {
         }
     }
 
-    /// The chosen ones of several words, a bit for each in the order of their declaration.
+    /// Returns the selected options as a bit mask, in declaration order.
     pub fn several(&self, name: &str) -> u64 {
         match self.get(name) {
             Value::Several(bits) => bits,
@@ -68,7 +69,7 @@ impl Values {
         }
     }
 
-    /// The chosen variant of `C`, of which the parameter was declared.
+    /// Returns the selected variant of `C`, the enum with which the parameter was declared.
     pub fn choice<C: Choice>(&self, name: &str) -> C {
         let value = self.get(name);
         let read = match value {

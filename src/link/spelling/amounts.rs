@@ -1,31 +1,31 @@
-//! Numbers and lengths of time as people write them: `0,5s`, `12 MS`, `1,500`, `100` without a
-//! unit. Each becomes the exact texts that it may stand for, the likeliest first.
+//! Lenient parsing of numbers and durations, such as `0,5s`, `12 MS`, `1,500`, or `100` without a
+//! unit. Each input yields the canonical texts that it may stand for, most likely first.
 
 use super::plain;
 use crate::sim::time::parse_us;
 
-/// An exact text that something typed may stand for.
+/// A canonical text that the input may stand for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guess {
-    /// The text.
+    /// The canonical text.
     pub text: String,
-    /// Whether it could be wrong, so that it has to be told.
+    /// Whether the guess may be wrong, so that the user must be warned.
     pub told: bool,
 }
 
 impl Guess {
-    /// What is plainly meant.
+    /// Creates a guess that needs no warning.
     pub fn sure(text: impl Into<String>) -> Guess {
         Guess { text: text.into(), told: false }
     }
 
-    /// What is probably meant.
+    /// Creates a guess that needs a warning.
     pub fn unsure(text: impl Into<String>) -> Guess {
         Guess { text: text.into(), told: true }
     }
 }
 
-/// `text` as a number with this unit, or without one.
+/// Interprets `text` as a number, optionally followed by `unit`.
 pub fn numbers(text: &str, unit: &str) -> Vec<Guess> {
     let text = plain(text);
     let (number, rest) = split(text.trim_start_matches('$'));
@@ -33,14 +33,14 @@ pub fn numbers(text: &str, unit: &str) -> Vec<Guess> {
         "" | "$" => false,
         rest if rest.eq_ignore_ascii_case(unit) => false,
         "percent" | "pct" if unit == "%" => false,
-        // The sentence goes on: "17 shows it".
+        // Prose follows the number, as in "17 shows it".
         _ if rest.starts_with(' ') => true,
         _ => return seconds(&text, unit),
     };
-    readings(number).into_iter().map(|text| Guess { text, told }).collect()
+    interpretations(number).into_iter().map(|text| Guess { text, told }).collect()
 }
 
-/// A length of time where a number of seconds is wanted.
+/// Interprets `text` as a duration, for a parameter that is a number of seconds.
 fn seconds(text: &str, unit: &str) -> Vec<Guess> {
     let (sign, size) = text.strip_prefix('-').map_or(("", text), |size| ("-", size));
     let times = if unit == "s" { times(size) } else { Vec::new() };
@@ -52,7 +52,7 @@ fn seconds(text: &str, unit: &str) -> Vec<Guess> {
     times.into_iter().filter_map(text).collect()
 }
 
-/// `text` as a length of time: with the unit that it says, or with the two that people leave out.
+/// Interprets `text` as a duration. Without a unit, guesses milliseconds and then seconds.
 pub fn times(text: &str) -> Vec<Guess> {
     let text = plain(text);
     let (number, rest) = split(&text);
@@ -63,13 +63,13 @@ pub fn times(text: &str) -> Vec<Guess> {
         None => return Vec::new(),
     };
     let with = |unit: &&str| {
-        let texts = readings(number).into_iter().map(|number| format!("{number}{unit}"));
+        let texts = interpretations(number).into_iter().map(|number| format!("{number}{unit}"));
         texts.map(|text| Guess { text, told }).collect::<Vec<_>>()
     };
     units.iter().flat_map(with).collect()
 }
 
-/// The exact unit of time that is called so.
+/// Returns the canonical form of a time unit.
 pub fn unit(text: &str) -> Option<&'static str> {
     Some(match text.trim().to_ascii_lowercase().as_str() {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => "us",
@@ -81,7 +81,7 @@ pub fn unit(text: &str) -> Option<&'static str> {
     })
 }
 
-/// A number, and what follows it.
+/// Splits `text` into a leading number and the rest.
 pub fn split(text: &str) -> (&str, &str) {
     let part = |c: char| c.is_ascii_digit() || matches!(c, '.' | ',' | '\'' | '_' | ' ');
     let sign = usize::from(text.starts_with(['-', '+']));
@@ -90,8 +90,9 @@ pub fn split(text: &str) -> (&str, &str) {
     (number, &text[number.len()..])
 }
 
-/// What a number may mean: a comma or a point stands before decimals or between thousands.
-fn readings(number: &str) -> Vec<String> {
+/// Returns the interpretations of `number`, in which a comma or a period may be a decimal or a
+/// thousands separator.
+fn interpretations(number: &str) -> Vec<String> {
     let (sign, digits) = match number.strip_prefix('-') {
         Some(digits) => ("-", digits),
         None => ("", number.trim_start_matches('+')),
@@ -113,7 +114,7 @@ fn readings(number: &str) -> Vec<String> {
         && after.bytes().all(|byte| byte.is_ascii_digit())
     {
         let before = if before.is_empty() { Some("0".to_string()) } else { whole(before) };
-        // Between two groups of three the same sign does not stand before decimals.
+        // A separator that is repeated groups thousands, so it cannot be the decimal separator.
         let again = signs > 1 && digits.matches(',').count() % signs == 0;
         all.extend(before.filter(|_| !again).map(|before| format!("{before}.{after}")));
     }
@@ -125,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_as_people_write_them() {
+    fn hand_typed_numbers_are_interpreted() {
         for (text, unit, are) in [
             ("5", "", &["5"][..]),
             ("5.", "", &["5"]),
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn times_as_people_write_them() {
+    fn hand_typed_durations_are_interpreted() {
         for (text, are, told) in [
             ("0,5s", &["0.5s"][..], false),
             ("12 MS", &["12ms"], false),

@@ -1,38 +1,35 @@
-//! One normaliser for every word that a link may say: what is typed, and which declared word that
-//! is.
+//! Fuzzy matching of typed words against the words that a link may contain.
 //!
 //! ```text
-//! "read-repair"  "Read Repair"  "READ_REPAIR"   the same word: nothing to be told
-//! "read_repiar"                                 near a word: "did you mean read_repair?"
+//! "read-repair"  "Read Repair"  "READ_REPAIR"   the same word: accepted silently
+//! "read_repiar"                                 a typo: "did you mean read_repair?"
 //! ```
 //!
-//! Exact words are looked for first, by whoever asks; what is here comes after that.
+//! Callers try an exact match first, and use this module as a fallback.
 
 pub mod amounts;
 
-/// Words for "not at all". Who declares a switch declares one of them, and people try the others.
+/// Synonyms for "off". A parameter declares one of them, and users try the others.
 pub const NO: &[&str] =
     &["off", "none", "no", "false", "0", "disabled", "disable", "never", "without"];
-/// Words for "yes".
+/// Synonyms for "on".
 pub const YES: &[&str] = &["on", "yes", "true", "1", "enabled", "enable", "always", "with"];
 
-/// No word that anybody declares is longer; comparing longer ones would only cost time.
-const LONGEST: usize = 40;
+/// Maximum length of a declared word. Comparing longer input would only waste time.
+const WORD_MAX: usize = 40;
 
-/// Characters that cannot be seen and that chats and text processors put into links.
+/// Whether `c` is an invisible character that chat programs and word processors insert into links.
 pub fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
 }
 
-/// Characters that only say how others are to be joined, ordered or coloured. In a word that
-/// somebody typed they belong to it.
+/// Whether `c` is a joiner, a bidirectional control or a variation selector. Free text keeps these.
 fn is_direction(c: char) -> bool {
     let joins = matches!(c, '\u{200c}'..='\u{200f}' | '\u{fe0e}' | '\u{fe0f}');
     joins || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// The character that a keyboard for programs has for `c`: of letters as wide as Chinese ones, of
-/// dashes and of spaces.
+/// Maps full-width characters, dashes and spaces to their ASCII equivalents.
 pub fn narrow(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
@@ -44,8 +41,7 @@ pub fn narrow(c: char) -> char {
     }
 }
 
-/// `text` in such characters, without those that cannot be seen, and without the punctuation that
-/// a sentence puts around a link.
+/// Normalizes `text` with `narrow`, and removes invisible characters and surrounding punctuation.
 pub fn plain(text: &str) -> String {
     let seen = text.chars().filter(|c| !is_invisible(*c) && !is_direction(*c));
     let text: String = seen.map(narrow).collect();
@@ -53,47 +49,48 @@ pub fn plain(text: &str) -> String {
     inner.trim_end_matches(|c: char| c == ' ' || ends_sentence(c)).to_string()
 }
 
-/// Brackets that open.
+/// Whether `c` is an opening bracket or quote.
 pub fn opens(c: char) -> bool {
     matches!(c, '(' | '<' | '[' | '{' | '“' | '„' | '‚' | '‘' | '«' | '»' | '‹' | '›')
 }
 
-/// Marks that look the same on both sides.
+/// Whether `c` is a quote mark that both opens and closes.
 pub fn quotes(c: char) -> bool {
     matches!(c, '"' | '\'' | '`' | '*')
 }
 
-/// What may stand between a link and the end of its sentence.
+/// Whether `c` is punctuation that may follow a link in a sentence.
 pub fn ends_sentence(c: char) -> bool {
     quotes(c)
         || matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '…' | ')' | '>' | ']' | '}')
         || matches!(c, '”' | '’' | '“' | '‘' | '«' | '»' | '‹' | '›')
 }
 
-/// In lower case, as far as our own words need it: ASCII and φ. Tables of every script would weigh
-/// as much as all that is done here.
+/// Lowercases ASCII letters and Φ, which covers all declared words. Full Unicode case tables would
+/// be as large as this whole module.
 pub fn lower(text: &str) -> String {
     text.to_ascii_lowercase().replace('Φ', "φ")
 }
 
-/// What is compared of a word: letters and digits, in lower case.
+/// Returns the comparison key of a word: its letters and digits, in lowercase.
 pub fn fold(text: &str) -> String {
     let letters = plain(text).chars().filter(|c| c.is_alphanumeric()).collect::<String>();
     lower(&letters)
 }
 
-/// The one of `words` that `text` is but for case, hyphens, underscores and spaces. `None` when
-/// there are two: then nobody knows.
+/// Returns the word in `words` that equals `text`, ignoring case, hyphens, underscores and spaces.
+/// Returns `None` if the match is ambiguous.
 pub fn same<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
-    let folded = Some(text).filter(|text| text.len() <= 4 * LONGEST).map(fold)?;
+    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
     let mut all = words.into_iter().filter(|word| !folded.is_empty() && fold(word) == folded);
     let first = all.next()?;
     all.all(|other| other == first).then_some(first)
 }
 
-/// The one of `words` that begins with `text`, or whose parts begin with its letters: `exp`, `lww`.
+/// Returns the only word in `words` that `text` abbreviates, as a prefix (`exp`) or as initials
+/// (`lww`).
 pub fn short_for<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
-    let folded = Some(text).filter(|text| text.len() <= 4 * LONGEST).map(fold)?;
+    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
     let initials = |word: &str| {
         let parts = word.split(['-', '_', ' ']).filter_map(|part| part.chars().next());
         lower(&parts.collect::<String>())
@@ -107,11 +104,11 @@ pub fn short_for<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Op
     all.next().is_none().then_some(first)
 }
 
-/// The one of `words` that `text` is most likely a slip for.
+/// Returns the word in `words` of which `text` is most likely a typo.
 pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
     let folded: Vec<char> =
-        Some(text).filter(|text| text.len() <= LONGEST).map(fold)?.chars().collect();
-    let slips = |word: &'w str| {
+        Some(text).filter(|text| text.len() <= WORD_MAX).map(fold)?.chars().collect();
+    let edits = |word: &'w str| {
         let other: Vec<char> = fold(word).chars().collect();
         let allowed = match folded.len().min(other.len()) {
             0..=2 => 0,
@@ -119,13 +116,13 @@ pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Opti
             5..=8 => 2,
             _ => 3,
         };
-        let slips = distance(&folded, &other);
-        (slips <= allowed).then_some((slips, word))
+        let edits = edit_distance(&folded, &other);
+        (edits <= allowed).then_some((edits, word))
     };
-    words.into_iter().filter_map(slips).min_by_key(|(slips, _)| *slips).map(|(_, word)| word)
+    words.into_iter().filter_map(edits).min_by_key(|(edits, _)| *edits).map(|(_, word)| word)
 }
 
-/// A question to be put after a complaint: " (did you mean raft?)", or nothing.
+/// Returns a suggestion to append to a complaint, such as " (did you mean raft?)", or `""`.
 pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> String {
     let words: Vec<&str> = words.into_iter().collect();
     let known = |find: fn(&str, Vec<&'w str>) -> Option<&'w str>| find(text, words.clone());
@@ -133,8 +130,9 @@ pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) ->
     word.map(|word| format!(" (did you mean {word}?)")).unwrap_or_default()
 }
 
-/// How many letters are wrong, missing, too many or swapped with the next.
-fn distance(a: &[char], b: &[char]) -> usize {
+/// Returns the edit distance, counting substitutions, insertions, deletions and adjacent
+/// transpositions.
+fn edit_distance(a: &[char], b: &[char]) -> usize {
     let mut before: Vec<usize> = Vec::new();
     let mut last: Vec<usize> = (0..=b.len()).collect();
     for i in 1..=a.len() {
@@ -157,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_compared_by_what_is_meant() {
+    fn words_match_despite_case_abbreviation_and_typos() {
         let words = ["read_repair", "write_back", "last-writer-wins", "exponential", "on", "off"];
         for (text, is) in [
             ("read-repair", Some("read_repair")),
@@ -188,9 +186,9 @@ mod tests {
         assert_eq!(did_you_mean("hint", ["off", "hints"]), " (did you mean hints?)");
     }
 
-    /// Two words that differ only in what is not compared are never taken for each other.
+    /// Input that matches two different words matches neither.
     #[test]
-    fn what_may_be_two_words_is_neither() {
+    fn ambiguous_input_matches_nothing() {
         assert_eq!(same("a-b", ["ab", "a_b"]), None);
         assert_eq!(short_for("con", ["constant", "concurrent"]), None);
     }

@@ -1,36 +1,36 @@
-//! What lasts at a node, from the event that begins it to the event that ends it.
+//! Records the intervals of node states as they begin and end.
 
 use crate::lesson::inspect::Lasting;
 use crate::run::trace::Bar;
 use crate::sim::sorted::SortedMap;
 use crate::sim::time::{NodeId, Time};
 
-/// The bars so far; those without an end are open.
+/// The intervals recorded so far. Those without an end are open.
 #[derive(Default)]
 pub(super) struct Bars {
     pub(super) all: Vec<Bar>,
-    /// Where the open ones of each node are, so that those that are over and those of others are
-    /// not gone through.
+    /// Indexes of each node's open intervals, to avoid scanning all intervals.
     open: SortedMap<NodeId, Vec<u32>>,
 }
 
 impl Bars {
-    /// What lasts `now` at `node`, after event `at` at `time`: what is new begins, what is gone
-    /// ends.
-    pub(super) fn look(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
+    /// Updates `node` to the states `now` after event `at`: opens an interval for each new state,
+    /// and closes those of states that are gone.
+    pub(super) fn update(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
         if now.is_empty() && !self.open.contains_key(&node) {
             return;
         }
         let all = &mut self.all;
         let open = self.open.entry(node).or_default();
-        // Mostly nothing has changed.
+        // Fast path: usually nothing has changed.
         let lasts = |(place, what): (&u32, &Lasting)| all[*place as usize].what == *what;
         if open.len() == now.len() && open.iter().zip(&now).all(lasts) {
             return;
         }
         open.retain(|place| {
             let bar = &mut all[*place as usize];
-            // What was over by the clock of its node does not go on when that is set later.
+            // An interval that expired by the node's clock stays closed, even if the expiry moves
+            // later.
             let over = bar.what.until.is_some_and(|until| until < time);
             let goes_on = now.iter().find(|what| !over && bar.what.goes_on_as(what));
             match goes_on {

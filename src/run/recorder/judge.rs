@@ -1,4 +1,4 @@
-//! How a run's properties stand, event by event.
+//! Evaluates the properties of a run after each event.
 
 use crate::lesson::lesson::Lesson;
 use crate::lesson::phrase::find;
@@ -20,15 +20,15 @@ pub(super) struct Judge<'l, L: Lesson> {
 }
 
 impl<'l, L: Lesson> Judge<'l, L> {
-    /// Every property before the first event.
+    /// Creates a judge with the initial verdict of every property.
     pub(super) fn new(lesson: &'l L) -> Self {
         let properties = lesson.properties();
         let verdicts = properties.iter().map(|property| unjudged(lesson, property)).collect();
         Judge { lesson, properties, verdicts, has_deferred: Cell::new(false) }
     }
 
-    /// The properties that stand otherwise after this event.
-    pub(super) fn look(&self, moment: &Moment<'_, L>) -> Vec<(usize, Standing)> {
+    /// Returns the properties whose status changes with this event, by index.
+    pub(super) fn evaluate(&self, moment: &Moment<'_, L>) -> Vec<(usize, Standing)> {
         let index = moment.step.index;
         if !moment.step.touched() && !self.has_deferred.get() {
             return Vec::new();
@@ -36,13 +36,13 @@ impl<'l, L: Lesson> Judge<'l, L> {
         let grew = index == 0 || moment.notes().next().is_some();
         let mut all = Vec::new();
         for (at, (property, verdict)) in self.properties.iter().zip(&self.verdicts).enumerate() {
-            let look = property.scope == Scope::World || grew;
+            let is_affected = property.scope == Scope::World || grew;
             let open = match property.when {
                 When::Always => verdict.standing == Standing::Held,
                 When::Sometimes => verdict.standing == Standing::NeverReached,
                 When::Finally => false,
             };
-            if !look || !open {
+            if !is_affected || !open {
                 continue;
             }
             match ((property.holds)(self.lesson, moment.world), property.when) {
@@ -57,7 +57,7 @@ impl<'l, L: Lesson> Judge<'l, L> {
         all
     }
 
-    /// Writes down how a property stands after an event that left the cluster as `world`.
+    /// Sets the status of a property. `world` is the state after the deciding event.
     pub(super) fn set(&mut self, property: usize, standing: Standing, world: &World<L>) {
         let is_broken = matches!(standing, Standing::Broken(..));
         self.verdicts[property].standing = standing;
@@ -66,7 +66,8 @@ impl<'l, L: Lesson> Judge<'l, L> {
         }
     }
 
-    /// Judges what only the end can tell; `last` is the last event.
+    /// Evaluates the properties that can only be decided when the run ends. `last` is the last
+    /// event.
     pub(super) fn close(&mut self, world: &World<L>, end: End, last: u32) {
         for (property, verdict) in self.properties.iter().zip(&mut self.verdicts) {
             if property.when == When::Finally && matches!(end, End::Quiet | End::Settled) {
@@ -95,7 +96,7 @@ fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) ->
     })
 }
 
-/// Takes a promise back that does not bind in this run.
+/// Marks a property as not promised if the pattern says that it does not apply to this run.
 fn excuse<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdict) {
     if verdict.promised.is_ok()
         && let Some(why) = lesson.excuse(world, verdict.name)
@@ -104,7 +105,7 @@ fn excuse<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdict) {
     }
 }
 
-/// A property before the first event.
+/// Returns the verdict of a property before the first event.
 fn unjudged<L: Lesson>(lesson: &L, property: &Property<L>) -> Verdict {
     let (when, standing) = match property.when {
         When::Always => ("always", Standing::Held),

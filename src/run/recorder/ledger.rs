@@ -1,4 +1,4 @@
-//! What a run costs, counted event by event.
+//! Counts the costs of a run, event by event.
 
 use super::step_summary::StepSummary;
 use crate::lesson::lesson::Lesson;
@@ -8,20 +8,20 @@ use crate::sim::protocol::{Effect, OpId};
 use crate::sim::sorted::SortedMap;
 use crate::sim::time::Time;
 
-/// The costs so far, and what it takes to count the messages behind an answer.
+/// The costs so far, and the causal history needed to count an operation's message delays.
 #[derive(Default)]
 pub(super) struct Ledger {
     pub(super) costs: Costs,
-    /// When each event happened.
+    /// The time of each event.
     pub(super) times: Vec<Time>,
-    /// The cause of each event, and whether it was a message that arrived.
+    /// The cause of each event, and whether the event is a message delivery.
     causes: Vec<(Option<u32>, bool)>,
-    /// The event with which each operation was asked for.
+    /// The event that began each operation.
     asked: SortedMap<OpId, u32>,
 }
 
 impl Ledger {
-    /// Enters another run from its start.
+    /// Resets the ledger for another run.
     pub(super) fn clear(&mut self) {
         self.costs = Costs::default();
         self.times.clear();
@@ -29,8 +29,8 @@ impl Ledger {
         self.asked.clear();
     }
 
-    /// Enters an event and what it brought about.
-    pub(super) fn enter<L: Lesson>(&mut self, lesson: &L, moment: &Moment<'_, L>) {
+    /// Counts an event and its effects.
+    pub(super) fn count<L: Lesson>(&mut self, lesson: &L, moment: &Moment<'_, L>) {
         let step = StepSummary::of(moment.step);
         for (_, effect) in &moment.step.applied.effects {
             match effect {
@@ -51,14 +51,14 @@ impl Ledger {
         self.causes.push((step.cause, step.arrived()));
     }
 
-    /// Counts what an operation costs, from its one milestone to the other.
+    /// Notes the start of an operation, or counts its costs when it completes.
     fn reach(&mut self, milestone: Milestone, step: &StepSummary<'_>) {
         match milestone {
             Milestone::Begins(op) => {
                 self.asked.entry(op).or_insert(step.index);
             }
             Milestone::Completes(op) => {
-                // What is done where it was asked has no other beginning.
+                // An operation that completes in the step that requested it has no separate start.
                 let asked = self.asked.get(&op).copied().unwrap_or(step.index);
                 self.costs.operations += 1;
                 self.costs.message_delays += self.hops(step, asked);
@@ -66,7 +66,7 @@ impl Ledger {
         }
     }
 
-    /// How many messages had to arrive, one after the other, from event `asked` to this step.
+    /// Returns the number of message deliveries on the causal chain from event `asked` to `step`.
     fn hops(&self, step: &StepSummary<'_>, asked: u32) -> u64 {
         let mut hops = u64::from(step.arrived());
         let mut cause = step.cause;

@@ -1,32 +1,33 @@
-//! Who may talk to whom, or does.
+//! Computes the network topology to draw: the pairs of nodes that are connected.
 
 use crate::lesson::lesson::Lesson;
 use crate::run::trace::Message;
 use crate::sim::time::NodeId;
 
-/// Up to so many participants, links stand for who may talk to whom; beyond, for who does.
-const ALL_LINKED: usize = 9;
+/// The largest cluster in which all allowed connections are drawn. Larger ones show only the
+/// connections that carry a message.
+const FULL_MESH_MAX: usize = 9;
 
-/// Who may talk to whom: every pair once, the lower id first; nobody in a large cast.
+/// Returns each pair of nodes that may communicate, lower id first. Empty for a large cluster.
 pub(super) fn allowed<L: Lesson>(lesson: &L, count: usize) -> Vec<(NodeId, NodeId)> {
-    let mut pairs = pairs(if count <= ALL_LINKED { count } else { 0 });
+    let mut pairs = pairs(if count <= FULL_MESH_MAX { count } else { 0 });
     pairs.retain(|(a, b)| lesson.linked(*a, *b));
     pairs
 }
 
-/// The same, and who does talk.
+/// Returns the `allowed` pairs, plus the pairs that exchanged a message.
 pub(super) fn links(
     allowed: &[(NodeId, NodeId)],
     count: usize,
-    letters: &[Message],
+    messages: &[Message],
 ) -> Vec<(NodeId, NodeId)> {
     let mut talk = vec![false; count * count];
     let place = |a: NodeId, b: NodeId| a.index() * count + b.index();
     for (a, b) in allowed {
         talk[place(*a, *b)] = true;
     }
-    for letter in letters {
-        let (from, to) = (letter.name.from, letter.name.to);
+    for message in messages {
+        let (from, to) = (message.name.from, message.name.to);
         talk[place(from.min(to), from.max(to))] = true;
     }
     let mut pairs = pairs(count);

@@ -1,5 +1,4 @@
-//! A run of which only the figures and the verdicts are kept: for surveys, which look at nothing
-//! else and make thousands.
+//! Runs that keep only metrics and verdicts. Surveys need nothing else, and make thousands of runs.
 
 #[cfg(test)]
 use super::Recorder;
@@ -22,14 +21,14 @@ use std::cell::LazyCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// What a recorder finds in the run of `link`, without the run.
+/// Returns the metrics and verdicts of the run of `link`, without recording a trace.
 pub fn measure<L: Lesson>(link: &Link) -> Measured {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
     Series::new(&lesson, &values, link).run(values.number(SEED).unsigned_abs())
 }
 
-/// The same for all `seeds` in turn, as long as `take` wants more.
+/// Measures `link` with each of `seeds` in turn, until `take` returns false.
 pub fn measure_each<L: Lesson>(
     link: &Link,
     mut seeds: RangeInclusive<u32>,
@@ -49,8 +48,7 @@ pub fn measure_each<L: Lesson>(
     }
 }
 
-/// Runs that differ in nothing but their luck. What they share is made once, and each takes over
-/// the room that the one before it needed.
+/// Runs that differ only in their seed. They share their setup and reuse their allocations.
 struct Series<'l, L: Lesson> {
     lesson: &'l L,
     /// The cluster before its first event.
@@ -58,7 +56,7 @@ struct Series<'l, L: Lesson> {
     simulation: Simulation<'l, L>,
     plan: Plan<L>,
     judge: Judge<'l, L>,
-    /// How the properties stand before the first event.
+    /// The verdicts before the first event.
     unjudged: Vec<Verdict>,
     ledger: Ledger,
 }
@@ -91,10 +89,10 @@ impl<'l, L: Lesson> Series<'l, L> {
             };
             let (world, flights) = (simulation.world(), simulation.flights());
             let moment = Moment { protocol: *lesson, world, step: &step, flights };
-            for (property, standing) in judge.look(&moment) {
+            for (property, standing) in judge.evaluate(&moment) {
                 judge.set(property, standing, world);
             }
-            ledger.enter(*lesson, &moment);
+            ledger.count(*lesson, &moment);
             for (act, wait, number) in due(&mut waiting, &moment) {
                 let at = (step.time.after(wait), Priority::Script);
                 simulation.post(at, act, number, Some(step.index));
@@ -108,11 +106,11 @@ impl<'l, L: Lesson> Series<'l, L> {
     }
 }
 
-/// What is going to happen. A recorder reads the same and writes it down, in words that take longer
-/// than many a run.
+/// The parsed interventions of a link and its script. The recorder also describes each of them in
+/// text, which takes longer than many runs do.
 pub(super) struct Plan<L: Lesson> {
     acts: Vec<((Time, Priority), Intervention<L>, u32)>,
-    /// The lines of the script that wait for their moment.
+    /// The script lines that wait for a trigger.
     waiting: Vec<Waiting<L>>,
 }
 
@@ -142,7 +140,8 @@ impl<L: Lesson> Plan<L> {
         Plan { acts, waiting }
     }
 
-    /// Posts what has a time; what waits for its moment.
+    /// Schedules the interventions that have a fixed time, and returns those that wait for a
+    /// trigger.
     pub(super) fn post(&self, simulation: &mut Simulation<'_, L>) -> Vec<Waiting<L>> {
         for (at, act, number) in &self.acts {
             simulation.post(*at, act.clone(), *number, None);
@@ -151,7 +150,8 @@ impl<L: Lesson> Plan<L> {
     }
 }
 
-/// Shows every moment of the run of `link` with its types: tests compare facts, not sentences.
+/// Calls `see` with every typed step of the run of `link`, so that tests can compare facts instead
+/// of sentences.
 #[cfg(test)]
 pub fn watch<L: Lesson>(link: &Link, mut see: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = L::params().resolve(&link.params);
@@ -175,9 +175,9 @@ mod tests {
     use crate::link::Link;
     use crate::patterns::catalog;
 
-    /// Whatever is done in a run, its figures and verdicts are those of the run that is recorded.
+    /// Measuring gives the same metrics and verdicts as recording, whatever the interventions.
     #[test]
-    fn what_is_measured_is_what_a_recorded_run_says() {
+    fn measuring_agrees_with_recording() {
         let same = |lesson: &dyn AnyLesson, link: &Link| {
             let (run, measured) = (lesson.run(link), lesson.measure(link));
             assert_eq!(measured.metrics, run.metrics, "{link}");
@@ -185,16 +185,16 @@ mod tests {
         };
         for lesson in catalog().iter() {
             let name = lesson.about().name;
-            let whatifs = lesson.presets().iter().map(|preset| preset.link);
-            for query in ["", "seed=2&loss=5%&dup=5%"].into_iter().chain(whatifs) {
+            let experiments = lesson.presets().iter().map(|preset| preset.link);
+            for query in ["", "seed=2&loss=5%&dup=5%"].into_iter().chain(experiments) {
                 same(lesson, &Link::parse(&format!("{name}?{query}")));
             }
         }
     }
 
-    /// Luck is all that the runs of a series differ in, and none of them leaves anything behind.
+    /// The runs of a series differ only in their seed, and no state leaks from one to the next.
     #[test]
-    fn a_run_is_the_same_in_a_series_as_by_itself() {
+    fn a_run_in_a_series_equals_a_single_run() {
         for lesson in catalog().iter() {
             let (name, measure) = (lesson.about().name, lesson.study().measure);
             for query in [measure, "loss=5%&dup=5%&latency=exponential"] {

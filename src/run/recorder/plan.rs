@@ -1,4 +1,4 @@
-//! What is going to happen: the link's interventions, and the script's lines as their moments come.
+//! Schedules the link's interventions, and the script's lines as they are triggered.
 
 use super::Recorder;
 use crate::lesson::lesson::{ACTS_MAX, Lesson};
@@ -13,17 +13,17 @@ use crate::sim::time::{Span, Time};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// A line of the script that waits for its moment.
+/// A script line that waits for its trigger.
 #[derive(Clone)]
 pub(super) struct Waiting<L: Lesson> {
     pub(super) number: u32,
     pub(super) cue: Rc<Cue<L>>,
 }
 
-/// Something to be done, how much later, and its number.
+/// A triggered intervention, its delay and its index.
 type Due<L> = (Intervention<L>, Span, u32);
 
-/// Takes the cues out whose moment this is.
+/// Removes and returns the script lines that `moment` triggers.
 pub(super) fn due<L: Lesson>(waiting: &mut Vec<Waiting<L>>, moment: &Moment<'_, L>) -> Vec<Due<L>> {
     let mut due = Vec::new();
     waiting.retain(|waiting| match waiting.cue.due(moment) {
@@ -36,7 +36,7 @@ pub(super) fn due<L: Lesson>(waiting: &mut Vec<Waiting<L>>, moment: &Moment<'_, 
     due
 }
 
-/// The lines that `text` leaves out of a script of `count` lines.
+/// Returns the lines that the `skip` entry `text` leaves out of a script of `count` lines.
 pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
     match text.parse::<u32>() {
         Ok(line) if (1..=count).contains(&line) => Some(line..=line),
@@ -46,46 +46,48 @@ pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
 
 impl<L: Lesson> Recorder<'_, L> {
     fn plan(&mut self, source: Source, act: &Intervention<L>, time: Option<Time>) -> u32 {
-        let text = intervention::words(act, &self.book.cast);
-        self.book.list(source, text, time)
+        let text = intervention::words(act, &self.builder.cast);
+        self.builder.add_intervention(source, text, time)
     }
 
     pub(super) fn plan_link(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
         let given = (0..).map(Source::Given).zip(&link.given);
         let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.acts)).collect();
         for (source, text) in all.iter().copied().take(ACTS_MAX) {
-            match intervention::understand(self.lesson, &self.book.cast, text) {
+            match intervention::understand(self.lesson, &self.builder.cast, text) {
                 Ok((time, act, doubt)) => {
                     let doubt = doubt.map(|doubt| Complaint::new(text, &doubt));
-                    self.book.complaints.extend(doubt);
+                    self.builder.complaints.extend(doubt);
                     let number = self.plan(source, &act, Some(time));
                     simulation.post((time, Priority::Person), act, number, None);
                 }
-                Err(why) => self.book.list_unread(source, text, why),
+                Err(why) => self.builder.add_invalid(source, text, why),
             }
         }
-        self.book.complain_of_more(&all);
+        self.builder.report_excess(&all);
     }
 
     pub(super) fn plan_script(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
         let script = self.lesson.script();
-        let skipped = self.book.skipped(&link.skips, script.len() as u32);
+        let skipped = self.builder.skipped(&link.skips, script.len() as u32);
         for (line, cue) in (1..).zip(script) {
             let source = Source::Script(line);
             let number = match &cue {
                 Cue::At(time, act) => self.plan(source, act, Some(*time)),
                 Cue::Once(_, _, act) => self.plan(source, act, None),
-                Cue::Sent(_, _, words) => self.book.list(source, words.clone(), None),
+                Cue::Sent(_, _, words) => {
+                    self.builder.add_intervention(source, words.clone(), None)
+                }
             };
             match cue {
-                _ if skipped.contains(&line) => self.book.acts[number as usize].skipped = true,
+                _ if skipped.contains(&line) => self.builder.acts[number as usize].skipped = true,
                 Cue::At(time, act) => simulation.post((time, Priority::Script), act, number, None),
                 cue => self.waiting.push(Waiting { number, cue: Rc::new(cue) }),
             }
         }
     }
 
-    /// Posts what is due after `step`.
+    /// Schedules the script lines that `step` triggered.
     pub(super) fn post(
         &mut self,
         due: Vec<Due<L>>,
@@ -94,7 +96,7 @@ impl<L: Lesson> Recorder<'_, L> {
     ) {
         for (act, wait, number) in due {
             let time = step.time.after(wait);
-            self.book.acts[number as usize].time = Some(time);
+            self.builder.acts[number as usize].time = Some(time);
             simulation.post((time, Priority::Script), act, number, Some(step.index));
         }
     }

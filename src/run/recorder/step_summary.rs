@@ -1,4 +1,4 @@
-//! A step without the pattern's types, so that what is said of it is written once for all patterns.
+//! A type-erased step, so that the code that describes it is compiled once for all patterns.
 
 use crate::lesson::text;
 use crate::run::digest::Facts;
@@ -11,7 +11,7 @@ use crate::sim::time::{NodeId, TRUE_RATE_PPM, Time};
 use crate::sim::world::{Event, Outcome};
 use std::fmt::Display;
 
-/// A step, and what it was about.
+/// A type-erased view of a simulation step.
 pub(super) struct StepSummary<'m> {
     pub(super) index: u32,
     pub(super) time: Time,
@@ -22,10 +22,10 @@ pub(super) struct StepSummary<'m> {
     pub(super) outcome: Outcome,
     pub(super) crashed: Option<NodeId>,
     pub(super) lines: Lines,
-    pub(super) what: What<'m>,
+    pub(super) what: StepKind<'m>,
 }
 
-pub(super) enum What<'m> {
+pub(super) enum StepKind<'m> {
     Start,
     Deliver(NodeId, NodeId, &'m dyn Display),
     Timer(NodeId, &'m dyn Display),
@@ -38,13 +38,15 @@ pub(super) enum What<'m> {
 impl<'m> StepSummary<'m> {
     pub(super) fn of<P: Protocol>(step: &'m Step<P>) -> StepSummary<'m> {
         let what = match (&step.event, step.fate) {
-            (Some(Event::Start), _) => What::Start,
-            (Some(Event::Deliver { from, to, message }), _) => What::Deliver(*from, *to, message),
-            (Some(Event::Timer { node, timer }), _) => What::Timer(*node, timer),
-            (Some(Event::Forced { node, .. }), _) => What::Forced(*node),
-            (Some(Event::Command { node, command }), _) => What::Command(*node, command),
-            (Some(Event::Fault(fault)), _) => What::Fault(fault),
-            (None, Some((message, fate))) => What::Fate(message, fate),
+            (Some(Event::Start), _) => StepKind::Start,
+            (Some(Event::Deliver { from, to, message }), _) => {
+                StepKind::Deliver(*from, *to, message)
+            }
+            (Some(Event::Timer { node, timer }), _) => StepKind::Timer(*node, timer),
+            (Some(Event::Forced { node, .. }), _) => StepKind::Forced(*node),
+            (Some(Event::Command { node, command }), _) => StepKind::Command(*node, command),
+            (Some(Event::Fault(fault)), _) => StepKind::Fault(fault),
+            (None, Some((message, fate))) => StepKind::Fate(message, fate),
             (None, None) => unreachable!("a step is an event or decides about a message"),
         };
         StepSummary {
@@ -61,33 +63,34 @@ impl<'m> StepSummary<'m> {
         }
     }
 
-    /// Whether a message arrived.
+    /// Whether the step delivered a message.
     pub(super) fn arrived(&self) -> bool {
-        matches!((&self.what, self.outcome), (What::Deliver(..), Outcome::Done))
+        matches!((&self.what, self.outcome), (StepKind::Deliver(..), Outcome::Done))
     }
 
-    /// The kind of the step, and the node at which it is.
+    /// Returns the kind of the step, and the node at which it happened.
     pub(super) fn place(&self) -> (RecordKind, Option<NodeId>) {
         match self.what {
-            What::Fate(..) => (RecordKind::Fate, None),
-            What::Start => (RecordKind::Start, None),
-            What::Deliver(_, to, _) => match self.outcome {
+            StepKind::Fate(..) => (RecordKind::Fate, None),
+            StepKind::Start => (RecordKind::Start, None),
+            StepKind::Deliver(_, to, _) => match self.outcome {
                 Outcome::Lost(_) => (RecordKind::Lost, Some(to)),
                 _ => (RecordKind::Deliver, Some(to)),
             },
-            What::Timer(node, _) => (RecordKind::Timer, Some(node)),
-            What::Forced(node) => (RecordKind::Forced, Some(node)),
-            What::Command(node, _) => (RecordKind::Command, Some(node)),
-            What::Fault(fault) => (RecordKind::Fault, fault.node()),
+            StepKind::Timer(node, _) => (RecordKind::Timer, Some(node)),
+            StepKind::Forced(node) => (RecordKind::Forced, Some(node)),
+            StepKind::Command(node, _) => (RecordKind::Command, Some(node)),
+            StepKind::Fault(fault) => (RecordKind::Fault, fault.node()),
         }
     }
 
-    /// What a digest knows of the step; `states` is a fingerprint of the nodes it may have changed.
+    /// Returns the step's input to the digest. `states` is a fingerprint of the nodes that it may
+    /// have changed.
     pub(super) fn facts(&self, states: u64) -> Facts<'m> {
         let (kind, node) = self.place();
         let (fault, fate) = match self.what {
-            What::Fault(fault) => (Some(fault), None),
-            What::Fate(_, fate) => (None, Some(fate)),
+            StepKind::Fault(fault) => (Some(fault), None),
+            StepKind::Fate(_, fate) => (None, Some(fate)),
             _ => (None, None),
         };
         Facts {
@@ -97,14 +100,14 @@ impl<'m> StepSummary<'m> {
             cause: self.cause,
             message: self.flight,
             sent: self.sent.len() as u32,
-            had_its_effect: self.outcome == Outcome::Done,
+            took_effect: self.outcome == Outcome::Done,
             fault,
             fate,
             states,
         }
     }
 
-    /// The step in general words. `title` is the pattern's name for the message, if it has one.
+    /// Returns the default caption. `title` is the pattern's name for the message, if it has one.
     pub(super) fn sentence(&self, cast: &[Actor], title: Option<String>) -> String {
         let name = |id: NodeId| cast[id.index()].name.as_str();
         let why = match self.outcome {
@@ -112,8 +115,8 @@ impl<'m> StepSummary<'m> {
             Outcome::Lost(why) | Outcome::Void(why) => Some(why),
         };
         match self.what {
-            What::Start => text::START.to_string(),
-            What::Deliver(from, to, label) => {
+            StepKind::Start => text::START.to_string(),
+            StepKind::Deliver(from, to, label) => {
                 let title = title.as_deref().map(text::in_sentence);
                 let message = title.as_ref().map_or(label, |title| title as &dyn Display);
                 match why {
@@ -121,27 +124,29 @@ impl<'m> StepSummary<'m> {
                     Some(why) => text::is_lost(message, name(from), name(to), why),
                 }
             }
-            What::Timer(node, timer) => text::goes_off(name(node), timer),
-            What::Forced(node) => text::is_on_disk(name(node)),
-            What::Command(node, command) => text::is_asked(name(node), command, why),
-            What::Fault(fault) => text::with_effect(text::fault_words(fault, cast), why),
-            What::Fate(message, fate) => {
+            StepKind::Timer(node, timer) => text::goes_off(name(node), timer),
+            StepKind::Forced(node) => text::is_on_disk(name(node)),
+            StepKind::Command(node, command) => text::command_issued(name(node), command, why),
+            StepKind::Fault(fault) => text::with_effect(text::fault_words(fault, cast), why),
+            StepKind::Fate(message, fate) => {
                 text::with_effect(text::fate_words(message, fate, cast), why)
             }
         }
     }
 
-    /// Whose clock was set.
+    /// Returns the node whose clock this step set, if any.
     pub(super) fn clock_set(&self) -> Option<NodeId> {
         match (&self.what, self.outcome) {
-            (What::Fault(Fault::Clock(node, ..)), Outcome::Done) => Some(*node),
+            (StepKind::Fault(Fault::Clock(node, ..)), Outcome::Done) => Some(*node),
             _ => None,
         }
     }
 
-    /// Whether this step ends a stretch of this kind.
+    /// Whether this step ends a fault interval of this kind.
     pub(super) fn ends(&self, kind: &StretchKind) -> bool {
-        let (What::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else { return false };
+        let (StepKind::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else {
+            return false;
+        };
         match fault {
             Fault::Crash(node) | Fault::Resume(node) => *kind == StretchKind::Paused(*node),
             Fault::Restart(node) => *kind == StretchKind::Down(*node),
@@ -152,9 +157,9 @@ impl<'m> StepSummary<'m> {
         }
     }
 
-    /// The stretch that begins with this step.
+    /// Returns the fault interval that this step begins, if any.
     pub(super) fn begins(&self) -> Option<StretchKind> {
-        let (What::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else {
+        let (StepKind::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else {
             return self.crashed.map(StretchKind::Down);
         };
         match fault {

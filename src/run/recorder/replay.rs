@@ -1,7 +1,7 @@
-//! Replay: key frames, and the events between them.
+//! Restores the state after any event by replaying from the nearest key frame (a snapshot).
 //!
-//! A reader goes on event by event and compares each with the one before. So the two clusters that
-//! were looked at last are kept: the older one goes on to the next event, and nothing is copied.
+//! A reader usually steps forward and compares each state with the previous one. So the last two
+//! states are cached, and the older one is advanced in place, without a copy.
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::chart::{Chart, Distribution, Walk};
@@ -19,29 +19,30 @@ use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, Status, World};
 use std::cell::RefCell;
 
-/// A key frame is kept every so many events; of a large cast fewer, because each is large.
+/// Number of events between key frames. Large clusters use a longer interval, because each frame is
+/// large.
 const FRAME_EVERY: usize = 128;
 const FRAME_EVERY_OF_EACH: usize = 5;
 
-/// What replay needs: key frames, and every event between them with its time and its rolls.
-pub(super) struct Play<L: Lesson> {
+/// The data for replay: key frames, and every event with its time and its random draws.
+pub(super) struct Replay<L: Lesson> {
     lesson: L,
     frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
     /// Every note with its event and node, and the content of every message. Only scenes need them.
     notes: Vec<(u32, NodeId, L::Note)>,
     payloads: Vec<L::Message>,
-    /// The clusters looked at last, each after this event; the latest one last.
-    looked: RefCell<Vec<(usize, World<L>)>>,
+    /// The most recently used states, each with the index of its last event. The newest is last.
+    recent: RefCell<Vec<(usize, World<L>)>>,
 }
 
-impl<L: Lesson> Play<L> {
-    pub(super) fn new(lesson: L) -> Play<L> {
-        let (notes, payloads, looked) = (Vec::new(), Vec::new(), RefCell::default());
-        Play { lesson, frames: Vec::new(), log: Vec::new(), notes, payloads, looked }
+impl<L: Lesson> Replay<L> {
+    pub(super) fn new(lesson: L) -> Replay<L> {
+        let (notes, payloads, recent) = (Vec::new(), Vec::new(), RefCell::default());
+        Replay { lesson, frames: Vec::new(), log: Vec::new(), notes, payloads, recent }
     }
 
-    pub(super) fn keep(&mut self, moment: &Moment<'_, L>) {
+    pub(super) fn record(&mut self, moment: &Moment<'_, L>) {
         let (step, after) = (moment.step, moment.world);
         if L::storyboard().is_some() {
             self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
@@ -55,26 +56,26 @@ impl<L: Lesson> Play<L> {
         self.log.push((event, step.time, step.applied.rolls.clone()));
     }
 
-    /// What `see` says of the cluster after event `at`.
+    /// Calls `see` with the state after event `at`.
     fn after<T>(&self, at: u32, see: impl FnOnce(&World<L>) -> T) -> T {
-        let mut looked = self.looked.borrow_mut();
-        self.look(&mut looked, at as usize);
-        see(&looked[looked.len() - 1].1)
+        let mut recent = self.recent.borrow_mut();
+        self.seek(&mut recent, at as usize);
+        see(&recent[recent.len() - 1].1)
     }
 
-    /// Makes the cluster after event `at` the one that was looked at last.
-    fn look(&self, looked: &mut Vec<(usize, World<L>)>, at: usize) {
+    /// Makes the state after event `at` the last entry of the cache.
+    fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
         let at = at.min(self.log.len() - 1);
         let frame = at / frame_every(&self.frames[0]);
         let key = frame * frame_every(&self.frames[0]);
-        let found = looked.iter().position(|(is, _)| *is == at);
-        // What is between the key frame and here is nearer.
-        let nearer = || looked.iter().position(|(is, _)| (key..at).contains(is));
+        let found = recent.iter().position(|(is, _)| *is == at);
+        // A cached state between the key frame and `at` needs less replay than the key frame.
+        let nearer = || recent.iter().position(|(is, _)| (key..at).contains(is));
         let (mut is, mut world) = match found.or_else(nearer) {
-            Some(place) => looked.remove(place),
+            Some(place) => recent.remove(place),
             None => {
-                if looked.len() > 1 {
-                    looked.remove(0);
+                if recent.len() > 1 {
+                    recent.remove(0);
                 }
                 (key, self.frames[frame].clone())
             }
@@ -83,10 +84,10 @@ impl<L: Lesson> Play<L> {
             is += 1;
             self.apply(&mut world, is);
         }
-        looked.push((is, world));
+        recent.push((is, world));
     }
 
-    /// Lets event `at` happen; whether it had its effect.
+    /// Applies event `at` to `world`, and returns whether it took effect.
     fn apply(&self, world: &mut World<L>, at: usize) -> bool {
         let (event, time, rolls) = &self.log[at];
         let Some(event) = event else { return false };
@@ -123,44 +124,44 @@ fn frame_every<L: Lesson>(world: &World<L>) -> usize {
     FRAME_EVERY.max(FRAME_EVERY_OF_EACH * world.slots().len())
 }
 
-/// A run on its way from event to event.
+/// A cursor that replays a run forward, one event at a time.
 struct Walker<'p, L: Lesson> {
-    play: &'p Play<L>,
+    replay: &'p Replay<L>,
     world: World<L>,
-    /// The event after which the cluster is as it is.
+    /// The last event that was applied to `world`.
     at: usize,
 }
 
 impl<L: Lesson> Walker<'_, L> {
-    /// The next event, if it touches the world.
+    /// Returns the next event, if it affects the world.
     fn next(&self) -> Option<&Event<L>> {
-        self.play.log.get(self.at + 1)?.0.as_ref()
+        self.replay.log.get(self.at + 1)?.0.as_ref()
     }
 }
 
 impl<L: Lesson> Walk for Walker<'_, L> {
     fn step(&mut self) -> bool {
-        if self.at + 1 == self.play.log.len() {
+        if self.at + 1 == self.replay.log.len() {
             return false;
         }
         self.at += 1;
-        self.play.apply(&mut self.world, self.at)
+        self.replay.apply(&mut self.world, self.at)
     }
 
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64> {
-        self.play.lesson.sample(chart, line, &self.world, now)
+        self.replay.lesson.sample(chart, line, &self.world, now)
     }
 
     fn jumps(&self, chart: &str, line: usize) -> bool {
-        self.next().is_some_and(|event| self.play.lesson.jumps(chart, line, event))
+        self.next().is_some_and(|event| self.replay.lesson.jumps(chart, line, event))
     }
 
     fn tick(&self, chart: &str) -> Option<usize> {
-        self.play.lesson.tick(chart, self.next()?)
+        self.replay.lesson.tick(chart, self.next()?)
     }
 }
 
-impl<L: Lesson> Stage for Play<L> {
+impl<L: Lesson> Stage for Replay<L> {
     fn cards(&self, at: u32) -> Vec<Card> {
         self.after(at, |world| {
             let ids = world.nodes().map(|(id, _)| id);
@@ -239,6 +240,6 @@ impl<L: Lesson> Stage for Play<L> {
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {
         let world = self.after(at, World::clone);
-        Box::new(Walker { play: self, world, at: (at as usize).min(self.log.len() - 1) })
+        Box::new(Walker { replay: self, world, at: (at as usize).min(self.log.len() - 1) })
     }
 }

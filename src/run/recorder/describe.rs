@@ -1,7 +1,7 @@
-//! What only the pattern can say of a step and of a message.
+//! Queries the pattern for the details of each step and message.
 
 use super::Recorder;
-use super::book::Said;
+use super::builder::StepDetails;
 use super::step_summary::StepSummary;
 use crate::lesson::lesson::Lesson;
 use crate::lesson::story::Moment;
@@ -14,26 +14,31 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::world::{Event, Outcome, World};
 
 impl<L: Lesson> Recorder<'_, L> {
-    pub(super) fn describe(&mut self, moment: &Moment<'_, L>, step: &StepSummary<'_>) -> Said {
+    pub(super) fn describe(
+        &mut self,
+        moment: &Moment<'_, L>,
+        step: &StepSummary<'_>,
+    ) -> StepDetails {
         let (kind, node) = step.place();
         let (lesson, world) = (self.lesson, moment.world);
         if step.index == 0 {
             let badges = world.nodes().map(|(id, _)| lesson.badge(world, id).0);
-            self.book.badges = badges.collect();
+            self.builder.badges = badges.collect();
         }
         let up = node.filter(|id| world.is_up(*id));
-        let chip = up.and_then(|id| self.book.chip(id, lesson.badge(world, id)));
+        let chip = up.and_then(|id| self.builder.chip(id, lesson.badge(world, id)));
         let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
         let clock = stepped.and_then(|node| lesson.clock(world, node));
         let title = || match &moment.step.event {
             Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
             _ => None,
         };
-        let text = lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.book.cast, title()));
+        let text =
+            lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.builder.cast, title()));
         let text = match step.crashed {
             Some(id) => {
-                let name = &self.book.cast[id.index()].name;
-                format!("{text} {}", text::crashes_in_it(name))
+                let name = &self.builder.cast[id.index()].name;
+                format!("{text} {}", text::crashes_mid_step(name))
             }
             None => text,
         };
@@ -49,7 +54,7 @@ impl<L: Lesson> Recorder<'_, L> {
             .filter(|(id, _)| step.index == 0 || node == Some(*id) || step.crashed == Some(*id));
         let states = changed.map(|(_, state)| L::fingerprint(state));
         let states = states.fold(0, |all, state| hash(&(all, state)));
-        Said { text, notes: notes.collect(), chip, clock, states }
+        StepDetails { text, notes: notes.collect(), chip, clock, states }
     }
 }
 
@@ -65,7 +70,7 @@ pub(super) fn titles<L: Lesson>(
     titles
 }
 
-pub(super) fn letter<L: Lesson>(flight: Envelope<L>) -> Message {
+pub(super) fn to_message<L: Lesson>(flight: Envelope<L>) -> Message {
     Message {
         name: flight.name,
         label: flight.message.to_string(),

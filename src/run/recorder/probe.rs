@@ -1,7 +1,7 @@
-//! The beginning of a run without its words, figures and verdicts: when timers go off and writes
-//! become durable, and what is sent.
+//! Runs a prefix of a link and reports only its timers, fsyncs and sent messages.
 //!
-//! Whoever looks for a run plays hundreds of beginnings.
+//! Building a counterexample's link takes hundreds of such runs, so they skip all text, metrics and
+//! verdicts.
 
 use super::begin;
 use super::measure::Plan;
@@ -13,37 +13,37 @@ use crate::sim::fault::MessageName;
 use crate::sim::simulation::Envelope;
 use crate::sim::time::{NodeId, Time};
 
-/// What becomes of the messages that a link does not speak of.
+/// The treatment of messages that the link does not mention.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Rest {
-    /// They arrive, as ever.
+    /// They are delivered normally.
     Free,
     /// They are held.
     Held,
 }
 
-/// An event.
+/// The summary of one event.
 #[derive(Copy, Clone, Debug)]
 pub struct Glimpse {
-    /// When.
+    /// The time of the event.
     pub time: Time,
-    /// Whose timer went off, or whose write became durable, if it is that.
+    /// The node and the kind of event, if a timer fired or an fsync completed.
     pub own: Option<(NodeId, RecordKind)>,
 }
 
 /// A message that was sent.
 #[derive(Clone, Debug)]
 pub struct Letter {
-    /// Its name.
+    /// The message's name.
     pub name: MessageName,
-    /// When.
+    /// The send time.
     pub sent: Time,
-    /// What it says.
+    /// The message's label.
     pub label: String,
 }
 
-/// Plays `link`, which leaves the script out, as long as `see` wants more; what was sent until
-/// then, without the copies.
+/// Runs `link`, which must skip the script, until `see` returns false. Returns the messages sent so
+/// far, without duplicates.
 pub fn glimpse<L: Lesson>(
     link: &Link,
     rest: Rest,

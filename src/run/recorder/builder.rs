@@ -1,4 +1,4 @@
-//! What is written down about a run. Nothing here knows the pattern's types.
+//! Accumulates the type-erased records of a run and builds its trace.
 
 use super::bars::Bars;
 use super::links;
@@ -13,7 +13,7 @@ use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
 use crate::run::clocks::Dials;
-use crate::run::digest::after;
+use crate::run::digest::extend_chain;
 use crate::run::timers::Waits;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, NarratedPart, Planned, Record, RecordKind, Source, Stage,
@@ -26,12 +26,12 @@ use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::Outcome;
 
-pub(super) struct Book {
+pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
     pub(super) acts: Vec<Planned>,
-    /// One for each beat.
-    pub(super) told: Vec<NarratedPart>,
+    /// One entry for each part of the story.
+    pub(super) parts: Vec<NarratedPart>,
     pub(super) stretches: Vec<Stretch>,
     pub(super) dials: Dials,
     pub(super) bars: Bars,
@@ -39,13 +39,13 @@ pub(super) struct Book {
     pub(super) complaints: Vec<Complaint>,
     pub(super) corrected: Option<u32>,
     last_at: Vec<Option<u32>>,
-    last_nowhere: Option<u32>,
+    last_global: Option<u32>,
     pub(super) badges: Vec<String>,
 }
 
-/// What only the pattern can say of a step.
+/// The pattern-specific details of a step.
 #[derive(Default)]
-pub(super) struct Said {
+pub(super) struct StepDetails {
     pub(super) text: String,
     pub(super) notes: Vec<Announcement>,
     pub(super) chip: Option<(String, Tone)>,
@@ -54,13 +54,13 @@ pub(super) struct Said {
     pub(super) states: u64,
 }
 
-/// What only the pattern can say at the end.
-pub(super) struct Closed {
+/// The pattern-specific details that are collected when a run ends.
+pub(super) struct FinalDetails {
     pub(super) pattern: &'static str,
     pub(super) letters: Vec<Message>,
     pub(super) titles: Vec<(MessageName, String)>,
     pub(super) allowed: Vec<(NodeId, NodeId)>,
-    /// One for each property.
+    /// One verdict for each property.
     pub(super) verdicts: Vec<Verdict>,
     pub(super) costs: Costs,
     pub(super) metrics: Vec<Metric>,
@@ -70,19 +70,19 @@ pub(super) struct Closed {
     pub(super) estimated: &'static [&'static str],
     pub(super) end: End,
     pub(super) keepers: Vec<NodeId>,
-    /// Whether a story can begin without each node.
+    /// For each node, whether the story can begin without it.
     pub(super) later: Vec<bool>,
     /// Whether the page opens at the first part of the story.
     pub(super) with_story: bool,
     pub(super) statements: Statements,
 }
 
-impl Book {
-    pub(super) fn new(cast: Vec<Actor>, told: Vec<NarratedPart>) -> Book {
-        Book {
+impl TraceBuilder {
+    pub(super) fn new(cast: Vec<Actor>, parts: Vec<NarratedPart>) -> TraceBuilder {
+        TraceBuilder {
             records: Vec::new(),
             acts: Vec::new(),
-            told,
+            parts,
             stretches: Vec::new(),
             dials: Dials::default(),
             bars: Bars::default(),
@@ -90,29 +90,34 @@ impl Book {
             complaints: Vec::new(),
             corrected: None,
             last_at: vec![None; cast.len()],
-            last_nowhere: None,
+            last_global: None,
             badges: vec![String::new(); cast.len()],
             cast,
         }
     }
 
-    /// Lists an act; its number.
-    pub(super) fn list(&mut self, source: Source, text: String, time: Option<Time>) -> u32 {
+    /// Adds an intervention and returns its index.
+    pub(super) fn add_intervention(
+        &mut self,
+        source: Source,
+        text: String,
+        time: Option<Time>,
+    ) -> u32 {
         let planned =
             Planned { source, text, time, event: None, void: None, skipped: false, unread: None };
         self.acts.push(planned);
         self.acts.len() as u32 - 1
     }
 
-    /// Lists an intervention that cannot be read, and why.
-    pub(super) fn list_unread(&mut self, source: Source, text: &str, why: String) {
+    /// Adds an intervention that cannot be parsed, with the reason.
+    pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
         self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
-        let number = self.list(source, text.to_string(), None);
+        let number = self.add_intervention(source, text.to_string(), None);
         self.acts[number as usize].unread = Some(why);
     }
 
-    /// Complains of the interventions that are too many.
-    pub(super) fn complain_of_more(&mut self, acts: &[(Source, &String)]) {
+    /// Reports the interventions beyond `ACTS_MAX`.
+    pub(super) fn report_excess(&mut self, acts: &[(Source, &String)]) {
         if let Some((_, first)) = acts.get(ACTS_MAX) {
             let more = acts.len() - ACTS_MAX;
             let why = format!(
@@ -123,7 +128,8 @@ impl Book {
         }
     }
 
-    /// The lines of a script of `count` lines that a link leaves out.
+    /// Returns the script lines that `skips` leaves out, and reports invalid entries. The script
+    /// has `count` lines.
     pub(super) fn skipped(&mut self, skips: &[String], count: u32) -> SortedSet<u32> {
         let mut skipped = SortedSet::new();
         for text in skips {
@@ -138,14 +144,14 @@ impl Book {
         skipped
     }
 
-    /// Writes a step down.
-    pub(super) fn write(&mut self, step: &StepSummary<'_>, said: Said) {
+    /// Records a step.
+    pub(super) fn write(&mut self, step: &StepSummary<'_>, details: StepDetails) {
         self.stretch(step);
         let (kind, node) = step.place();
         let before = match node {
-            // What concerns no single node is in an order of its own; the start is its first.
-            None => self.last_nowhere.replace(step.index),
-            // A message that is lost happens to nobody: nobody knows of it afterwards.
+            // Global events form their own sequence, which begins with the start event.
+            None => self.last_global.replace(step.index),
+            // No node observes a lost message, so it is not part of any node's history.
             Some(_) if kind == RecordKind::Lost => None,
             Some(node) => self.last_at[node.index()].replace(step.index).or(Some(0)),
         };
@@ -161,18 +167,18 @@ impl Book {
             time: step.time,
             kind,
             node,
-            text: said.text,
+            text: details.text,
             cause: step.cause,
             before,
             message: step.flight,
             sent: step.sent.to_vec(),
-            notes: said.notes,
-            chip: said.chip,
-            clock: said.clock,
+            notes: details.notes,
+            chip: details.chip,
+            clock: details.clock,
             act: step.act,
             lines: step.lines,
             breaks: Vec::new(),
-            chain: after(chained, &step.facts(said.states)),
+            chain: extend_chain(chained, &step.facts(details.states)),
         });
     }
 
@@ -187,7 +193,7 @@ impl Book {
         }
     }
 
-    /// The badge of the node that made this step, when the step changed it.
+    /// Updates the badge of `node`, and returns the badge if it changed.
     pub(super) fn chip(
         &mut self,
         node: NodeId,
@@ -197,64 +203,65 @@ impl Book {
         (old != badge).then_some((badge, tone))
     }
 
-    /// Marks the events that broke a property, and puts the beats into the order of events.
-    pub(super) fn close(mut self, closed: Closed, stage: Box<dyn Stage>) -> Trace {
-        for (number, verdict) in (0..).zip(&closed.verdicts) {
+    /// Builds the trace. Marks the events that violated a property, and sorts the story's parts by
+    /// event.
+    pub(super) fn build(mut self, details: FinalDetails, stage: Box<dyn Stage>) -> Trace {
+        for (number, verdict) in (0..).zip(&details.verdicts) {
             if let Standing::Broken(event, _) = verdict.standing {
                 self.records[event as usize].breaks.push(number);
             }
         }
-        self.told.retain(|told| told.at.is_some() || !told.text.is_empty());
-        for (place, told) in (0..).zip(&mut self.told) {
-            told.place = place;
+        self.parts.retain(|part| part.at.is_some() || !part.text.is_empty());
+        for (place, part) in (0..).zip(&mut self.parts) {
+            part.place = place;
         }
-        sort_by_key(&mut self.told, |told| told.at.unwrap_or(u32::MAX));
-        let Closed { letters, allowed, .. } = closed;
-        let lost = letters.iter().filter(|letter| matches!(letter.ending, Ending::Lost(..)));
-        let costs = Costs { lost: lost.count() as u64, ..closed.costs };
+        sort_by_key(&mut self.parts, |part| part.at.unwrap_or(u32::MAX));
+        let FinalDetails { letters, allowed, .. } = details;
+        let lost = letters.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
+        let costs = Costs { lost: lost.count() as u64, ..details.costs };
         let links = links::links(&allowed, self.cast.len(), &letters);
-        let first = self.told.iter().find_map(|told| told.at);
-        let opening = first.filter(|_| closed.with_story).unwrap_or(0);
-        let entrances = entrances(&closed.later, &self.records, &letters);
+        let first = self.parts.iter().find_map(|part| part.at);
+        let opening = first.filter(|_| details.with_story).unwrap_or(0);
+        let entrances = entrances(&details.later, &self.records, &letters);
         Trace {
-            pattern: closed.pattern,
+            pattern: details.pattern,
             cast: self.cast,
             links,
             records: self.records,
             letters,
-            titles: closed.titles,
+            titles: details.titles,
             stretches: self.stretches,
             dials: self.dials,
             bars: self.bars.all,
-            beats: self.told,
-            verdicts: closed.verdicts,
+            beats: self.parts,
+            verdicts: details.verdicts,
             acts: self.acts,
             complaints: shortened(self.complaints),
-            algorithm: closed.algorithm,
-            charts: closed.charts,
-            tree: closed.tree,
-            estimated: closed.estimated,
+            algorithm: details.algorithm,
+            charts: details.charts,
+            tree: details.tree,
+            estimated: details.estimated,
             costs,
-            metrics: closed.metrics,
-            end: closed.end,
+            metrics: details.metrics,
+            end: details.end,
             opening,
             entrances,
             corrected: self.corrected,
             stage,
-            cache: Cache::new(closed.keepers),
+            cache: Cache::new(details.keepers),
             waits: self.waits,
-            statements: closed.statements,
+            statements: details.statements,
             recorded: None,
         }
     }
 }
 
-/// The event from which a story needs each node: the start, or for those that are needed `later`
-/// their first step or the first message to them.
+/// Returns the event from which the story needs each node. That is the start, except for a node
+/// that joins `later`: it is needed from its first step or the first message sent to it.
 fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
     let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));
-    let sent = letters.iter().map(|letter| (letter.name.to, letter.sent_by.max(1)));
+    let sent = letters.iter().map(|message| (message.name.to, message.sent_by.max(1)));
     for (node, at) in steps.chain(sent) {
         let from = &mut all[node.index()];
         *from = at.min(*from);
@@ -262,7 +269,7 @@ fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32
     all
 }
 
-/// No more complaints than somebody may want to read.
+/// Truncates a long list of complaints, and says how many were omitted.
 fn shortened(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
     const MOST: usize = 100;
     if complaints.len() > MOST {

@@ -1,6 +1,6 @@
-//! The command: a run as text, and the page served. The page is a program of its own (`page/`).
+//! Entry point of the `patternscope` command. The page is a separate program, in `page/`.
 
-/// Tests that run in a browser are built beside all programs of their package.
+/// Empty for wasm32, where Cargo builds this binary along with the browser tests.
 #[cfg(target_arch = "wasm32")]
 fn main() {}
 

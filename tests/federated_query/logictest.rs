@@ -4,7 +4,7 @@
 //! Its sub-queries are written as joins: the mean of all rows beside every row, and the number of
 //! rows that a condition holds for, grouped again.
 
-use crate::md5::md5;
+use md5::{Digest, Md5};
 use crate::sqlite::{agrees, database};
 use patternscope::patterns::federated_query::plan::Query;
 use patternscope::patterns::federated_query::relation::{
@@ -262,4 +262,15 @@ fn random_aggregates_have_the_published_rows() {
         found.sort();
         assert_eq!(found.join(" "), published, "{plan:?}");
     }
+}
+
+/// Returns the MD5 digest in hexadecimal, which is how sqllogictest publishes long results.
+fn md5(text: &str) -> String {
+    Md5::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+#[test]
+fn md5_matches_the_examples_of_rfc_1321() {
+    assert_eq!(md5(""), "d41d8cd98f00b204e9800998ecf8427e");
+    assert_eq!(md5("message digest"), "f96b697d7cb7938d525a2f31aaf161d0");
 }

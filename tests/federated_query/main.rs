@@ -11,7 +11,6 @@ mod layout;
 mod lineage;
 mod logic;
 mod logictest;
-mod md5;
 mod mistakes;
 mod random;
 mod scott;

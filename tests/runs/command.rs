@@ -25,7 +25,7 @@ fn the_command_prints_the_lecture() {
         assert_eq!(text, out(&command(&[second])), "with or without #/");
         assert!(text.starts_with("/quorum") && text.contains("\n  digest "), "{text}");
     }
-    assert!(out(&command(&["--help"])).contains("--seeds A..B"));
+    assert!(out(&command(&["--help"])).contains("--seeds [<A..B>]"));
 }
 
 #[test]
@@ -229,7 +229,9 @@ fn the_command_refuses_in_a_sentence() {
         (&["quroum?n=3"], "there is no pattern “quroum”; did you mean quorum?; known are: vector-"),
         (&[""], "there is no pattern “”; known are: vector-clock, two-phase-commit, quorum"),
         (&[], "there is no link"),
-        (&["--sing", "quorum"], "--sing is not understood"),
+        (&["--sing", "quorum"], "unexpected argument '--sing'"),
+        (&["--json", "--svg", "quorum"], "'--json' cannot be used with '--svg'"),
+        (&["--room", "narrow", "quorum"], "--room needs --scene"),
         (&["quorum", "quorum"], "only one link is taken; quote it"),
         (&["--seeds", "9..3", "quorum"], "--seeds needs a range such as 1..1000, not “9..3”"),
         (&["--seeds", "3", "quorum"], "--seeds needs a range"),
@@ -248,4 +250,20 @@ fn the_command_refuses_in_a_sentence() {
         assert_eq!(output.stdout, b"", "{args:?} prints something");
         assert!(said.starts_with("patternscope: ") && said.contains(says), "{args:?}: {said}");
     }
+}
+
+#[test]
+fn the_command_prints_its_version_and_shell_completions() {
+    let version = format!("patternscope {}\n", env!("CARGO_PKG_VERSION"));
+    assert_eq!(out(&command(&["--version"])), version);
+    for shell in ["bash", "zsh", "fish"] {
+        assert!(out(&command(&["--completions", shell])).contains("shiviz"), "{shell}");
+    }
+}
+
+#[test]
+fn flags_may_repeat_and_follow_a_link_that_starts_with_a_dash() {
+    let expected = out(&command(&["--json", "quorum?n=3"]));
+    let item = "- https://example.org/#/quorum?n=3";
+    assert_eq!(out(&command(&[item, "--json", "--json"])), expected);
 }

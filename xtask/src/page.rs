@@ -4,6 +4,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
+use crate::cli::ServeOptions;
 use crate::chunks;
 use crate::program;
 use crate::seal;
@@ -25,30 +26,6 @@ const SERVE_OPTIONS: &str = "--profile serve";
 /// which trunk would run wasm-opt for minutes on a binary that `seal` then splits.
 const RELEASE_OPTIONS: (&str, &str) =
     ("--cargo-profile page --features chunks", "--profile page --features chunks");
-
-#[derive(Debug, PartialEq)]
-pub struct ServeOptions {
-    port: u16,
-    open: bool,
-}
-
-impl ServeOptions {
-    pub fn parse(args: &[String]) -> Result<Self> {
-        let mut options = Self { port: 8080, open: false };
-        let mut args = args.iter();
-        while let Some(arg) = args.next() {
-            match arg.as_str() {
-                "--open" => options.open = true,
-                "--port" => {
-                    let port = args.next().and_then(|word| word.parse().ok());
-                    options.port = port.ok_or("`--port` needs a number from 0 to 65535.")?;
-                }
-                other => return Err(format!("Unexpected argument `{other}` for `serve`.")),
-            }
-        }
-        Ok(options)
-    }
-}
 
 pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     // Fail early: trunk would report a busy port only after the build.
@@ -178,24 +155,8 @@ pub fn e2e_program(toolbox: &Toolbox, name: &str, args: &[&Path]) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use super::{ServeOptions, check_port_free, ignored};
+    use super::{check_port_free, ignored};
     use std::net::{Ipv4Addr, TcpListener};
-
-    fn parse(line: &str) -> Result<ServeOptions, String> {
-        ServeOptions::parse(&line.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
-    }
-
-    #[test]
-    fn serve_takes_its_options_in_any_order() {
-        assert_eq!(parse(""), Ok(ServeOptions { port: 8080, open: false }));
-        assert_eq!(parse("--open --port 9000"), Ok(ServeOptions { port: 9000, open: true }));
-    }
-
-    #[test]
-    fn serve_reports_an_invalid_argument() {
-        assert!(parse("--prot 9000").unwrap_err().contains("`--prot`"));
-        assert!(parse("--port many").unwrap_err().contains("number"));
-    }
 
     #[test]
     fn a_port_in_use_is_reported() {

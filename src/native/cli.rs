@@ -1,0 +1,102 @@
+//! The flags of the command line, each declared once. `docs/command-line.md` is their manual.
+
+use crate::draw::Room;
+use clap::{ArgGroup, Parser};
+use clap_complete::Shell;
+use std::ops::Range;
+
+const AFTER_HELP: &str = "\
+An invalid part of a link is not an error: the default is used, and the problem is reported in the
+output or on standard error.";
+
+/// Runs a scenario of the patternscope lab without a browser. Without a flag, prints the story, the
+/// events and the verdicts as text.
+#[derive(Debug, Parser)]
+#[command(name = "patternscope", version, after_help = AFTER_HELP, args_override_self = true)]
+#[command(group = ArgGroup::new("mode"))]
+pub(super) struct Cli {
+    /// The run, as one quoted argument: 'quorum?n=5&r=2&do=12ms.crash.E', or a full address
+    #[arg(value_name = "LINK")]
+    pub(super) links: Vec<String>,
+
+    /// Print the run as one JSON document
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) json: bool,
+    /// Print the space-time diagram as SVG, with the playhead at at= or at the end
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) svg: bool,
+    /// Print the scene at at= as SVG
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) scene: bool,
+    /// The layout for --scene: wide (the default), presenting or narrow
+    #[arg(long, value_name = "NAME", value_parser = room, help_heading = "Export")]
+    pub(super) room: Option<Room>,
+    /// Print a Mermaid sequence diagram
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) mermaid: bool,
+    /// Print a ShiViz log with vector clocks
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) shiviz: bool,
+    /// Print the pseudocode with its line names; ● marks a rule, and ○ one that is off
+    #[arg(long, group = "mode", help_heading = "Export")]
+    pub(super) algorithm: bool,
+
+    /// Print one JSON line for each seed from A up to, but not including, B
+    #[arg(long, group = "mode", value_name = "A..B", value_parser = seeds)]
+    #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
+    pub(super) seeds: Option<Range<u64>>,
+    /// Compare the runs for all values of this setting, with the same seed
+    #[arg(long, group = "mode", value_name = "NAME")]
+    #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
+    pub(super) variants: Option<String>,
+    /// Print the means, 95% intervals and theoretical values of one of the pattern's sweeps
+    #[arg(long, group = "mode", value_name = "NAME")]
+    #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
+    pub(super) sweep: Option<String>,
+    /// Run a model check, given by its number or by the name of a rule, or "all" of them
+    #[arg(long, group = "mode", value_name = "NAME")]
+    #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
+    pub(super) check: Option<String>,
+
+    /// Grade the hand-ins in FILE (- for standard input) for the exercise LINK, and print CSV
+    #[arg(long, group = "mode", value_names = ["LINK", "FILE"], num_args = 0..=2)]
+    #[arg(action = clap::ArgAction::Set, help_heading = "Teach and publish")]
+    pub(super) grade: Option<Vec<String>>,
+    /// Serve the lab on this port or address; 0.0.0.0:8080 serves the whole network
+    #[arg(long, group = "mode", value_name = "PORT or ADDRESS", help_heading = "Teach and publish")]
+    pub(super) serve: Option<Option<String>>,
+    /// Add the static pages to the build in FOLDER; with the site's URL, also a sitemap
+    #[arg(long, group = "mode", value_names = ["FOLDER", "URL"], num_args = 1..=2)]
+    #[arg(action = clap::ArgAction::Set, help_heading = "Teach and publish")]
+    pub(super) pages: Option<Vec<String>>,
+
+    /// Print a completion script for this shell
+    #[arg(long, group = "mode", value_name = "SHELL")]
+    pub(super) completions: Option<Shell>,
+}
+
+impl Cli {
+    /// Parses the arguments after the program's name.
+    pub(super) fn from_args(args: impl Iterator<Item = String>) -> Result<Cli, clap::Error> {
+        // A link that was pasted with the dash of a list item is not a flag.
+        let is_list_item = |arg: &str| arg.starts_with("- ") || arg.starts_with("-http");
+        let args = args.map(|arg| if is_list_item(&arg) { format!(" {arg}") } else { arg });
+        Cli::try_parse_from(std::iter::once("patternscope".to_string()).chain(args))
+    }
+}
+
+fn room(name: &str) -> Result<Room, String> {
+    match name {
+        "wide" => Ok(Room::Wide),
+        "presenting" => Ok(Room::Presenting),
+        "narrow" => Ok(Room::Narrow),
+        _ => Err("--room needs wide, presenting or narrow".to_string()),
+    }
+}
+
+fn seeds(text: &str) -> Result<Range<u64>, String> {
+    let range = text.split_once("..").and_then(|(a, b)| Some(a.parse().ok()?..b.parse().ok()?));
+    range
+        .filter(|range| range.start < range.end)
+        .ok_or_else(|| format!("--seeds needs a range such as 1..1000, not “{text}”"))
+}

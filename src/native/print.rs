@@ -1,0 +1,159 @@
+//! Prints the run of a link in one of the output formats.
+
+use super::{prove, threads};
+use crate::draw::Room;
+use crate::export::document::{Document, SeedLine, lecture};
+use crate::export::mermaid::{caution, mermaid};
+use crate::export::shiviz::shiviz;
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::patterns::catalog;
+use crate::run::Trace;
+use crate::session::survey::Survey;
+use crate::session::variants::Variants;
+use crate::session::{Session, exactly};
+use crate::view::{Sheet, SpacetimeOptions, keepsake, svg};
+use std::io::{self, Write};
+use std::ops::Range;
+
+/// The style sheet for drawings, shared with the page.
+const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
+
+/// Number of seeds per batch. Dispatching one short run to a thread takes about as long as
+/// simulating it.
+const SEEDS_PER_BATCH: usize = 16;
+
+/// The output that the flags ask for.
+pub(super) enum OutputFormat {
+    Text,
+    Json,
+    Algorithm,
+    Mermaid,
+    Shiviz,
+    Svg,
+    Scene(Room),
+    Seeds(Range<u64>),
+    Variants(String),
+    Sweep(String),
+    Check(String),
+}
+
+pub(super) fn print(
+    lesson: &dyn AnyLesson,
+    link: &Link,
+    form: OutputFormat,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    match form {
+        OutputFormat::Text => {
+            let trace = lesson.run(link);
+            write!(out, "{}", lecture(&canonical_link(lesson, link, &trace), &trace))
+        }
+        OutputFormat::Algorithm => {
+            let params = lesson.params();
+            let (values, complaints) = params.resolve(&link.params);
+            for complaint in complaints {
+                eprintln!("patternscope: {complaint}");
+            }
+            let listing = lesson.algorithm(&values);
+            if listing.rows.is_empty() {
+                let why = format!("{} has no listing yet", lesson.about().title);
+                return Err(io::Error::other(why));
+            }
+            write!(out, "{}", listing.text(&params, &values))
+        }
+        OutputFormat::Json => {
+            let trace = lesson.run(link);
+            let link = canonical_link(lesson, link, &trace);
+            serde_json::to_writer(&mut *out, &Document::new(&link, &trace))?;
+            writeln!(out)
+        }
+        OutputFormat::Mermaid => {
+            let trace = lesson.run(link);
+            let text = mermaid(&canonical_link(lesson, link, &trace), &trace);
+            if let Some(caution) = caution(&text) {
+                eprintln!("patternscope: {caution}");
+            }
+            write!(out, "{text}")
+        }
+        OutputFormat::Shiviz => write!(out, "{}", shiviz(&lesson.run(link))),
+        OutputFormat::Svg => {
+            let trace = lesson.run(link);
+            write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
+        }
+        OutputFormat::Scene(room) => {
+            let session = Session::open(&catalog(), link.clone()).expect("the pattern was found");
+            for complaint in session.complaints() {
+                eprintln!("patternscope: {complaint}");
+            }
+            write!(out, "{}", session.scene_svg(room, DRAWING_CSS))
+        }
+        OutputFormat::Variants(name) => {
+            let link = &canonical_link(lesson, link, &lesson.run(link));
+            let Some(mut variants) = Variants::new(lesson, link, &name) else {
+                return Err(io::Error::other(unknown_parameter(lesson, link, &name)));
+            };
+            while variants.advance(lesson) {}
+            write!(out, "{variants}")
+        }
+        OutputFormat::Sweep(name) => {
+            let sweep = lesson.sweeps().iter().find(|sweep| sweep.name == name);
+            let sweep = sweep.ok_or_else(|| io::Error::other(unknown_sweep(lesson, &name)))?;
+            if !link.same_experiment(&Link::of(&link.pattern)) {
+                let why = "a sweep has settings of its own: give it the name of the pattern alone";
+                return Err(io::Error::other(why));
+            }
+            let mut survey = Survey::declared(lesson, sweep);
+            threads::measure(lesson, &mut survey);
+            write!(out, "{}", survey.table(sweep))
+        }
+        OutputFormat::Check(name) => prove::prove(lesson, &name, out),
+        OutputFormat::Seeds(seeds) => {
+            let trace = lesson.run(link);
+            for complaint in &trace.complaints {
+                eprintln!("patternscope: {complaint}");
+            }
+            let link = canonical_link(lesson, link, &trace);
+            let line = |seed: u64| {
+                let trace = lesson.run(&link.clone().with_param("seed", Some(&seed.to_string())));
+                serde_json::to_string(&SeedLine::new(seed, &trace))
+            };
+            let end = seeds.end;
+            let lines =
+                |first: u64| (first..end).take(SEEDS_PER_BATCH).map(line).collect::<Vec<_>>();
+            threads::in_order(seeds.step_by(SEEDS_PER_BATCH), lines, |lines| {
+                lines.into_iter().try_for_each(|line| writeln!(out, "{}", line?))
+            })
+        }
+    }
+}
+
+/// Returns the link in canonical form.
+fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
+    let params = lesson.params();
+    let commands = lesson.commands(&params.resolve(&link.params).0);
+    exactly(&params, &commands, trace, link.clone())
+}
+
+fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
+    let params = lesson.params();
+    let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
+    format!(
+        "--variants needs a parameter with more than one value, not “{name}”; known are: {known}"
+    )
+}
+
+fn unknown_sweep(lesson: &dyn AnyLesson, name: &str) -> String {
+    let known: Vec<&str> = lesson.sweeps().iter().map(|sweep| sweep.name).collect();
+    let known = if known.is_empty() { "none".to_string() } else { known.join(", ") };
+    format!("--sweep needs the name of a sweep, not “{name}”; this pattern declares: {known}")
+}
+
+/// Renders the space-time diagram of the whole run, with the playhead at the link's event or at the
+/// end.
+fn diagram_svg(link: &Link, trace: &Trace) -> String {
+    let cursor = link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(u32::MAX);
+    let clocks = link.clocks.as_deref() == Some("1");
+    let options = SpacetimeOptions { width: 1200.0, clocks, ..SpacetimeOptions::default() };
+    svg(&keepsake(trace, cursor.min(trace.last()), &options), Sheet::Diagram, DRAWING_CSS)
+}

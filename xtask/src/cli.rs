@@ -1,0 +1,113 @@
+//! The commands and flags of `cargo xtask`.
+
+use std::path::PathBuf;
+
+use clap::{Args, Parser};
+
+use crate::shell::Result;
+use crate::steps;
+
+const AFTER_HELP: &str = "\
+Missing tools are installed: rustup components with rustup, Chromium and Firefox with apt-get, the
+others into the user's cache folder, keyed by version. Tools already on PATH in the right version
+are used.
+
+Environment:
+  CHROME, CHROMEDRIVER   Chromium and its driver, instead of those on PATH
+  FIREFOX, GECKODRIVER   Firefox and its driver, instead of those on PATH
+  BENCH_MINUTES          Duration of the memory growth test in `bench` (default 5)
+  AXE                    Path of axe-core's axe.min.js, instead of the copy from npm
+  PATTERNSCOPE_SITE_URL  The default for `--site-url`
+  XDG_CACHE_HOME         Parent of the tool cache folder patternscope (default ~/.cache)
+";
+
+/// Builds, serves and tests patternscope.
+#[derive(Debug, PartialEq, Parser)]
+#[command(bin_name = "cargo xtask", version, after_help = AFTER_HELP)]
+pub enum Command {
+    /// Serve the page, rebuilding it after each edit
+    Serve(ServeOptions),
+    /// Build the release page into dist/, for any static host
+    Build {
+        /// The site's public URL, for a sitemap and absolute og: tags
+        #[arg(long, value_name = "URL", value_parser = site_url)]
+        site_url: Option<String>,
+    },
+    /// Make one archive of the page and the native command that serves it
+    Package,
+    /// Run all checks, or only the named steps
+    #[command(after_help = format!("Steps, always in this order:\n{}", steps::list()))]
+    Test {
+        /// The steps to run
+        steps: Vec<String>,
+    },
+    /// Print speeds (native and browser) and sizes, with their targets
+    Bench,
+    /// Save the page in all sizes and themes
+    Screenshots {
+        /// The output folder [default: target/screenshots]
+        #[arg(value_parser = absolute)]
+        folder: Option<PathBuf>,
+    },
+    /// Make a built page work offline; trunk calls this, see Trunk.toml
+    Seal,
+}
+
+/// The flags of `cargo xtask serve`.
+#[derive(Debug, PartialEq, Args)]
+pub struct ServeOptions {
+    /// The port to listen on
+    #[arg(long, value_name = "N", default_value_t = 8080)]
+    pub port: u16,
+    /// Open the page in the default browser
+    #[arg(long)]
+    pub open: bool,
+}
+
+/// Catches the common mistake early. The native command validates the URL fully, but only at the
+/// end of the build.
+fn site_url(url: &str) -> Result<String> {
+    if url.starts_with("https://") || url.starts_with("http://") {
+        Ok(url.to_owned())
+    } else {
+        Err("expected an address such as https://example.org/lab/".to_owned())
+    }
+}
+
+/// Resolves a folder against the current directory, because commands run in the workspace root.
+fn absolute(folder: &str) -> std::io::Result<PathBuf> {
+    std::path::absolute(folder)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Command, Parser, ServeOptions};
+    use clap::error::ErrorKind;
+
+    fn parse(line: &str) -> Result<Command, ErrorKind> {
+        Command::try_parse_from(format!("xtask {line}").split_whitespace()).map_err(|e| e.kind())
+    }
+
+    #[test]
+    fn build_takes_an_optional_site_url() {
+        assert_eq!(parse("build"), Ok(Command::Build { site_url: None }));
+        let site_url = Some("https://a.org/b".to_owned());
+        assert_eq!(parse("build --site-url https://a.org/b"), Ok(Command::Build { site_url }));
+        for line in ["--site-url", "--site-url a.org", "--site-url https://a.org b", "--site"] {
+            assert!(parse(&format!("build {line}")).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn serve_takes_its_options_in_any_order() {
+        let serve = |port, open| Ok(Command::Serve(ServeOptions { port, open }));
+        assert_eq!(parse("serve"), serve(8080, false));
+        assert_eq!(parse("serve --open --port 9000"), serve(9000, true));
+    }
+
+    #[test]
+    fn serve_reports_an_invalid_argument() {
+        assert_eq!(parse("serve --prot 9000"), Err(ErrorKind::UnknownArgument));
+        assert_eq!(parse("serve --port many"), Err(ErrorKind::ValueValidation));
+    }
+}

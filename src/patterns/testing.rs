@@ -87,7 +87,7 @@ pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
 
 /// Asserts that no promised property was violated.
 #[track_caller]
-pub(crate) fn keeps_its_promises(trace: &Trace) {
+pub(crate) fn assert_no_violations(trace: &Trace) {
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
         let broken = matches!(verdict.standing, Standing::Broken(..));
         assert!(!broken, "{}: {:?}", verdict.name, verdict.standing);
@@ -115,7 +115,7 @@ pub(crate) fn badges(trace: &Trace) -> Vec<String> {
 /// Checks that each run that a pattern lists for an alternative answer produces that answer, and
 /// opens at the event where the question is asked.
 #[track_caller]
-pub(crate) fn answers_are_elsewhere<L: Lesson>() {
+pub(crate) fn check_alternative_answers<L: Lesson>() {
     let mut wrong = Vec::new();
     for other in L::phrases().elsewhere {
         let trace = run::<L>(other.run);

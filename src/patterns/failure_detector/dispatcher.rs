@@ -143,7 +143,7 @@ impl FailureDetector {
     }
 
     fn arm_retry(&self, service: NodeId, io: &mut Context<'_, Self>) {
-        if self.keeps(Line::RepeatOrders) {
+        if self.is_enabled(Line::RepeatOrders) {
             io.arm(Timer::Retell(service), self.retry());
         }
     }
@@ -190,7 +190,7 @@ impl FailureDetector {
             Message::Route { to: Site::Standby, .. } => {
                 io.line(Line::AskStandby);
                 io.send(STANDBY, Message::Serve { service, order });
-                if !self.keeps(Line::ReadyFirst) {
+                if !self.is_enabled(Line::ReadyFirst) {
                     io.line(Line::ReadyFirst);
                     reroute(gateway, service, Site::Standby, order, io);
                 }

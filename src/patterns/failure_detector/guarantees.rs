@@ -220,7 +220,7 @@ fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckRe
     let Some(monitor) = monitor(world) else { return Ok(()) };
     let waits =
         |case: &Case| case.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No);
-    match detector.keeps(Line::RepeatOrders) && monitor.cases.values().any(waits) {
+    match detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(waits) {
         true => Err(unless::NOT_MOVED_YET.to_string()),
         false => Ok(()),
     }

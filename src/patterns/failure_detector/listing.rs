@@ -185,7 +185,7 @@ pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
         (Detector::Swim, Order::Everybody) => read(ALL_TO_ALL),
         (Detector::Swim, _) => {
             let mut code = read(SWIM);
-            if !detector.keeps(Line::TimeToRefute) {
+            if !detector.is_enabled(Line::TimeToRefute) {
                 code.reword(Line::SuspectSilent, "view[target] = dead");
                 code.remove(Line::DeclareDead);
             }

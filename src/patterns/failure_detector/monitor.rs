@@ -220,7 +220,7 @@ impl FailureDetector {
         let (life, since) = (watch.newest.0, watch.since());
         self.set_timers(watch, service, io);
         io.note(Note::Alerted { service, silence, since });
-        if !self.keeps(Line::TwoThresholds) {
+        if !self.is_enabled(Line::TwoThresholds) {
             self.on_suspicion(monitor, service, life, io);
         }
     }

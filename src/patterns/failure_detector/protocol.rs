@@ -143,7 +143,7 @@ impl Protocol for FailureDetector {
 
 impl FailureDetector {
     /// Returns whether a line of the algorithm is switched on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 

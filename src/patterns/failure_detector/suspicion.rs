@@ -45,7 +45,8 @@ impl FailureDetector {
 
     /// Returns the standard deviation, raised to its minimum if necessary, in microseconds.
     pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
-        let floor = if self.keeps(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
+        let floor =
+            if self.is_enabled(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
         gaps.variance_us2().sqrt().max(floor.0.max(1) as f64)
     }
 
@@ -75,7 +76,7 @@ impl FailureDetector {
     /// Like `level`, but takes parameters that have already been estimated.
     pub fn level_of(&self, fit: &Fit, silence: Span) -> f64 {
         let us = silence.0 as f64;
-        if self.model == Model::Normal && !self.keeps(Line::TrueTail) {
+        if self.model == Model::Normal && !self.is_enabled(Line::TrueTail) {
             return phi::one_minus_cdf((us - fit.mean_us) / fit.sigma_us);
         }
         let scaled = || fit.limit.map_or(0.0, |limit| us / limit.0 as f64);

@@ -97,7 +97,7 @@ impl FailureDetector {
     pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> Heard {
         watch.level = self.judge(watch, now).max(watch.level);
         let newest = (1, watch.newest.1 + 1);
-        self.process_heartbeat(watch, newest, now, |line| self.keeps(line))
+        self.process_heartbeat(watch, newest, now, |line| self.is_enabled(line))
             .expect("the heartbeat is the newest")
     }
 

@@ -269,7 +269,7 @@ fn store_card(lease: &Lease, store: &Store) -> Card {
     let mut line = words::NOT_ASKED.to_string();
     if lease.is_leased() {
         let tokens = match lease.fencing {
-            true if lease.keeps(Line::RejectLower) => Tokens::Compared,
+            true if lease.is_enabled(Line::RejectLower) => Tokens::Compared,
             true => Tokens::Remembered,
             false => Tokens::Ignored,
         };

@@ -176,12 +176,12 @@ impl Lease {
 
     /// Returns how long a holder uses its lease.
     pub fn term(&self) -> Span {
-        if self.keeps(Line::Margin) { self.deadline } else { self.lease }
+        if self.is_enabled(Line::Margin) { self.deadline } else { self.lease }
     }
 
     /// Whether a holder steps down when its lease expires.
     pub(super) fn stops(&self) -> bool {
-        self.keeps(Line::StepDown)
+        self.is_enabled(Line::StepDown)
     }
 
     /// Whether a holder still uses this lease at monotonic time `now`.
@@ -292,7 +292,7 @@ impl Lease {
             // A grant carries an expiry time only in the broken variant that compares two nodes'
             // clocks.
             Some(until) => Window { since: now, span: until.since(io.now()) },
-            None if self.keeps(Line::CountFromRequest) => Window::believed(sent, term),
+            None if self.is_enabled(Line::CountFromRequest) => Window::believed(sent, term),
             None => Window::believed(now, term),
         };
         client.asking.retain(|number, _| *number > request);

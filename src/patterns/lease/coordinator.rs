@@ -270,7 +270,7 @@ impl Lease {
         io: &mut Context<'_, Self>,
     ) {
         let ends = LocalTime(io.now().0.saturating_add_unsigned(self.lease.0));
-        let until = (!self.keeps(Line::OwnClock)).then_some(ends);
+        let until = (!self.is_enabled(Line::OwnClock)).then_some(ends);
         io.send(to, Message::Grant { request, token, until });
     }
 

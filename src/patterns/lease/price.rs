@@ -147,7 +147,7 @@ impl Lease {
     /// Whether a `Loaded` reply belongs to the current lease. A node that did not present its token
     /// cannot tell.
     fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
-        match self.keeps(Line::ShowNewToken) {
+        match self.is_enabled(Line::ShowNewToken) {
             true => client.holds_with(token),
             false => client.holding.is_some(),
         }

@@ -108,7 +108,7 @@ impl Protocol for Lease {
             }),
             Some(Node::Coordinator(coordinator)) => Node::Coordinator(Coordinator {
                 boot: Boot::Again,
-                highest: match self.keeps(Line::TokenSurvives) {
+                highest: match self.is_enabled(Line::TokenSurvives) {
                     true => coordinator.highest,
                     false => FIRST_TOKEN,
                 },
@@ -202,7 +202,7 @@ impl Protocol for Lease {
 
 impl Lease {
     /// Whether this pseudocode line is switched on.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 

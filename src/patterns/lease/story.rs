@@ -112,7 +112,7 @@ fn held(now: &Now, who: NodeId) -> bool {
 
 /// Returns the rule by which a holder computes its deadline.
 fn deadline_rule(lease: &Lease) -> DeadlineRule {
-    match (lease.keeps(Line::OwnClock), lease.keeps(Line::CountFromRequest)) {
+    match (lease.is_enabled(Line::OwnClock), lease.is_enabled(Line::CountFromRequest)) {
         (false, _) => DeadlineRule::FromCoordinatorClock,
         (true, false) => DeadlineRule::FromGrant,
         (true, true) => DeadlineRule::FromRequest,
@@ -123,8 +123,8 @@ fn deadline_rule(lease: &Lease) -> DeadlineRule {
 fn token_policy(lease: &Lease) -> TokenPolicy {
     match lease.fencing {
         false => TokenPolicy::Nothing,
-        true if !lease.keeps(Line::RejectLower) => TokenPolicy::AcceptsAll,
-        true if !lease.keeps(Line::GrowingToken) => TokenPolicy::Equals,
+        true if !lease.is_enabled(Line::RejectLower) => TokenPolicy::AcceptsAll,
+        true if !lease.is_enabled(Line::GrowingToken) => TokenPolicy::Equals,
         true => TokenPolicy::Tokens,
     }
 }
@@ -229,7 +229,7 @@ fn takeover(now: &Now) -> Option<String> {
     let held =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let failed = now.world.history().holders.taken_over == Some(who);
-    let shows = now.protocol.fencing && now.protocol.keeps(Line::ShowNewToken);
+    let shows = now.protocol.fencing && now.protocol.is_enabled(Line::ShowNewToken);
     (failed || now.flights.iter().any(held)).then(|| text::takeover(who, token, shows))
 }
 

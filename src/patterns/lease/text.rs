@@ -330,7 +330,7 @@ pub(super) const PARTS: &[Phrase] = &[
 pub(super) fn one_price(lease: &Lease) -> String {
     let span = lease.lease;
     let numbered = format!("Each lease has a number, its token, starting at {}.", FIRST_TOKEN + 1);
-    let only = match lease.keeps(Line::CheckFirst) {
+    let only = match lease.is_enabled(Line::CheckFirst) {
         true => "Only the node that holds the lease may change it.",
         false => "Only the lease holder should change it, but no node checks that.",
     };
@@ -393,7 +393,7 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
     let (kept, used, keeper) = (lease.lease, lease.term(), keeper(lease.keeping));
     let waits = format!("{keeper} waits for {kept} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
-    if !lease.keeps(Line::OneAtATime) {
+    if !lease.is_enabled(Line::OneAtATime) {
         return format!(
             "{holds} But nothing keeps {keeper} from granting it to another node, too."
         );

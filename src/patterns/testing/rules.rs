@@ -69,7 +69,7 @@ pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
 /// Checks that legacy links, which switch a rule off through a parameter, give the same run as
 /// switching off the rule's line. Covers the default story and each query in `more`.
 #[track_caller]
-pub(crate) fn old_words_mean_the_same<L: Lesson>(rules: &[Rule], more: &[&str]) {
+pub(crate) fn check_legacy_links<L: Lesson>(rules: &[Rule], more: &[&str]) {
     for rule in rules {
         let Some((name, value)) = rule.off else { continue };
         for more in more.iter().chain(&[""]) {

@@ -91,7 +91,7 @@ impl Protocol for VectorClocks {
         if self.disk == Disk::Lost {
             server.feed = empty();
             server.liked_here = SortedSet::new();
-            if self.keeps(Line::NewEntry) {
+            if self.is_enabled(Line::NewEntry) {
                 server.slot.life = server.slot.life.saturating_add(1);
             }
         }
@@ -153,13 +153,13 @@ impl Protocol for VectorClocks {
 
 impl VectorClocks {
     /// Whether the given line of the algorithm is enabled.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 
     /// Returns the gossip period, or `None` if retransmission is off.
     pub(super) fn gossip_period(&self) -> Option<Span> {
-        self.gossip.filter(|_| self.keeps(Line::SendAgain))
+        self.gossip.filter(|_| self.is_enabled(Line::SendAgain))
     }
 
     /// Advances the event clock: merges the clock of a received message, then counts the event.
@@ -288,7 +288,7 @@ impl VectorClocks {
         let post = &server.feed.post;
         let (theirs, clock) = (feed.post.clock.clone(), post.clock.clone());
         let count = post.likes.count();
-        let merges = match self.keeps(Line::KeepLarger) {
+        let merges = match self.is_enabled(Line::KeepLarger) {
             true => Merges::By(self.merge),
             false => Merges::Replaces,
         };

@@ -52,7 +52,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
     // Without these rules, the part's description of the vector clock would be false.
-    if lesson.keeps(Line::MergeClock) && lesson.keeps(Line::CountEvents) {
+    if lesson.is_enabled(Line::MergeClock) && lesson.is_enabled(Line::CountEvents) {
         all.push(part("clock", clock));
     }
     all.extend([
@@ -214,13 +214,14 @@ fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
 fn newer(now: &Now) -> Option<String> {
     let (who, comparison) = caught_up(now)?;
     // If a rule about entries is off, the entries no longer show what a server has seen.
-    let newer =
-        match [Line::ByEntry, Line::OwnEntry, Line::NewEntry].map(|it| now.protocol.keeps(it)) {
-            [false, ..] => Newer::BySum,
-            [_, true, true] => Newer::Includes,
-            _ => Newer::ByEntries,
-        };
-    let adds = now.protocol.merge == Merge::Add && now.protocol.keeps(Line::KeepLarger);
+    let newer = match [Line::ByEntry, Line::OwnEntry, Line::NewEntry]
+        .map(|it| now.protocol.is_enabled(it))
+    {
+        [false, ..] => Newer::BySum,
+        [_, true, true] => Newer::Includes,
+        _ => Newer::ByEntries,
+    };
+    let adds = now.protocol.merge == Merge::Add && now.protocol.is_enabled(Line::KeepLarger);
     Some(text::newer(who, comparison, newer, adds))
 }
 

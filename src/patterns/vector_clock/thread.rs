@@ -73,7 +73,7 @@ impl VectorClocks {
 
     /// Shows all held-back comments whose dependencies are now satisfied.
     pub(super) fn release(&self, server: &mut Server, io: &mut Context<'_, Self>) {
-        let in_order = self.keeps(Line::ShowInOrder);
+        let in_order = self.is_enabled(Line::ShowInOrder);
         let ready = |comment: &Comment, thread: &Thread| !in_order || thread.is_ready_for(comment);
         server.held.retain(|dot, _| !server.feed.thread.shows(dot));
         loop {

@@ -130,7 +130,7 @@ pub(super) fn switched_off(lesson: &VersionVectors) -> Lines {
 
 impl VersionVectors {
     /// Whether the given line of the algorithm is enabled.
-    pub(super) fn keeps(&self, line: Line) -> bool {
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
         !switched_off(self).meets(line.into())
     }
 

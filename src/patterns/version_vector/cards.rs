@@ -174,7 +174,7 @@ fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     if !read.versions.is_empty() {
         rows.push(Row::volatile(words::WHAT_IT_READ, dots(&read.versions)));
     }
-    let says = match (lesson.keeps(Line::SayWhatYouRead), &read.value) {
+    let says = match (lesson.is_enabled(Line::SayWhatYouRead), &read.value) {
         (true, Some(_)) => words::WHAT_WAS_READ,
         (true, None) => words::NOTHING_YET,
         (false, _) => words::NOTHING,

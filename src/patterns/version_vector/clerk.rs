@@ -77,7 +77,7 @@ impl VersionVectors {
 
     /// Records a movement through the warehouse `at`.
     fn send(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
-        let read = it.read.as_ref().filter(|_| self.keeps(Line::SayWhatYouRead));
+        let read = it.read.as_ref().filter(|_| self.is_enabled(Line::SayWhatYouRead));
         // A clerk cannot claim to replace siblings that await manual resolution.
         let decided = read.and_then(|read| Some((read, read.value.clone()?)));
         let blind = || Value::opening(self.opening);

@@ -20,7 +20,7 @@ pub(super) fn check_sync_laws(
             records.push(&one.record);
         }
     }
-    let compare: Compare = if lesson.keeps(Line::ByEntry) { occurred } else { by_sum };
+    let compare: Compare = if lesson.is_enabled(Line::ByEntry) { occurred } else { by_sum };
     let synced = |a: &Record, b: &Record| {
         let mut both = a.clone();
         both.sync(b, compare);

@@ -392,7 +392,7 @@ impl Lesson for VersionVectors {
     fn new(values: &Values) -> VersionVectors {
         let set = VersionVectors::set(values);
         // Switching off `keep-both` selects last-writer-wins.
-        let scheme = match set.keeps(Line::KeepBoth) {
+        let scheme = match set.is_enabled(Line::KeepBoth) {
             true => set.scheme,
             false => Scheme::LastWriterWins,
         };
@@ -498,7 +498,7 @@ impl Lesson for VersionVectors {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        writes::delivers_into_deficit(moment) && self.keeps(Line::CheckStock)
+        writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
     }
 
     /// A warehouse's own write completes immediately. A clerk's write completes when it is

@@ -247,7 +247,7 @@ fn builds_on(now: &Now) -> Option<String> {
     }
     let how = match tag {
         // A pruned vector may not cover the older version's vector.
-        Some(Tag::Vector(_)) if !now.protocol.keeps(Line::KeepEntries) => Builds::ItsWord,
+        Some(Tag::Vector(_)) if !now.protocol.is_enabled(Line::KeepEntries) => Builds::ItsWord,
         // Neither may a vector whose own entry restarted from 1.
         Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
         Some(Tag::Vector(vector)) => Builds::Vector(vector),
@@ -402,9 +402,9 @@ fn stock(now: &Now) -> Option<String> {
     let who = met.or(beside)?;
     let (lesson, record) = (now.protocol, &at(now, who).record);
     let versions = record.versions();
-    let how = if !lesson.keeps(Line::MovementsOnce) {
+    let how = if !lesson.is_enabled(Line::MovementsOnce) {
         Resolves::AddsStocks
-    } else if !lesson.keeps(Line::SameForAll) {
+    } else if !lesson.is_enabled(Line::SameForAll) {
         let has_own = versions.iter().any(|version| version.dot.who == who);
         if has_own { Resolves::PrefersItsOwn } else { Resolves::ByPriority }
     } else {
@@ -435,9 +435,9 @@ fn lost(now: &Now) -> Option<String> {
         Loses::LaterTime
     } else if is_hidden {
         Loses::SameEntry
-    } else if booked(now).is_some() && !lesson.keeps(Line::ReplaceWhatWasRead) {
+    } else if booked(now).is_some() && !lesson.is_enabled(Line::ReplaceWhatWasRead) {
         Loses::ReplacedAll
-    } else if compared(now).is_some() && !is_covered && !lesson.keeps(Line::ByEntry) {
+    } else if compared(now).is_some() && !is_covered && !lesson.is_enabled(Line::ByEntry) {
         Loses::SmallerSum
     } else {
         Loses::SeemsIncluded
@@ -468,7 +468,7 @@ fn by_hand(now: &Now) -> Option<String> {
 fn clerk_reads(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::HasRead { at, held } => {
-            let says = now.protocol.keeps(Line::SayWhatYouRead);
+            let says = now.protocol.is_enabled(Line::SayWhatYouRead);
             Some(text::clerk_reads(now.protocol.writer(who), *at, held, says))
         }
         _ => None,
@@ -551,7 +551,9 @@ fn oversold(now: &Now) -> Option<String> {
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let has_looked = *clerks == 0
         && *resolve != Resolve::KeepSiblings
-        && [Line::CheckStock, Line::SayWhatYouRead].into_iter().all(|it| now.protocol.keeps(it));
+        && [Line::CheckStock, Line::SayWhatYouRead]
+            .into_iter()
+            .all(|it| now.protocol.is_enabled(it));
     Some(text::oversold(who, &shows(now, who), has_looked))
 }
 
@@ -564,7 +566,8 @@ fn pruned(now: &Now) -> Option<String> {
 
 fn false_conflict(now: &Now) -> Option<String> {
     let (who, old, new) = now.world.history().false_conflict()?;
-    let is_pruned = !now.protocol.keeps(Line::KeepEntries) && now.protocol.keeps(Line::NumberOnce);
+    let is_pruned =
+        !now.protocol.is_enabled(Line::KeepEntries) && now.protocol.is_enabled(Line::NumberOnce);
     Some(text::false_conflict(who, old, new, is_pruned))
 }
 

@@ -97,7 +97,7 @@ impl Protocol for VersionVectors {
             }),
             Some(Node::Clerk(clerk)) => Node::Clerk(Clerk { read: None, ..clerk.clone() }),
             Some(Node::Warehouse(before)) => Node::Warehouse(Warehouse {
-                counted: if self.keeps(Line::NumberOnce) { before.counted } else { 0 },
+                counted: if self.is_enabled(Line::NumberOnce) { before.counted } else { 0 },
                 boots: before.boots.saturating_add(1),
                 changes: 0,
                 known: SortedMap::new(),
@@ -159,7 +159,7 @@ impl VersionVectors {
 
     /// Returns the sync period, or `None` if retransmission is off.
     pub(super) fn sync_period(&self) -> Option<Span> {
-        self.sync.filter(|_| self.keeps(Line::SendAgain))
+        self.sync.filter(|_| self.is_enabled(Line::SendAgain))
     }
 
     fn warehouse(&self, it: &mut Warehouse, input: Input<Self>, io: &mut Context<'_, Self>) {
@@ -350,10 +350,10 @@ impl VersionVectors {
 
     /// Resolves `versions` at warehouse `me`, or returns `None` if they need manual resolution.
     pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
-        if versions.len() > 1 && !self.keeps(Line::MovementsOnce) {
+        if versions.len() > 1 && !self.is_enabled(Line::MovementsOnce) {
             return Some(sum_stocks(self.opening, versions));
         }
-        if versions.len() > 1 && !self.keeps(Line::SameForAll) {
+        if versions.len() > 1 && !self.is_enabled(Line::SameForAll) {
             let own: Vec<&Version> =
                 versions.iter().copied().filter(|version| version.dot.who == me).collect();
             let first = priority(&own).or_else(|| priority(versions));

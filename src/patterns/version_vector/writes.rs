@@ -38,7 +38,7 @@ impl VersionVectors {
     ) {
         io.line(Line::OnMovement);
         let versions = it.record.versions();
-        let seen = match self.keeps(Line::SayWhatYouRead) {
+        let seen = match self.is_enabled(Line::SayWhatYouRead) {
             true => self.value(io.me(), &versions),
             false => None,
         };
@@ -180,7 +180,7 @@ impl VersionVectors {
         counted: Option<NodeId>,
         io: &Context<'_, Self>,
     ) -> Option<Note> {
-        let most = match self.keeps(Line::KeepEntries) {
+        let most = match self.is_enabled(Line::KeepEntries) {
             true => self.prune?,
             false => self.prune.unwrap_or(DEFAULT_MAX_ENTRIES),
         };

@@ -79,7 +79,7 @@ impl Handler<'_, '_> {
         if !known.is_living() || of.life != life {
             return;
         }
-        let has_time = self.detector.keeps(Line::TimeToRefute);
+        let has_time = self.detector.is_enabled(Line::TimeToRefute);
         let standing = if has_time { Standing::suspect(of) } else { Standing::dead(of) };
         let news = News { about: target, standing, by };
         match known.state {
@@ -194,7 +194,7 @@ impl Handler<'_, '_> {
         self.note(Note::Accused { is, by });
         let is_dead = is.state == State::Dead;
         self.line(if is_dead { Line::WasDown } else { Line::Refute });
-        if !self.detector.keeps(Line::Refute) {
+        if !self.detector.is_enabled(Line::Refute) {
             if is_dead {
                 self.member.phase = Phase::Out;
                 self.note(Note::Believes);

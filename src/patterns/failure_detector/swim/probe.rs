@@ -140,7 +140,7 @@ impl Handler<'_, '_> {
         let number = self.ping(target);
         let life = self.member.roster[&target].incarnation.life;
         self.member.probe = Some(Probe { target, life, number, route: Route::Straight });
-        if self.detector.keeps(Line::AskOthers) {
+        if self.detector.is_enabled(Line::AskOthers) {
             let answer = self.config().answer();
             self.arm(Timer::Answer, answer);
         }

@@ -182,12 +182,12 @@ fn suspect(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let Node::Member(list) = now.world.node(who) else { return None };
-    let audience = match [Line::SpreadNews, Line::TellSuspect].map(|line| now.protocol.keeps(line))
-    {
-        [true, _] => Told::Everybody,
-        [_, true] => Told::Suspect,
-        _ => Told::Nobody,
-    };
+    let audience =
+        match [Line::SpreadNews, Line::TellSuspect].map(|line| now.protocol.is_enabled(line)) {
+            [true, _] => Told::Everybody,
+            [_, true] => Told::Suspect,
+            _ => Told::Nobody,
+        };
     Some(text::suspect(who, about, list.suspicions.get(&about)?.timeout(), audience))
 }
 
@@ -246,7 +246,7 @@ fn joins(now: &Now) -> Option<String> {
         Note::Learns { from: Source::Joins, .. } => Some(()),
         _ => None,
     });
-    let spreads = is_news.is_some() && now.protocol.keeps(Line::SpreadNews);
+    let spreads = is_news.is_some() && now.protocol.is_enabled(Line::SpreadNews);
     Some(text::joins(name.from, name.to, spreads))
 }
 
@@ -265,7 +265,7 @@ fn refutes(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let rules = [Line::LaterWins, Line::OwnIncarnation];
-    Some(text::refutes(who, of, !rules.into_iter().all(|rule| now.protocol.keeps(rule))))
+    Some(text::refutes(who, of, !rules.into_iter().all(|rule| now.protocol.is_enabled(rule))))
 }
 
 fn false_death(now: &Now) -> Option<String> {

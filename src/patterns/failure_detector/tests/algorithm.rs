@@ -38,9 +38,9 @@ fn a_mistake_is_a_line_that_is_off() {
     let more = ["latency=exponential&delay=200ms&dup=20%", "model=logistic&do=5s.freeze.M.4000"];
     let of_members = RULES.iter().position(|rule| rule.line == "shuffled-round").expect("a rule");
     let (monitor, members) = RULES.split_at(of_members);
-    rules::old_words_mean_the_same::<FailureDetector>(monitor, &more);
+    rules::check_legacy_links::<FailureDetector>(monitor, &more);
     let more = ["detector=swim", "detector=swim&members=5&loss=20%&do=6s.crash.M1"];
-    rules::old_words_mean_the_same::<FailureDetector>(members, &more);
+    rules::check_legacy_links::<FailureDetector>(members, &more);
 }
 
 #[test]

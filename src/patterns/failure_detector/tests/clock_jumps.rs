@@ -1,7 +1,7 @@
 //! Tests that the monitor distinguishes a forward clock jump, however small, from a pause.
 
 use super::{count, run};
-use crate::patterns::testing::keeps_its_promises;
+use crate::patterns::testing::assert_no_violations;
 use crate::run::digest::{Reproduced, compare};
 
 #[test]
@@ -13,7 +13,7 @@ fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
             assert_eq!(count(&trace, "was-paused"), 0, "{query}");
             assert_eq!(count(&trace, "clock-was-set"), 1, "{query}");
             assert_eq!(count(&trace, "suspects"), 1, "{query}");
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
         }
     }
 }

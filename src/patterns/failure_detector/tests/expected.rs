@@ -1,6 +1,6 @@
 //! Tests that the monitor detects failed services from which it has not heard since it started.
 
-use super::{breaks, count, holds, keeps_its_promises, metric, promised, run, when};
+use super::{assert_no_violations, breaks, count, holds, metric, promised, run, when};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::guarantees::{COMPLETE, EXACTLY, SERVED};
 use crate::patterns::failure_detector::message::{Note, Since, name};
@@ -29,7 +29,7 @@ fn a_service_that_is_never_heard_is_suspected() {
             let trace = run(&query);
             assert!(unheard(&query).contains(&"Service 1".to_string()), "{query}");
             assert_eq!(count(&trace, "suspects"), 1, "{query}");
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
             if !act.contains("gc") {
                 assert_eq!(metric(&trace, "detected"), Some(1.0), "{query}");
                 holds(&trace, COMPLETE);
@@ -103,7 +103,7 @@ fn a_live_service_that_was_never_heard_is_not_restarted() {
     assert_eq!((count(&trace, "orders-failback"), count(&trace, "runs")), (1, 0));
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(badges(&trace)[1], "", "its traffic is back");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 /// A negative clock reading after a restart must not be mistaken for a backward jump.

@@ -17,7 +17,7 @@ use super::message::Note;
 use super::{FailureDetector, phi};
 use crate::lesson::Lesson;
 use crate::patterns::testing::{
-    badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised,
+    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised,
 };
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, unit};
@@ -189,7 +189,7 @@ fn claim_8_a_paused_monitor_suspects_no_service() {
     for act in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
         let trace = run(&format!("workload=empty&do={act}"));
         assert_eq!(metric(&trace, "false_alarms"), Some(0.0), "{act}");
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -198,7 +198,7 @@ fn a_real_death_is_found_after_a_pause_of_the_monitor() {
     let trace = run("workload=empty&do=6s.stop.S2~6100ms.freeze.M.5000");
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
     assert_eq!(metric(&trace, "detected"), Some(1.0));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
         let link = experiment::<FailureDetector>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
-        keeps_its_promises(&run(&link.replace(word, "mistake=none")));
+        assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }
 }
 
@@ -228,7 +228,7 @@ fn the_dispatcher_converges_despite_loss_and_duplication() {
             "services=2&workload=empty&loss=30%&dup=30%&latency=exponential&pause=3s&\
              do=10s.stop.S1~60s.calm.S2&seed={seed}"
         ));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         assert!(metric(&trace, "downtime_ms") < Some(30_000.0), "seed {seed}");
         let gateway = &badges(&trace)[1];
         assert_eq!(gateway, "", "seed {seed}: traffic is where it was");

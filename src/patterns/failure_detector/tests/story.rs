@@ -1,6 +1,6 @@
 //! Tests the default story: its parts, its questions and the length of its text.
 
-use super::{count, events, holds, keeps_its_promises, metric, run, run_experiment, when};
+use super::{assert_no_violations, count, events, holds, metric, run, run_experiment, when};
 use crate::lesson::{AnyLesson, Entry, Lesson, Picture};
 use crate::patterns::failure_detector::guarantees::SERVED;
 use crate::patterns::failure_detector::message::FIRST;
@@ -51,7 +51,7 @@ fn the_default_story_is_the_scenario() {
     assert_eq!(answers, [Some(1), Some(1), Some(0)]);
     assert_eq!(trace.end, End::Settled);
     assert!(trace.records.len() <= 150, "{} events", trace.records.len());
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     holds(&trace, SERVED);
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
     let (slow, died) = (when(&trace, "connection-slow"), when(&trace, "crashes"));
@@ -88,7 +88,7 @@ fn members_have_a_story_of_their_own() {
         asked.map(|question| question.answer.map(|(option, _)| option)).collect();
     assert_eq!(answers, [Some(0), Some(1), Some(0), Some(0)]);
     assert_eq!(trace.end, End::Settled);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 /// The story explains each threshold that is reached, using the configured value.
@@ -162,7 +162,7 @@ fn a_live_suspect_is_still_replaced() {
 /// A learner who predicted a different answer can open a run in which that answer is correct.
 #[test]
 fn every_alternative_answer_has_a_run() {
-    crate::patterns::testing::answers_are_elsewhere::<FailureDetector>();
+    crate::patterns::testing::check_alternative_answers::<FailureDetector>();
 }
 
 /// The pulse on a card shows the monitor's view as of its last step.

@@ -147,7 +147,7 @@ fn failover_clause(detector: &FailureDetector) -> String {
         Action::Alert => "suspects a crash",
     };
     let (alert, phi) = (detector.alert_threshold().unwrap_or_default(), detector.threshold());
-    match detector.keeps(Line::TwoThresholds) || detector.action == Action::Alert {
+    match detector.is_enabled(Line::TwoThresholds) || detector.action == Action::Alert {
         false => format!(", and {act} at once. It should wait for φ = {}.", digits(phi)),
         true if alert >= phi => format!(", and {act} at the same level."),
         true => format!(", but {act} only at φ = {}.", digits(phi)),

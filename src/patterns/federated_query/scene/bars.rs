@@ -3,7 +3,7 @@
 
 use super::shapes::{fitted, plain};
 use super::work::{Outcome, Request, Work};
-use super::{INSET, Set};
+use super::{INSET, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::patterns::federated_query::Execution;
@@ -35,7 +35,7 @@ fn one_by_one(work: &Work<'_>) -> Option<Span> {
 }
 
 /// Returns the label of the line that marks the current time or the end of the query.
-fn mark(set: &Set<'_>, work: &Work<'_>) -> (String, Color) {
+fn mark(set: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
     let time = short(work.elapsed);
     let timed_out = |it: &Request| it.outcome == Outcome::TimedOut && it.end == work.elapsed;
     if work.answer.is_none() {
@@ -54,7 +54,7 @@ fn mark(set: &Set<'_>, work: &Work<'_>) -> (String, Color) {
 }
 
 /// Returns a one-line summary of the inset.
-pub(super) fn conclusion(set: &Set<'_>) -> (String, Color) {
+pub(super) fn conclusion(set: &SceneContext<'_>) -> (String, Color) {
     let Some(work) = &set.work else { return (String::new(), Color::Soft) };
     let (words, color) = mark(set, work);
     match one_by_one(work) {
@@ -67,7 +67,7 @@ pub(super) fn conclusion(set: &Set<'_>) -> (String, Color) {
     }
 }
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let (lesson, frame) = (set.lesson, set.layout.inset);
     let (top, pitch) = (set.layout.pick([33.0, 29.0, 0.0]), set.layout.pick([21.0, 16.0, 0.0]));
     let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
@@ -120,7 +120,7 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
     inset.children(bars).children(marks(set, work, plot))
 }
 
-fn bar(set: &Set<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
+fn bar(set: &SceneContext<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
     let (id, time) = (request.id, short(request.took()));
     let color = set.color(set.lesson.source_of(request.to));
     let role = if set.lesson.replica_of(request.to) == 0 { "primary" } else { "replica" };
@@ -149,7 +149,7 @@ fn bar(set: &Set<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
 }
 
 /// Returns the line at the current time, and the one at the end of the dashed bars.
-fn marks(set: &Set<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
+fn marks(set: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
     let (frame, area) = (set.layout.inset, plot.area);
     let y = (area.bottom() + frame.bottom()) / 2.0;
     let mut end = frame.right() - 8.0;

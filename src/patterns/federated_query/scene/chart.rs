@@ -2,7 +2,7 @@
 
 use super::figures::{price, seconds};
 use super::shapes::plain;
-use super::{INSET, Set, cue};
+use super::{INSET, SceneContext, cue};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
@@ -31,7 +31,7 @@ pub(super) struct Chart<'s> {
 impl<'s> Chart<'s> {
     /// Returns the chart if there is a central copy, or if a replica is stale and
     /// `is_more_recent_than_query` holds.
-    pub(super) fn of(set: &Set<'s>) -> Option<Chart<'s>> {
+    pub(super) fn of(set: &SceneContext<'s>) -> Option<Chart<'s>> {
         let (lesson, feed) = (set.lesson, set.lesson.last_feed());
         let ticks = &set.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
         let (holder, version, as_of, now) = if set.is_central() {
@@ -126,7 +126,7 @@ impl<'s> Chart<'s> {
 }
 
 /// Returns the live price alone, while the central database has no copy of it.
-pub(super) fn before_copy(set: &Set<'_>) -> Option<Item> {
+pub(super) fn before_copy(set: &SceneContext<'_>) -> Option<Item> {
     let (lesson, frame, feed) = (set.lesson, set.layout.inset, set.lesson.last_feed());
     let primary =
         set.source(lesson.replica(feed, 0)).filter(|_| set.is_central() && lesson.is_priced())?;
@@ -140,7 +140,7 @@ pub(super) fn before_copy(set: &Set<'_>) -> Option<Item> {
 }
 
 /// Returns whether the price change at `changed`, or a sale, is more recent than the last query.
-fn is_more_recent_than_query(set: &Set<'_>, changed: Option<LocalTime>) -> bool {
+fn is_more_recent_than_query(set: &SceneContext<'_>, changed: Option<LocalTime>) -> bool {
     let Some(work) = &set.work else { return true };
     let last = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);
     let is_selling = matches!(last, Some((.., Note::Sells { .. } | Note::Sold { .. })));

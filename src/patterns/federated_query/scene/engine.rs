@@ -2,7 +2,7 @@
 //! and one that computes the result.
 
 use super::shapes::{self, Line, Paint};
-use super::{Set, figures, sources};
+use super::{SceneContext, figures, sources};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::answer::Answer;
@@ -24,7 +24,7 @@ enum State {
     Done(Vec<String>, Color),
 }
 
-pub(super) fn engine(set: &Set<'_>) -> Item {
+pub(super) fn engine(set: &SceneContext<'_>) -> Item {
     let (layout, lesson) = (&set.layout, set.lesson);
     let name = set.shot.trace.name(ENGINE);
     let mut item =
@@ -52,7 +52,7 @@ pub(super) fn engine(set: &Set<'_>) -> Item {
         });
     }
     let answer = set.work.as_ref().and_then(|it| it.answer);
-    let state = |output: fn(&Set<'_>, &Answer) -> Vec<String>| match answer {
+    let state = |output: fn(&SceneContext<'_>, &Answer) -> Vec<String>| match answer {
         Some(answer) => State::Done(output(set, answer), Color::Ink),
         None if set.work.is_some() => State::Waiting,
         None => State::Idle,
@@ -65,7 +65,7 @@ pub(super) fn engine(set: &Set<'_>) -> Item {
         .node(ENGINE)
 }
 
-fn step_titles(set: &Set<'_>) -> (&'static str, Vec<String>) {
+fn step_titles(set: &SceneContext<'_>) -> (&'static str, Vec<String>) {
     match set.lesson.query {
         Asked::Holdings => ("Join", vec!["Sum".into()]),
         Asked::Sectors => ("Join", vec!["Sum by sector".into(), "Sum".into()]),
@@ -78,7 +78,7 @@ fn step_titles(set: &Set<'_>) -> (&'static str, Vec<String>) {
     }
 }
 
-fn joined(set: &Set<'_>, answer: &Answer) -> Vec<String> {
+fn joined(set: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
     let (input, output) =
         (answer.reads.iter().map(|it| it.rows).sum::<u64>(), answer.rows.rows().len());
     let words = match set.lesson.query {
@@ -89,12 +89,12 @@ fn joined(set: &Set<'_>, answer: &Answer) -> Vec<String> {
     vec![words, "done".to_string()]
 }
 
-fn summed(_: &Set<'_>, answer: &Answer) -> Vec<String> {
+fn summed(_: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
     let total = answer.total.map(figures::price);
     total.into_iter().chain([figures::rows(answer.rows.rows().len())]).collect()
 }
 
-fn scan_title(set: &Set<'_>, source: u8) -> Vec<String> {
+fn scan_title(set: &SceneContext<'_>, source: u8) -> Vec<String> {
     let parts = set.lesson.split.parts.iter().filter(|part| part.query.source == source);
     let tables: Vec<_> = parts.flat_map(|part| &part.query.tables).collect();
     let long = match tables[..] {
@@ -106,7 +106,7 @@ fn scan_title(set: &Set<'_>, source: u8) -> Vec<String> {
     long.into_iter().chain(["Scan".to_string()]).collect()
 }
 
-fn scan_state(set: &Set<'_>, source: u8) -> State {
+fn scan_state(set: &SceneContext<'_>, source: u8) -> State {
     let split = &set.lesson.split;
     if !split.asked.contains(&source) {
         return State::Unused(if split.pruned.contains(&source) { "skipped" } else { "unused" });
@@ -170,7 +170,7 @@ fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
 }
 
 /// Returns the central copy of a source's tables.
-fn copy(set: &Set<'_>, source: u8) -> Item {
+fn copy(set: &SceneContext<'_>, source: u8) -> Item {
     let (key, frame) = (format!("copy-{source}"), set.layout.scan(source));
     let copies = set.engine().into_iter().flat_map(|engine| engine.copies.iter());
     let oldest =
@@ -199,7 +199,7 @@ fn flow(track: &Track, color: Option<Color>) -> Shape {
         .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))
 }
 
-fn scan_to_join(set: &Set<'_>, source: u8) -> Track {
+fn scan_to_join(set: &SceneContext<'_>, source: u8) -> Track {
     let (scan, join) = (set.layout.scan(source), set.layout.join());
     let share = (f64::from(source) + 1.0) / (f64::from(set.lesson.sources) + 1.0);
     if set.layout.is_narrow() {
@@ -212,7 +212,7 @@ fn scan_to_join(set: &Set<'_>, source: u8) -> Track {
     Track::from(start).curve_to(start.offset(-gap, 0.0), end.offset(scan.x - end.x, 0.0), end)
 }
 
-fn join_to_sum(set: &Set<'_>, color: Option<Color>) -> [Shape; 2] {
+fn join_to_sum(set: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
     let (join, sum) = (set.layout.join(), set.layout.sum());
     let (start, end, degrees) = if set.layout.is_narrow() {
         (join.at(join.width, join.height / 2.0), sum.at(-1.0, sum.height / 2.0), 90.0)
@@ -224,7 +224,7 @@ fn join_to_sum(set: &Set<'_>, color: Option<Color>) -> [Shape; 2] {
 }
 
 /// Returns tags for the settings and load that affect a query: freshness bound, cache and queue.
-fn tags(set: &Set<'_>) -> Vec<Item> {
+fn tags(set: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, mut tags) = (set.lesson, Vec::new());
     if lesson.cut == Moment::Common {
         tags.push((

@@ -1,13 +1,13 @@
 //! The legend along the top edge, which explains dots, crosses and sub-queries in a chapter.
 
 use super::shapes::plain;
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::patterns::federated_query::message::Message;
 
 /// Returns the legend. It is omitted on a phone, which has no space, and during a sale, whose track
 /// uses the top edge.
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (set.lesson, &set.layout);
     let messages = || set.flights.iter().map(|(_, sent)| sent.message);
     let is_selling = messages().any(|it| matches!(it, Message::Sell { .. } | Message::Sold { .. }));

@@ -1,6 +1,6 @@
 //! The manager, and her comment on a result or a sale.
 
-use super::Set;
+use super::SceneContext;
 use super::figures::price;
 use super::result::Shown;
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -32,7 +32,7 @@ impl Speech {
 }
 
 /// Returns her comment on the last thing that she did or learned.
-pub(super) fn speech<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
+pub(super) fn speech<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
     if let Some((word, color, _)) = things::outage(set.shot.status(MANAGER)) {
         let line = format!("The manager's laptop has {word}");
         return Some(Speech::new(format!("My laptop has {word}."), color, Mood::Sad).briefly(line));
@@ -66,7 +66,7 @@ fn sale(loss: i64, paid: i64) -> Speech {
         .briefly(format!("Sold at {paid}: {amount} {way}"))
 }
 
-fn result<'s>(set: &Set<'s>, shown: &Shown<'s>) -> Option<Speech> {
+fn result<'s>(set: &SceneContext<'s>, shown: &Shown<'s>) -> Option<Speech> {
     let took = short(*set.shot.world.history().figures.took.last()?);
     Some(if !shown.answer.missing.is_empty() {
         Speech::new("At least I can see\nwhat is missing.", Color::Warn, Mood::Plain)
@@ -83,7 +83,7 @@ fn result<'s>(set: &Set<'s>, shown: &Shown<'s>) -> Option<Speech> {
     })
 }
 
-pub(super) fn items(set: &Set<'_>, speech: Option<&Speech>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>, speech: Option<&Speech>) -> Vec<Item> {
     let layout = &set.layout;
     let name = if layout.is_narrow() { "" } else { "Manager" };
     let mood = speech.map_or(Mood::Plain, |it| it.mood);

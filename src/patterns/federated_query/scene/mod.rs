@@ -47,7 +47,7 @@ pub(super) mod cue {
 const INSET: &str = "inset";
 
 /// The inputs for drawing one moment of a run, with the layout.
-struct Set<'s> {
+struct SceneContext<'s> {
     lesson: &'s Federation,
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
@@ -64,7 +64,7 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
         .iter()
         .any(|(it, sent)| it.is_under_way() && matches!(sent.message, Message::Ask { .. }));
     let work = Work::of(shot).filter(|it| it.answer.is_none() || !is_asking);
-    let set = Set { lesson, shot, layout, flights, work };
+    let set = SceneContext { lesson, shot, layout, flights, work };
     let shown = Shown::of(&set);
     let mut scene = Scene::new(room);
     traffic::add_tracks(&set, &mut scene);
@@ -84,7 +84,7 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     Some(scene)
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn is_central(&self) -> bool {
         self.lesson.centralised == Switch::On
     }

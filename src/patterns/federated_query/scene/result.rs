@@ -1,6 +1,6 @@
 //! The result on the manager's screen: its rows in display form, and the live verdict on it.
 
-use super::Set;
+use super::SceneContext;
 use super::figures::price;
 use crate::draw::Color;
 use crate::patterns::federated_query::algorithm::broken;
@@ -39,7 +39,7 @@ pub(super) struct Row {
 impl<'s> Shown<'s> {
     /// Returns the last result, unless the manager has sent another query since. In a burst all
     /// queries are sent at once, so each result stays until the next one.
-    pub(super) fn of(set: &Set<'s>) -> Option<Shown<'s>> {
+    pub(super) fn of(set: &SceneContext<'s>) -> Option<Shown<'s>> {
         let (lesson, manager) = (set.lesson, set.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
@@ -50,7 +50,7 @@ impl<'s> Shown<'s> {
 
     /// Returns at most `count` rows and the number of rows omitted. The holding that the story
     /// follows, if any, is always included, replacing the last row if necessary.
-    pub(super) fn rows(&self, set: &Set<'s>, count: usize) -> (Vec<Row>, usize) {
+    pub(super) fn rows(&self, set: &SceneContext<'s>, count: usize) -> (Vec<Row>, usize) {
         let all = self.answer.rows.rows();
         let count = count.min(all.len());
         let mut places: Vec<usize> = (0..count).collect();
@@ -65,7 +65,7 @@ impl<'s> Shown<'s> {
         (rows.collect(), all.len() - count)
     }
 
-    fn row(&self, set: &Set<'s>, place: usize) -> Row {
+    fn row(&self, set: &SceneContext<'s>, place: usize) -> Row {
         let (answer, lesson) = (self.answer, set.lesson);
         let cell =
             |name: &str| Some(&answer.rows.rows()[place][answer.rows.schema().find(name).ok()?]);
@@ -113,7 +113,7 @@ impl<'s> Shown<'s> {
     }
 
     /// Returns whether the result lacks a price change that had time to reach the engine.
-    pub(super) fn is_behind(&self, set: &Set<'s>) -> bool {
+    pub(super) fn is_behind(&self, set: &SceneContext<'s>) -> bool {
         let is_behind = |read: &Read| {
             let (_, replaced) = set.shot.world.history().stood(read.source, read.version);
             replaced < self.answer.asked && self.answer.asked.since(replaced) > set.lesson.lag
@@ -123,7 +123,7 @@ impl<'s> Shown<'s> {
 }
 
 /// Returns the verdict on the result that the manager sees.
-pub(super) fn verdict<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
+pub(super) fn verdict<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
     let Some(shown) = shown else {
         let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());
         let words = if is_waiting { "Waiting for the result" } else { "No result yet" };

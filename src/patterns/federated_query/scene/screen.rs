@@ -2,7 +2,7 @@
 
 use super::result::{Row, Shown};
 use super::shapes::{self, plain};
-use super::{Set, figures};
+use super::{SceneContext, figures};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
 use crate::patterns::federated_query::Federation;
@@ -14,7 +14,7 @@ const AGES: f64 = 74.0;
 /// Number of result rows shown, except on a phone.
 const ROWS: u8 = 3;
 
-pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
+pub(super) fn screen<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Item {
     let (layout, frame) = (&set.layout, set.layout.screen);
     let line = |row: f64| line(set, row);
     let count = if layout.is_narrow() { 1 } else { ROWS };
@@ -57,7 +57,7 @@ pub(super) fn screen<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>) -> Item {
 }
 
 /// Returns the frame of a line of the result.
-fn line(set: &Set<'_>, row: f64) -> Rect {
+fn line(set: &SceneContext<'_>, row: f64) -> Rect {
     let (layout, frame) = (&set.layout, set.layout.screen);
     let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
     frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
@@ -69,7 +69,7 @@ fn first_row(shown: &Shown<'_>) -> u8 {
 }
 
 /// Returns a banner that names the first missing source.
-fn warning(set: &Set<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
+fn warning(set: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
     let words = format!("{} is missing", set.lesson.source_name(*shown.answer.missing.first()?));
     let wordings = [format!("Warning: {words}"), words];
     Some(Item::new("warning", frame).shapes([
@@ -79,7 +79,11 @@ fn warning(set: &Set<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
 }
 
 /// Adds a tag beside each stale row. It is outside the screen, because the manager cannot see it.
-pub(super) fn add_stale_tags<'s>(set: &Set<'s>, shown: Option<&Shown<'s>>, scene: &mut Scene) {
+pub(super) fn add_stale_tags<'s>(
+    set: &SceneContext<'s>,
+    shown: Option<&Shown<'s>>,
+    scene: &mut Scene,
+) {
     let is_track_busy = set.flights.iter().any(|(flight, sent)| {
         sent.from.max(sent.to) == ENGINE && flight.progress != Progress::Arrived
     });
@@ -153,7 +157,7 @@ fn row(place: u8, row: &Row, frame: Rect) -> Item {
         .shapes(age)
 }
 
-fn waiting(set: &Set<'_>, frame: Rect) -> Item {
+fn waiting(set: &SceneContext<'_>, frame: Rect) -> Item {
     let (start, end) =
         (frame.at(0.0, frame.height / 2.0), frame.at(frame.width, frame.height / 2.0));
     let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());

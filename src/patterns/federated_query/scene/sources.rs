@@ -1,12 +1,12 @@
 //! The sources: each primary is live, and its replicas show the age of their data.
 
 use super::shapes::{self, Line, Paint, plain};
-use super::{Set, figures};
+use super::{SceneContext, figures};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
 use crate::patterns::federated_query::relation::Tables;
 use crate::sim::NodeId;
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (set.lesson, &set.layout);
     let mut items = Vec::new();
     for source in lesson.all_sources() {
@@ -27,7 +27,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
 }
 
 /// Returns the labels for a source's data in this version: a price, or its main table.
-pub(super) fn content(set: &Set<'_>, source: u8, version: usize) -> Vec<String> {
+pub(super) fn content(set: &SceneContext<'_>, source: u8, version: usize) -> Vec<String> {
     if let Some((symbol, cents)) = set.quote(source, version) {
         let price = figures::price(cents);
         return vec![format!("{symbol} {price}"), price, "prices".into()];
@@ -41,7 +41,7 @@ pub(super) fn content(set: &Set<'_>, source: u8, version: usize) -> Vec<String> 
 }
 
 /// Returns the state of a node that is overloaded or slow.
-fn load(set: &Set<'_>, node: NodeId) -> Option<Line> {
+fn load(set: &SceneContext<'_>, node: NodeId) -> Option<Line> {
     let source = set.source(node)?;
     if !source.queue.is_empty() {
         Some(Line::bold(vec![format!("{} queued", source.queue.len()), "busy".into()], Color::Warn))
@@ -50,7 +50,7 @@ fn load(set: &Set<'_>, node: NodeId) -> Option<Line> {
     }
 }
 
-fn primary(set: &Set<'_>, source: u8) -> Item {
+fn primary(set: &SceneContext<'_>, source: u8) -> Item {
     let (node, frame) = (set.lesson.replica(source, 0), set.layout.primary(source));
     let (name, color) = (set.lesson.source_name(source), set.color(source));
     let names = vec![name.clone(), name.replace(" DB", "")];
@@ -75,7 +75,7 @@ fn primary(set: &Set<'_>, source: u8) -> Item {
 }
 
 /// Returns a cross on each cut connection to a replica where no arrow is visible between them.
-fn cut_marks(set: &Set<'_>, source: u8) -> Vec<Item> {
+fn cut_marks(set: &SceneContext<'_>, source: u8) -> Vec<Item> {
     let node = |number| set.lesson.replica(source, number);
     let is_marked = |it: &u16| set.layout.is_narrow() && set.shot.is_cut(node(0), node(*it));
     let mark = |number: u16| {
@@ -90,7 +90,7 @@ fn cut_marks(set: &Set<'_>, source: u8) -> Vec<Item> {
     (1..set.lesson.replicas).filter(is_marked).map(mark).collect()
 }
 
-fn replica(set: &Set<'_>, source: u8, number: u16) -> Item {
+fn replica(set: &SceneContext<'_>, source: u8, number: u16) -> Item {
     let (node, frame) = (set.lesson.replica(source, number), set.layout.replica(source, number));
     let (version, age) = match set.source(node) {
         Some(state) => (state.ticks.len(), set.clock(node).since(state.as_of)),

@@ -2,7 +2,7 @@
 
 use super::shapes::plain;
 use super::work::{Outcome, Request};
-use super::{Set, figures};
+use super::{SceneContext, figures};
 use crate::draw::{Anchor, Cargo, Color, Item, Progress, Scene, Shape, Sign, things};
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::engine::COPY_EVERY;
@@ -10,7 +10,7 @@ use crate::patterns::federated_query::message::{Message, Note, Why};
 use crate::patterns::federated_query::text;
 use crate::sim::{NodeId, Span};
 
-pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
     let (lesson, layout) = (set.lesson, &set.layout);
     let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
     // A track that is seldom used appears only while it is used or cut.
@@ -53,7 +53,7 @@ pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
 }
 
 /// Adds rejections, timeouts and successful retries, newest first, as far as there is room.
-pub(super) fn add_outcomes(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_outcomes(set: &SceneContext<'_>, scene: &mut Scene) {
     let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
     let outcomes = requests.iter().rev().filter_map(|request| outcome(set, request));
     for item in outcomes.chain(next_copy(set)) {
@@ -65,7 +65,7 @@ pub(super) fn add_outcomes(set: &Set<'_>, scene: &mut Scene) {
     }
 }
 
-fn outcome(set: &Set<'_>, request: &Request) -> Option<Item> {
+fn outcome(set: &SceneContext<'_>, request: &Request) -> Option<Item> {
     let (words, color, sign) = match (request.outcome, request.why) {
         (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
         (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
@@ -81,7 +81,7 @@ fn outcome(set: &Set<'_>, request: &Request) -> Option<Item> {
 }
 
 /// Returns the time until the central database loads its next copy.
-fn next_copy(set: &Set<'_>) -> Option<Item> {
+fn next_copy(set: &SceneContext<'_>) -> Option<Item> {
     let engine = set.engine().filter(|it| set.is_central() && !it.running.contains_key(&0))?;
     let mut notes = set.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
     let (event, _, note) = notes.find(|(.., note)| match note {
@@ -96,7 +96,7 @@ fn next_copy(set: &Set<'_>) -> Option<Item> {
     Some(Item::of_text("next-copy", plain(center, &words, Anchor::Middle, Color::Soft)))
 }
 
-pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_messages(set: &SceneContext<'_>, scene: &mut Scene) {
     for (flight, sent) in &set.flights {
         let track = set.layout.track(set.lesson, sent.from, sent.to);
         let (label, short) = text::capsule(set.lesson, sent.message);

@@ -42,7 +42,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
-    rules::old_words_mean_the_same::<Federation>(
+    rules::check_legacy_links::<Federation>(
         &RULES,
         &[
             "freshness=3s&cache=5s&catalog=stale&hedge=p95&service=tail&dup=10%",

@@ -7,7 +7,7 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::answer::Moments;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, NEEDED, SAID, YOUNG};
 use crate::patterns::federated_query::message::Note;
-use crate::patterns::testing::{holds, keeps_its_promises, mean, notes};
+use crate::patterns::testing::{assert_no_violations, holds, mean, notes};
 use crate::run::Trace;
 use crate::sim::{Span, Time};
 
@@ -44,7 +44,7 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
     let age = results(link("stale-replica"))[1].1.age();
     assert!((Span::ms(5_200)..Span::ms(5_250)).contains(&age), "{age}");
     assert!(figure(&stale, "lost_dollars") > 1_000.0);
-    keeps_its_promises(&stale);
+    assert_no_violations(&stale);
 
     let bounded = run_experiment("bound");
     let rejected = notes::<Federation>(link("bound")).into_iter().filter_map(|(_, who, note)| {
@@ -77,7 +77,7 @@ fn claim_2_data_stays_where_it_is() {
     assert!(older > 3_000.0, "{older}");
     for trace in [&federated, &central] {
         holds(trace, EQUAL);
-        keeps_its_promises(trace);
+        assert_no_violations(trace);
     }
 }
 
@@ -124,12 +124,12 @@ fn claim_6_a_replica_takes_over_or_the_result_says_what_is_missing() {
     assert_eq!((figure(&replica, "failed_over"), figure(&replica, "partial")), (1.0, 0.0));
     let took = figure(&replica, "latency_ms");
     assert!((550.0..560.0).contains(&took), "the timeout, and then 30 ms: {took}");
-    keeps_its_promises(&replica);
+    assert_no_violations(&replica);
     let none = run_experiment("partial");
     assert_eq!(figure(&none, "partial"), 1.0);
     let result = &results(link("partial"))[0].1;
     assert_eq!(result.named(&result.missing), ["Feed B"]);
-    keeps_its_promises(&none);
+    assert_no_violations(&none);
     holds(&none, EQUAL);
 }
 
@@ -143,7 +143,7 @@ fn claim_7_only_relevant_sources_are_queried() {
     let stale = run_experiment("stale-catalog");
     assert_eq!(figure(&stale, "sub_queries"), 6.0);
     assert_eq!(rows(&fresh).len(), rows(&stale).len());
-    keeps_its_promises(&stale);
+    assert_no_violations(&stale);
 }
 
 #[test]
@@ -186,8 +186,8 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
         assert_eq!(bind, hash);
         assert!(!bind.is_empty() || count < 100);
     }
-    keeps_its_promises(&run_experiment("few-rows"));
-    keeps_its_promises(&run_experiment("many-rows"));
+    assert_no_violations(&run_experiment("few-rows"));
+    assert_no_violations(&run_experiment("many-rows"));
 }
 
 #[test]

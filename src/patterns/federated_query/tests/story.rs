@@ -6,7 +6,7 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
 use crate::patterns::federated_query::message::Note;
 use crate::patterns::federated_query::text::{self, broken};
-use crate::patterns::testing::{breaks, keeps_its_promises, notes, standing};
+use crate::patterns::testing::{assert_no_violations, breaks, notes, standing};
 use crate::run::trace::{Standing, Trace};
 use crate::sim::NodeId;
 
@@ -32,7 +32,7 @@ fn the_default_story_is_the_scenario() {
     let first = part_event(&trace, "query").expect("the part occurs");
     assert_eq!(trace.record(first).notes[0].fact, "asks", "the story begins with the query");
     assert!(figure(&trace, "lost_dollars") > 2_000.0);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn the_result_caption_states_the_sequential_latency() {
 /// A learner who predicted wrongly can open a run in which that answer is correct.
 #[test]
 fn each_other_answer_is_correct_in_some_run() {
-    crate::patterns::testing::answers_are_elsewhere::<Federation>();
+    crate::patterns::testing::check_alternative_answers::<Federation>();
 }
 
 /// A source shows its data and, if it lags, the data's age.
@@ -271,7 +271,7 @@ fn the_story_parts_follow_the_settings() {
 fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {
         let trace = run(&format!("dup=50%&loss=10%&latency=exponential&replicas=3&seed={seed}"));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         let judged = |id| *standing(&trace, id) == Standing::Held;
         assert!(["tried", "forward", "order", "traced"].into_iter().all(judged), "seed {seed}");
     }

@@ -2,7 +2,7 @@
 //! line.
 
 use super::labels::seconds;
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Color, Item, Point, Rect, Room, Shape, Sign, things};
 
 struct Callout {
@@ -13,7 +13,7 @@ struct Callout {
     line: String,
 }
 
-pub(super) fn item(set: &Set<'_>) -> Option<Item> {
+pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
     let callout = cued(set)?;
     if set.layout.room == Room::Narrow {
         let above = set.layout.coordinators.first()?;
@@ -23,7 +23,7 @@ pub(super) fn item(set: &Set<'_>) -> Option<Item> {
     Some(panel(callout, set.layout.bill?))
 }
 
-fn cued(set: &Set<'_>) -> Option<Callout> {
+fn cued(set: &SceneContext<'_>) -> Option<Callout> {
     let yes = |words: &str| (Sign::Check, Color::Answer, words.to_string());
     let no = |words: &str| (Sign::Cross, Color::Bad, words.to_string());
     let timed = |words: String| (Sign::Wait, Color::Ink, words);

@@ -2,7 +2,7 @@
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::Keeping;
@@ -18,7 +18,7 @@ pub(super) struct Record {
     left: Option<Span>,
 }
 
-pub(super) fn record(set: &Set<'_>, id: NodeId) -> Record {
+pub(super) fn record(set: &SceneContext<'_>, id: NodeId) -> Record {
     let slot = set.shot.world.slot(id);
     let now = slot.clock.stopwatch(set.last_awake(id));
     let plain = |long: &str, short: &str, color, left| Record {
@@ -43,7 +43,7 @@ pub(super) fn record(set: &Set<'_>, id: NodeId) -> Record {
     }
 }
 
-pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
+pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
     let index = id.index() - set.layout.nodes.len();
     let (frame, slot) = (set.layout.coordinators[index], set.shot.world.slot(id));
     let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
@@ -78,7 +78,7 @@ fn with_key(item: Item, length: Span) -> Item {
     item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))
 }
 
-fn disk(set: &Set<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
+fn disk(set: &SceneContext<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
     if !coordinator.forcing.is_empty() && status != Status::Down {
         return Some(Remark::new(&["Writing to disk"], Color::Warn, Sign::Disk));
     }

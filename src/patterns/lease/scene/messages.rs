@@ -1,13 +1,13 @@
 //! The tracks between the participants, and the messages on them.
 
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Cargo, Color, Progress, Room, Scene};
 use crate::patterns::lease::message::{Message, Note};
 use crate::patterns::lease::names;
 use crate::patterns::lease::text::price;
 use crate::sim::NodeId;
 
-pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
     let flights = set.shot.flights();
     let ends: Vec<_> =
         flights.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
@@ -62,7 +62,7 @@ pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
 }
 
 /// Adds the usual tracks, those that are cut, and those in `busy`.
-fn add_tracks(set: &Set<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
+fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
     let (lease, store) = (set.lease, set.lease.store());
     for node in lease.clients() {
         for other in (lease.nodes..=lease.trader_id(2).0).map(NodeId) {
@@ -89,7 +89,7 @@ fn add_tracks(set: &Set<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
 
 /// Highlights the trade of the current event or, with the `BOTH_TRADES` cue, each trader's last
 /// trade.
-fn add_sources(set: &Set<'_>, scene: &mut Scene) {
+fn add_sources(set: &SceneContext<'_>, scene: &mut Scene) {
     let is_cued = set.shot.has_cue(cue::BOTH_TRADES);
     for trader in [1, 2].map(|number| set.lease.trader_id(number)) {
         let notes = set.shot.notes().iter().rev();
@@ -103,7 +103,7 @@ fn add_sources(set: &Set<'_>, scene: &mut Scene) {
 }
 
 /// Highlights the tracks along which the price of a trade traveled.
-fn add_source(set: &Set<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
+fn add_source(set: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
     let Note::Traded { op, at, .. } = trade else { return };
     let key = |name: &str| format!("{name}-{}", trader.0);
     let color = if set.has_misled(*at) { Color::Bad } else { Color::Answer };

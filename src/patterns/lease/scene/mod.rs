@@ -36,7 +36,7 @@ use layout::Layout;
 use trades::Trade;
 
 /// The inputs for drawing one moment: settings, state and layout.
-struct Set<'s> {
+struct SceneContext<'s> {
     lease: &'s Lease,
     shot: &'s Shot<'s, Lease>,
     layout: Layout,
@@ -54,7 +54,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
         client.is_some_and(|it| lease.valid(it, slot.clock.stopwatch(shot.now())).is_some())
     };
-    let set = Set {
+    let set = SceneContext {
         lease,
         shot,
         layout: Layout::new(lease, room),
@@ -83,7 +83,7 @@ fn color(node: NodeId) -> Color {
     Color::Id(node.0)
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn client(&self, id: NodeId) -> &'s Client {
         self.shot.world.node(id).client().expect("the id of a node")
     }

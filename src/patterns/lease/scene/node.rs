@@ -2,7 +2,7 @@
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
-use super::{Set, color, cue};
+use super::{SceneContext, color, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
 use crate::patterns::kit::names::letter;
@@ -19,7 +19,7 @@ struct Face {
     price: Option<(&'static str, i64, Color)>,
 }
 
-pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, key) = (set.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
     let face = face(set, id, set.client(id));
     let mut item = if frame.height > 80.0 {
@@ -36,7 +36,7 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
     item.node(id)
 }
 
-fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
+fn face(set: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
     let now = set.shot.world.slot(id).clock.stopwatch(set.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
     let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
@@ -82,7 +82,7 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
     Face { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }
 
-fn large(set: &Set<'_>, id: NodeId, server: Item, face: &Face) -> Item {
+fn large(set: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item {
     let frame = server.bounds;
     let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
     if set.shot.status(id) == Status::Down {
@@ -122,7 +122,7 @@ fn price(face: &Face, slot: Rect, size: f64) -> Item {
         .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
 }
 
-fn small(set: &Set<'_>, id: NodeId, item: Item, face: &Face) -> Item {
+fn small(set: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
     let (frame, status) = (item.bounds, set.shot.status(id));
     let outage = things::outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));

@@ -1,14 +1,14 @@
 //! The chip below a node, which says what the node is doing or what has happened to it.
 
 use super::labels::{Remark, seconds};
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Color, Dash, Item, Room, Shape, Sign};
 use crate::patterns::lease::client::{Leaving, Stage};
 use crate::patterns::lease::message::{Loss, Note, Why};
 use crate::patterns::lease::text::{node, price};
 use crate::sim::{NodeId, Status};
 
-pub(super) fn item(set: &Set<'_>, id: NodeId) -> Option<Item> {
+pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (layout, frame) = (&set.layout, set.layout.nodes[id.index()]);
     let key = format!("remark-{}", id.0);
     let mut center = frame.at(frame.width / 2.0, frame.height + 16.0);
@@ -38,14 +38,14 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Option<Item> {
     remark.chip(&key, center, frame.width)
 }
 
-fn never_told(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+fn never_told(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let copy = set.client(id).copied.filter(|_| !set.lease.is_leased())?;
     let long = format!("{} is never told", node(id));
     let wordings = [&long, "Never told", "Stale"];
     (copy.price != set.price()).then(|| Remark::new(&wordings, Color::Bad, Sign::Cross))
 }
 
-fn blame(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+fn blame(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let late = set.late_write.filter(|late| late.by == id)?;
     let what = if late.token == 0 { "Write" } else { "Late write" };
     let long = format!("{what} replaced {}", price(late.replaced));
@@ -53,7 +53,7 @@ fn blame(set: &Set<'_>, id: NodeId) -> Option<Remark> {
 }
 
 /// Returns the highest-priority remark about a node that is not down.
-fn activity(set: &Set<'_>, id: NodeId) -> Option<Remark> {
+fn activity(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let warn = |wordings: &[&str], sign| Some(Remark::new(wordings, Color::Warn, sign));
     let client = set.client(id);
     if let Some((from, Some(to))) = set.pause(id)

@@ -1,7 +1,7 @@
 //! The store, and the gate in front of it that compares fencing tokens.
 
 use super::labels::{Remark, amount, bold, fitting};
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::Note;
@@ -15,7 +15,7 @@ enum Decision {
     Rejected { token: u32, highest: u32 },
 }
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let (id, mut items) = (set.lease.store(), Vec::new());
     let decision = set.current_notes().find_map(|(.., note)| match *note {
         Note::Accepted { token, .. } => Some(Decision::Accepted { token }),
@@ -51,7 +51,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     items
 }
 
-fn cylinder(set: &Set<'_>) -> Item {
+fn cylinder(set: &SceneContext<'_>) -> Item {
     let (frame, outage) = (set.layout.store, things::outage(set.shot.status(set.lease.store())));
     let (half, side) = (frame.width as i32 / 2, frame.height as i32 - 14);
     let body = format!("M-{half} 7v{side}a{half} 7 0 0 0 {} 0v-{side}z", 2 * half);
@@ -80,7 +80,7 @@ fn cylinder(set: &Set<'_>) -> Item {
 }
 
 /// Returns the barrier and its sign. Both lift for a write that is accepted.
-fn gate(set: &Set<'_>, decision: Option<Decision>) -> [Item; 2] {
+fn gate(set: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let frame = set.layout.gate;
     let (color, lift) = match decision {
         Some(Decision::Rejected { .. }) => (Color::Bad, 0.0),
@@ -95,7 +95,7 @@ fn gate(set: &Set<'_>, decision: Option<Decision>) -> [Item; 2] {
     let post = |x: f64| Shape::rect(frame.part(x, -4.0, 9.0, height + 4.0), 3.0).fill(Color::WOOD);
     let stripes = (0..(bar.width as i32 - 8) / 20).map(|at| format!("M{} -5h10v10h-10z", at * 20));
     let stripes = Shape::path(bar.at(12.0, 6.0), stripes.collect::<String>());
-    let dash = if set.lease.keeps(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };
+    let dash = if set.lease.is_enabled(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };
     let barrier = Item::new("barrier", frame).backdrop().shapes([
         post(0.0),
         post(frame.width - 9.0),

@@ -3,7 +3,7 @@
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::kit::names::letter;
@@ -16,7 +16,7 @@ const TERMS_MAX: usize = 16;
 const PITCH: f64 = 24.0;
 
 struct Timeline<'t> {
-    set: &'t Set<'t>,
+    set: &'t SceneContext<'t>,
     terms: &'t [Term],
     /// The terms of holders.
     held: Vec<&'t Term>,
@@ -26,7 +26,7 @@ struct Timeline<'t> {
     to: Time,
 }
 
-pub(super) fn item(set: &Set<'_>) -> Option<Item> {
+pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
     let (frame, length, now) = (set.layout.timeline?, set.lease.lease.0, set.shot.now());
     let mut terms = terms::recent(set.lease, set.shot);
     let latest = terms.iter().map(|it| it.to.0).filter(|to| *to < u64::MAX).max().unwrap_or(length);

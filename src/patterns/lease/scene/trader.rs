@@ -1,6 +1,6 @@
 //! Draws the traders with their last prices, the bill that compares their costs, and the poster.
 
-use super::Set;
+use super::SceneContext;
 use super::labels::{Remark, amount, bold};
 use super::layout::Desk;
 use super::trades::Trade;
@@ -17,7 +17,7 @@ fn look(number: u16) -> (Color, Outfit) {
 }
 
 /// Returns the items of Trader 1 or 2.
-pub(super) fn items(set: &Set<'_>, number: u16) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>, number: u16) -> Vec<Item> {
     let (id, index) = (set.lease.trader_id(number), usize::from(number - 1));
     let (desk, trade) = (set.layout.desks[index], set.trades[index]);
     let mood = match trade {
@@ -76,7 +76,7 @@ fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color))
 
 /// Returns the inset that compares what the traders paid. With leases it appears only while a
 /// trader's last price was outdated.
-pub(super) fn bill(set: &Set<'_>) -> Option<Item> {
+pub(super) fn bill(set: &SceneContext<'_>) -> Option<Item> {
     let stale = set.trades.iter().flatten().find(|trade| trade.is_stale());
     let frame = set.layout.bill.filter(|_| stale.is_some() || !set.lease.is_leased())?;
     let border = if stale.is_some() { Color::Bad } else { Color::Edge };

@@ -1,7 +1,7 @@
 //! The live verdict, and the summary for screen readers.
 
 use super::labels::{amount, seconds};
-use super::{Set, coordinator};
+use super::{SceneContext, coordinator};
 use crate::draw::{Color, things};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::text::{node, price, role};
@@ -10,7 +10,7 @@ use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span, Status};
 
 /// Returns the harm that is in view, or else the safety margin at the current clock speeds.
-pub(super) fn verdict(set: &Set<'_>) -> (String, Color) {
+pub(super) fn verdict(set: &SceneContext<'_>) -> (String, Color) {
     let lease = set.lease;
     let mut trades = (1..).zip(set.trades).filter_map(|(number, it)| Some((number, it?)));
     if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
@@ -33,7 +33,7 @@ pub(super) fn verdict(set: &Set<'_>) -> (String, Color) {
     if !lease.stops() {
         return ("The holder never stops".to_string(), Color::Bad);
     }
-    if !lease.keeps(Line::OwnClock) || !lease.keeps(Line::CountFromRequest) {
+    if !lease.is_enabled(Line::OwnClock) || !lease.is_enabled(Line::CountFromRequest) {
         return ("The holder may stop too late".to_string(), Color::Warn);
     }
     let rate = |id: NodeId| set.shot.world.slot(id).clock.rate_ppm();
@@ -48,7 +48,7 @@ pub(super) fn verdict(set: &Set<'_>) -> (String, Color) {
     }
 }
 
-pub(super) fn summary(set: &Set<'_>) -> String {
+pub(super) fn summary(set: &SceneContext<'_>) -> String {
     let (lease, trace) = (set.lease, set.shot.trace);
     let mut sentences = Vec::new();
     for id in (0..=lease.trader_id(2).0).map(NodeId) {

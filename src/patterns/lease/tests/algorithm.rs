@@ -32,7 +32,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 /// Legacy links that name a mistake must give the same run as switching off its line.
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
-    rules::old_words_mean_the_same::<Lease>(
+    rules::check_legacy_links::<Lease>(
         &RULES,
         &[
             "latency=exponential&loss=5%&do=1s.crash.L~2s.restart.L",

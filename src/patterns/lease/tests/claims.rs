@@ -8,7 +8,7 @@ use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{broken, card};
 use crate::patterns::testing::{
-    breaks, holds, keeps_its_promises, metric, moments, promised, standing,
+    assert_no_violations, breaks, holds, metric, moments, promised, standing,
 };
 use crate::run::Trace;
 use crate::run::trace::Standing;
@@ -24,7 +24,7 @@ fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
 #[test]
 fn the_default_link_runs_the_scenario() {
     let seen = see("");
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
     let order = [
         first!(seen, "L", Note::Granted { to: A, token: 33 }),
         first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }),
@@ -52,7 +52,7 @@ fn the_next_holder_sets_the_price() {
         for seed in 1..=8 {
             let trace = run(&format!("nodes={nodes}&seed={seed}"));
             assert_metrics(&trace, &[("accepted", 2.0), ("price", 96.0), ("trades", 4.0)]);
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
         }
     }
 }
@@ -69,7 +69,7 @@ fn claim_1_only_the_holder_sets_the_price() {
     assert_eq!(first!(seen, "T1", Note::Traded { at: A, price: 95, .. }), 1_540_000);
     assert_eq!(first!(seen, "T2", Note::Traded { at: B, price: 95, .. }), 1_830_000);
     assert_metrics(&seen, &[("accepted", 1.0), ("trades", 2.0), ("stale_trades", 0.0)]);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn claim_3_waiting_is_enough() {
     assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 9_020_000);
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 9_080_000);
     assert_metrics(&seen, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
     // For any crash time, the gap is at most the lease, plus one delay for the renewal and three
     // for the takeover.
     for (crash, least) in [(1_000, 4_000), (2_010, 5_000), (3_990, 3_000), (4_030, 4_900)] {
@@ -168,7 +168,7 @@ fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
         assert_eq!(rejects, 8_020_000);
         assert_metrics(&fenced, &[("accepted", 1.0), ("rejected", 1.0), ("price", 96.0)]);
         assert_metrics(&fenced, &[("stale_trades", 0.0)]);
-        keeps_its_promises(&fenced);
+        assert_no_violations(&fenced);
     }
 }
 
@@ -181,13 +181,13 @@ fn claim_10_a_coordinator_that_forgot_waits() {
     assert_eq!(grants[0], 20_000);
     assert!(grants[1] >= 6_500_000, "{grants:?}");
     assert_eq!(first!(waits, "A", Note::Lost { .. }), 2_040_000, "its renewal is rejected");
-    keeps_its_promises(&waits);
+    assert_no_violations(&waits);
     let disk = shown("reads-disk");
     first!(disk, "L", Note::Back { holder: Some(A), .. });
     assert_eq!(times!(disk, "A", Note::Lost { .. }), [0_u64; 0]);
     assert_eq!(times!(disk, "L", Note::Granted { .. }), [30_000], "forced, then granted");
     assert_eq!(disk.costs.forced_writes, 1, "renewals force nothing");
-    keeps_its_promises(&disk);
+    assert_no_violations(&disk);
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn claim_11_the_holder_stops_first() {
     assert_eq!(bars(&seen, "A"), [(card::holds(33), 40_000, 3_300_000)]);
     let kept = bars(&seen, "L").swap_remove(0);
     assert_eq!(kept, (card::has_it(A, Some(33)), 20_000, 5_020_000));
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 /// The countdown bar exists exactly while the lease runs on its holder's clock, and refills at each

@@ -6,7 +6,7 @@ use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{broken, unless};
-use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, standing};
+use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, standing};
 use crate::run::trace::Standing;
 use crate::sim::Span;
 
@@ -32,7 +32,7 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     assert_eq!(first!(fast, "L", Note::RanOut { .. }), 20_000 + 2_941_177);
     let within = shown("within-ratio");
     assert_eq!(first!(within, "A", Note::Lost { .. }), 4_714_286);
-    keeps_its_promises(&within);
+    assert_no_violations(&within);
     holds(&within, ONE);
 }
 
@@ -48,7 +48,7 @@ fn claim_6_offsets_never_matter() {
             let seen = see(&format!("offset={offset}&latency=constant&skip=all&{cut}"));
             assert_eq!(first!(seen, "A", Note::Lost { .. }), 3_300_000, "{offset} {jump}");
             assert_eq!(first!(seen, "L", Note::RanOut { .. }), 5_020_000, "{offset} {jump}");
-            keeps_its_promises(&seen);
+            assert_no_violations(&seen);
         }
     }
 }
@@ -70,7 +70,7 @@ fn the_ratio_is_exact() {
         let trace = run(&cut_off(&format!("{setting}&skew={skew}&do=1s.cut.A-L")));
         assert_eq!(promised(&trace, ONE).is_ok(), safe, "{skew}");
         if safe {
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
         }
     }
     // Well beyond the bound, the overlap occurs: 10 s at 66% end 151 ms after the 15 s.
@@ -78,11 +78,11 @@ fn the_ratio_is_exact() {
     breaks(&trace, ONE);
     // A ratio of 1.4 is safe even if both clocks are wrong: 120% and 85.8%.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
-    keeps_its_promises(&run(&cut_off(&format!("{setting}&{both}"))));
+    assert_no_violations(&run(&cut_off(&format!("{setting}&{both}"))));
     // A fast holder stops early. That costs time, not safety.
     let fast = see(&cut_off(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
     assert_eq!(first!(fast, "A", Note::Lost { .. }), 6_666_667);
-    keeps_its_promises(&fast);
+    assert_no_violations(&fast);
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn with_equal_windows_clocks_must_be_true() {
     let equal = "lease=2s&deadline=2s&renew=1.9s&retry=1.6s";
     let trace = run(&cut_off(&format!("{equal}&do=1s.cut.A-L")));
     assert_eq!(promised(&trace, ONE), Ok(()));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     let off = run(&cut_off(&format!("{equal}&skew=-0.0001%&do=1s.cut.A-L")));
     assert!(promised(&off, ONE).is_err());
 }
@@ -122,7 +122,7 @@ fn only_the_ratio_of_clock_rates_matters() {
         let trace = run(&cut_off(&format!("{setting}&{clocks}")));
         assert_eq!(promised(&trace, ONE).is_ok(), safe, "{clocks}");
         if safe {
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
             holds(&trace, ONE);
         }
     }

@@ -3,7 +3,7 @@
 use super::{see, shown};
 use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::roles::{A, B};
-use crate::patterns::testing::{keeps_its_promises, metric};
+use crate::patterns::testing::{assert_no_violations, metric};
 use crate::sim::Span;
 
 #[test]
@@ -14,7 +14,7 @@ fn claim_8_a_single_point_of_failure() {
     assert_eq!(first!(seen, "B", Note::NotHolder { price: 96, .. }), 4_500_000);
     assert_eq!(metric(&seen, "accepted"), Some(0.0));
     assert_eq!(times!(seen, "B", Note::Holds { .. }), [0_u64; 0]);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -26,7 +26,7 @@ fn a_released_lease_is_granted_at_once() {
     let other = see("latency=constant&skip=all&do=1s.release.B");
     assert_eq!(times!(other, "L", Note::Freed { .. }), [0_u64; 0]);
     assert_eq!(first!(other, "B", Note::NothingToRelease), 1_000_000);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn a_restarted_holder_gets_a_new_token() {
     let seen = see("latency=constant&skip=all&do=1s.update.A.95~1.03s.crash.A~1.5s.restart.A");
     let held = times!(seen, "A", Note::Holds { token: 34, tenure: Tenure::New, .. });
     assert_eq!(held, [1_540_000], "it need not wait for itself");
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn a_resent_write_is_applied_once() {
     let old = "do=1s.update.A.95~1.01s.dup.A-S.2~0.hold.A-S.2~2s.update.A.96~3s.deliver.A-S.2";
     let seen = see(&format!("latency=constant&skip=all&{old}"));
     assert_eq!(metric(&seen, "price"), Some(96.0));
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn a_holder_with_an_open_write_does_not_show_its_copy() {
     first!(seen, "T1", Note::Traded { at: B, price: 95, .. });
     first!(seen, "T2", Note::Traded { at: A, price: 95, .. });
     assert_eq!(times!(seen, "A", Note::Shown { .. }), [0_u64; 0]);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -78,14 +78,14 @@ fn a_paused_holder_finds_out_before_it_acts() {
     let seen = see("latency=constant&skip=all&do=1s.pause.A~2.5s.update.A.95~9s.resume.A");
     assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 9_000_000);
     assert_eq!(metric(&seen, "accepted"), Some(0.0));
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
 fn the_answer_to_an_old_request_is_too_late() {
     let seen = see("latency=constant&skip=all&do=0.delay.L-A.1.4s~30ms.cut.A-L");
     assert_eq!(times!(seen, "A", Note::Holds { .. }), [0_u64; 0]);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
     let slow = see("latency=constant&skip=all&do=0.delay.L-A.1.3.2s~30ms.cut.A-L");
     let left = Span::ms(80);
     let holds = |note: &Note| *note == Note::Holds { token: 33, tenure: Tenure::New, left };
@@ -104,5 +104,5 @@ fn a_holder_does_not_trust_its_copy_while_a_write_of_its_own_may_still_arrive() 
     assert_eq!(renewed, 4_220_000);
     assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 4_520_000);
     first!(seen, "T1", Note::Traded { at: A, price: 95, .. });
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }

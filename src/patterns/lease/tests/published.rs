@@ -5,7 +5,7 @@ use crate::patterns::lease::coordinator::{Kept, Table};
 use crate::patterns::lease::message::{Note, Why};
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::timing::Window;
-use crate::patterns::testing::keeps_its_promises;
+use crate::patterns::testing::assert_no_violations;
 use crate::sim::{LocalTime, NodeId, Span};
 
 const LEASE: Span = Span::seconds(10);
@@ -54,7 +54,7 @@ fn renewal_matches_etcd() {
     let interventions = "do=1s.cut.A-L~2s.crash.L~3s.restart.L";
     let back = see(&format!("coordinator=durable&latency=constant&skip=all&{interventions}"));
     assert_eq!(first!(back, "L", Note::RanOut { of: A }), 8_000_000);
-    keeps_its_promises(&back);
+    assert_no_violations(&back);
 }
 
 /// The holder's lease ends one deadline after its request, and the coordinator's one lease after

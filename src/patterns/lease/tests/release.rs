@@ -6,7 +6,7 @@ use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::ORDER;
 use crate::patterns::lease::message::{Loss, Message, Note, Tenure};
 use crate::patterns::lease::roles::B;
-use crate::patterns::testing::{holds, keeps_its_promises, metric, moments};
+use crate::patterns::testing::{assert_no_violations, holds, metric, moments};
 use crate::sim::NodeId;
 
 /// Asserts that no node sends a write with a token that it has stopped using.
@@ -88,7 +88,7 @@ fn a_renewal_under_way_does_not_outlive_the_release() {
             let again = held.into_iter().find(|time| *time > given);
             assert!(again.is_none_or(|time| time >= given + 5_000_000), "{keeping} {ms}");
             first!(seen, "B", Note::Holds { tenure: Tenure::New, .. });
-            keeps_its_promises(&seen);
+            assert_no_violations(&seen);
         }
     }
 }
@@ -101,7 +101,7 @@ fn a_node_that_cannot_finish_lets_the_lease_expire() {
     assert_eq!(first!(seen, "A", Note::Lost { token: 33, .. }), 3_300_000);
     assert_eq!(times!(seen, "A", Note::Renewing { .. }), [0_u64; 0]);
     assert!(first!(seen, "B", Note::Holds { token: 34, .. }) > 5_000_000);
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 /// While the node prepares a write, its lease expires, is not renewed, or is lost in a crash.

@@ -3,7 +3,7 @@
 use super::{see, shown};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::A;
-use crate::patterns::testing::keeps_its_promises;
+use crate::patterns::testing::assert_no_violations;
 
 #[test]
 fn claim_9_one_of_three_may_be_down() {
@@ -11,11 +11,11 @@ fn claim_9_one_of_three_may_be_down() {
     assert_eq!(times!(seen, "A", Note::Lost { .. }), [0_u64; 0]);
     first!(seen, "B", Note::Holds { token: 34, .. });
     first!(seen, "S", Note::Accepted { price: 96, token: 34, .. });
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
     let two = shown("two-of-three");
     assert_eq!(first!(two, "A", Note::Lost { .. }), 3_300_000);
     assert_eq!(times!(two, "B", Note::Holds { .. }), [0_u64; 0]);
-    keeps_its_promises(&two);
+    assert_no_violations(&two);
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn the_lease_survives_rolling_coordinator_restarts() {
     assert_eq!(times!(seen, "A", Note::Lost { .. }), [0_u64; 0]);
     let joined = first!(seen, "L1", Note::Extended { to: A, token: 33 });
     assert_eq!(joined, 8_020_000, "after 6.5 s, when Node A next renews");
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn a_token_confirmed_by_one_coordinator_is_not_reissued() {
     let interventions = "do=0.drop.A-L2.2~0.drop.A-L3.2~70ms.crash.A";
     let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
     first!(seen, "B", Note::Holds { token: 34, .. });
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn five_competing_nodes_converge_on_a_holder() {
         let interventions = "do=1s.crash.A~1.5s.crash.L2";
         let query = format!("coordinator=replicated&nodes=5&skip=all&seed={seed}&{interventions}");
         let seen = see(&query);
-        keeps_its_promises(&seen);
+        assert_no_violations(&seen);
         let others = ["B", "C", "D", "E"];
         held +=
             others.iter().filter(|code| !times!(seen, code, Note::Holds { .. }).is_empty()).count();
@@ -62,5 +62,5 @@ fn a_late_grant_for_an_abandoned_request_is_ignored() {
     let seen = see("coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
                     delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A");
     assert!(seen.has(|note| matches!(note, Note::Freed { .. })));
-    keeps_its_promises(&seen);
+    assert_no_violations(&seen);
 }

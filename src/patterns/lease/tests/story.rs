@@ -81,7 +81,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
 /// A learner who picked another answer can open a run in which that answer is correct.
 #[test]
 fn alternative_answers_are_correct_in_their_runs() {
-    crate::patterns::testing::answers_are_elsewhere::<Lease>();
+    crate::patterns::testing::check_alternative_answers::<Lease>();
 }
 
 /// A caption must change when a rule that it describes is switched off.

@@ -5,7 +5,7 @@ use super::{run, shown};
 use crate::lesson::{Choice, Lesson};
 use crate::patterns::lease::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TOKENS};
 use crate::patterns::lease::{Lease, Mistake};
-use crate::patterns::testing::{breaks, experiment, keeps_its_promises, promised};
+use crate::patterns::testing::{assert_no_violations, breaks, experiment, promised};
 
 #[test]
 fn every_broken_rule_breaks_a_guarantee() {
@@ -24,7 +24,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         }
         let link = experiment::<Lease>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
-        keeps_its_promises(&run(&link.replace(word, "mistake=none")));
+        assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }
 }
 

@@ -1,7 +1,7 @@
 //! A clinic with the patient's chart on a clipboard.
 
 use super::chart::{self, fitting};
-use super::{NO_QUORUMS, Set, WRITE};
+use super::{NO_QUORUMS, SceneContext, WRITE};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::record::{Copy, clinic as name, letter};
@@ -10,7 +10,7 @@ use crate::sim::{NodeId, Status};
 /// A clinic that is at least this wide has a full name, a window and a door.
 const FULL_WIDTH: f64 = 140.0;
 
-pub(super) fn clinic(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn clinic(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (set.layout.clinic(id), set.shot.status(id));
     let outage = things::outage(status);
     let paint = |shape: Shape, fill: Color| match outage {
@@ -52,7 +52,7 @@ pub(super) fn clinic(set: &Set<'_>, id: NodeId) -> Item {
     item.children(inside).node(id)
 }
 
-fn furnishings(set: &Set<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
+fn furnishings(set: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     if set.layout.clinic(id).width < FULL_WIDTH {
         let margin = if walls.width > 60.0 { 5.0 } else { 1.0 };
         let board = walls.part(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
@@ -68,12 +68,12 @@ fn furnishings(set: &Set<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
 }
 
 /// Returns whether `copy` holds the latest write that has been sent.
-pub(super) fn is_current(set: &Set<'_>, copy: &Copy) -> bool {
+pub(super) fn is_current(set: &SceneContext<'_>, copy: &Copy) -> bool {
     let latest = set.requests.write.as_ref().and_then(|write| write.version);
     latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, set.lesson.conflict))
 }
 
-fn clipboard(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
+fn clipboard(set: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let clinic = set.shot.world.node(id);
     let copy = set.copy(id);
     let hints: String = clinic.hints.keys().map(|owner| letter(owner.0)).collect();

@@ -2,7 +2,7 @@
 
 use super::chart::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
-use super::{NO_QUORUMS, Set, color};
+use super::{NO_QUORUMS, SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape};
@@ -18,7 +18,7 @@ pub(super) struct Speech {
     color: Color,
 }
 
-pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
     let (key, name, tail) = match ask {
         Ask::Write => ("writer", "Doctor 1", Tail::Left),
         Ask::Read => ("reader", "Doctor 2", Tail::Right),
@@ -61,7 +61,7 @@ pub(super) fn items(set: &Set<'_>, ask: Ask) -> Vec<Item> {
 }
 
 /// Names the clinic of a doctor's latest request, below her name.
-fn clinic_label(set: &Set<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
+fn clinic_label(set: &SceneContext<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
     let request = set.requests.latest(ask).filter(|_| set.layout.is_wide())?;
     let words = format!("at {}", clinic(request.op.at));
     let margin = text::width(&words, MIN_SIZE) / 2.0 + 3.0;
@@ -70,7 +70,7 @@ fn clinic_label(set: &Set<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
     Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(ask))))
 }
 
-pub(super) fn speech(set: &Set<'_>, ask: Ask) -> Option<Speech> {
+pub(super) fn speech(set: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
     let request = set.requests.latest(ask)?;
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
@@ -105,7 +105,7 @@ pub(super) fn speech(set: &Set<'_>, ask: Ask) -> Option<Speech> {
     }
 }
 
-fn answered(set: &Set<'_>, read: &Request, copy: &Copy) -> Speech {
+fn answered(set: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
     let seen = allergies(copy);
     let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
     let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), set.lesson.conflict));
@@ -132,7 +132,7 @@ fn answered(set: &Set<'_>, read: &Request, copy: &Copy) -> Speech {
     Speech { wordings, mood, color }
 }
 
-fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
+fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
     let (frame, request) = (set.layout.seat(ask), set.requests.latest(ask));
     let home = request.map(|request| request.op.at);
     let status = home.map_or(Status::Up, |home| set.shot.status(home));
@@ -169,7 +169,7 @@ fn coordinator(set: &Set<'_>, ask: Ask, key: &str) -> Item {
 }
 
 /// Returns "ACKs: 2 of 3 needed" above a circle for each reply that the request needs.
-fn counter(set: &Set<'_>, ask: Ask, body: Rect) -> Vec<Item> {
+fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let request = set.requests.latest(ask);
     let (noun, needs) = match ask {
         Ask::Write => ("ACKs", set.lesson.acks_needed()),

@@ -3,7 +3,7 @@
 use super::chart::{self, fitting};
 use super::clinic::is_current;
 use super::requests::Request;
-use super::{NO_OVERLAP, NO_QUORUMS, READ, Set, WRITE, repair};
+use super::{NO_OVERLAP, NO_QUORUMS, READ, SceneContext, WRITE, repair};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::Quorum;
@@ -19,7 +19,7 @@ struct Row<'s> {
     request: Option<&'s Request>,
 }
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = legend(set).into_iter().collect();
     if set.shot.has_cue(NO_QUORUMS) {
         items.extend(set.nodes().filter_map(|id| write_status(set, id)));
@@ -32,7 +32,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     items
 }
 
-fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
+fn rows<'s>(set: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     let (write, read) = (set.requests.write.as_ref(), set.requests.read.as_ref());
     if set.write_back.is_some() {
         let earlier = set.requests.earlier_read.as_ref();
@@ -57,7 +57,7 @@ fn rows<'s>(set: &'s Set<'_>) -> Vec<Row<'s>> {
     rows
 }
 
-fn row(set: &Set<'_>, index: usize, row: &Row<'_>) -> Item {
+fn row(set: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     let cell = |id: NodeId| {
         let frame = set.layout.cell(id, index);
         let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
@@ -102,7 +102,7 @@ fn reply(copy: Option<&Copy>) -> Vec<String> {
 }
 
 /// Frames the clinics that acknowledged the write and replied to the read in the row below.
-fn overlaps(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+fn overlaps(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     let (is_hidden, first) = (set.shot.has_cue(NO_OVERLAP), usize::from(set.write_back.is_some()));
     let (Some(write), Some(read), false) =
         (rows[first].request, rows[first + 1].request, is_hidden)
@@ -122,7 +122,7 @@ fn overlaps(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 
 /// Returns the column to the right of the rows: the R + W inequality once a read is answered, or
 /// each request's result if the inequality does not explain the outcome.
-fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+fn results(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     const ROOM: f64 = 112.0;
     let last = set.nodes().last().unwrap_or(NodeId(0));
     let line = |index: usize, words: String, color: Color| {
@@ -176,7 +176,7 @@ fn results(set: &Set<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 
 /// Returns the label below a clinic that shows whether the write reached it, once the write is
 /// confirmed to the doctor.
-fn write_status(set: &Set<'_>, id: NodeId) -> Option<Item> {
+fn write_status(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     set.requests.write.as_ref().filter(|write| !write.is_open())?;
     let is_on_its_way = set.shot.flights().iter().any(|(flight, sent)| {
         flight.is_under_way() && sent.to == id && matches!(sent.message, Message::Write { .. })
@@ -195,7 +195,7 @@ fn write_status(set: &Set<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns a legend of the versions' values, if charts only have room for a version.
-fn legend(set: &Set<'_>) -> Option<Item> {
+fn legend(set: &SceneContext<'_>) -> Option<Item> {
     let copies = || set.lesson.replicas().map(|id| set.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;
     let oldest = copies().min_by_key(|copy| copy.newest())?;

@@ -2,7 +2,7 @@
 
 use super::chart::{allergies, capitalized, contents, short_version, version};
 use super::clinic::is_current;
-use super::{NO_QUORUMS, NO_REPAIR, Set, WRITE, color};
+use super::{NO_QUORUMS, NO_REPAIR, SceneContext, WRITE, color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::patterns::quorum::Quorum;
@@ -10,7 +10,7 @@ use crate::patterns::quorum::message::{Ask, Message};
 use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::{NodeId, OpId};
 
-pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
     let ask = set.requests.active();
     let Some(request) = set.requests.latest(ask) else { return };
     for id in set.nodes() {
@@ -25,7 +25,7 @@ pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
     }
 }
 
-pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_messages(set: &SceneContext<'_>, scene: &mut Scene) {
     for (flight, sent) in set.shot.flights() {
         if set.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
             continue;
@@ -48,7 +48,7 @@ pub(super) fn add_messages(set: &Set<'_>, scene: &mut Scene) {
 
 /// Returns the label of an obsolete message. The label is empty unless the message explains a stale
 /// chart: the latest write, or a reply that would have changed the answer.
-fn obsolete_label(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
+fn obsolete_label(set: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     let latest = |ask: Ask, op: &OpId| set.requests.latest(ask).filter(|it| it.op == *op);
     match sent.message {
         Message::Write { op, .. } if latest(Ask::Write, op).is_some() => {
@@ -68,7 +68,7 @@ fn obsolete_label(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
 
 /// Returns whether a message is obsolete: a reply that comes too late to count, or part of a
 /// request that a newer request has replaced.
-fn is_obsolete(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
+fn is_obsolete(set: &SceneContext<'_>, flight: Flight, message: &Message) -> bool {
     let active = set.requests.latest(set.requests.active());
     let is_open = |op: &OpId| {
         let mut entries = set.shot.world.history().entries();
@@ -86,7 +86,7 @@ fn is_obsolete(set: &Set<'_>, flight: Flight, message: &Message) -> bool {
 
 /// Returns a message's track. Messages of a request whose coordinator is drawn run between that
 /// coordinator and a clinic. All others run from clinic to clinic.
-fn track(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Track {
+fn track(set: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Track {
     let is_shown = |ask: Ask| set.layout.is_wide() || ask == set.requests.active();
     let at_home = |ask: Ask, home: NodeId| {
         is_shown(ask) && set.requests.latest(ask).is_some_and(|request| request.op.at == home)
@@ -114,7 +114,7 @@ fn track(set: &Set<'_>, sent: &Sent<'_, Quorum>) -> Track {
     track.unwrap_or_else(|| set.layout.between(sent.from, sent.to))
 }
 
-fn cargo(set: &Set<'_>, message: &Message) -> Cargo {
+fn cargo(set: &SceneContext<'_>, message: &Message) -> Cargo {
     let carrying = |verb: &str, copy: &Copy| {
         Cargo::new(format!("{verb}: {}", capitalized(&allergies(copy))), short_version(copy))
     };

@@ -52,7 +52,7 @@ fn color(ask: Ask) -> Color {
 }
 
 /// The inputs for drawing one moment: the run's state, the layout and the latest requests.
-struct Set<'s> {
+struct SceneContext<'s> {
     lesson: &'s Quorum,
     shot: &'s Shot<'s, Quorum>,
     layout: Layout,
@@ -69,7 +69,7 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     } else {
         None
     };
-    let set = Set { lesson, shot, layout, requests, write_back };
+    let set = SceneContext { lesson, shot, layout, requests, write_back };
     let mut scene = Scene::new(room);
     if let Some(write_back) = &set.write_back {
         write_back.add_tracks(&set, &mut scene);
@@ -99,7 +99,7 @@ fn verdict(lesson: &Quorum) -> (String, Color) {
     }
 }
 
-impl Set<'_> {
+impl SceneContext<'_> {
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.shot.world.slots().len() as u16).map(NodeId)
     }

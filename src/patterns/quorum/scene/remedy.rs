@@ -2,7 +2,7 @@
 
 use super::chart::short_version;
 use super::requests::{Requests, State};
-use super::{Set, WRITE};
+use super::{SceneContext, WRITE};
 use crate::draw::{Color, Point, Room, Scene, things};
 use crate::patterns::quorum::Conflict;
 use crate::patterns::quorum::message::Ask;
@@ -30,7 +30,7 @@ impl WriteBack {
     }
 
     /// Draws the paths of the write-back in place of the run's tracks and messages.
-    pub(super) fn add_tracks(&self, set: &Set<'_>, scene: &mut Scene) {
+    pub(super) fn add_tracks(&self, set: &SceneContext<'_>, scene: &mut Scene) {
         let center = match set.layout.room {
             Room::Wide => Point::new(170.0, 150.0),
             Room::Presenting => Point::new(130.0, 134.0),

@@ -1,14 +1,14 @@
 //! Read repair in retrospect: the replies that came late, and the paths of the repairs.
 
 use super::requests::Request;
-use super::{READ, REPAIR, Set};
+use super::{READ, REPAIR, SceneContext};
 use crate::draw::{Scene, Shape, things};
 use crate::patterns::quorum::message::{Ask, Message};
 use crate::patterns::quorum::record::Copy;
 use crate::sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.
-pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
     let words = if set.layout.is_wide() { "Read repair" } else { "Repair" };
     for id in set.nodes().filter(|id| set.requests.repaired.contains(id)) {
         let track = set.layout.to_clinic(Ask::Read, id);
@@ -20,7 +20,7 @@ pub(super) fn add_tracks(set: &Set<'_>, scene: &mut Scene) {
 }
 
 /// Returns the copy that a clinic sent to `read`, while the story is about read repair.
-pub(super) fn reply<'s>(set: &Set<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
+pub(super) fn reply<'s>(set: &SceneContext<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
     if !set.shot.has_cue(REPAIR) {
         return None;
     }

@@ -1,12 +1,12 @@
 //! The rules of a chapter, stated at its opening in the space that messages will use.
 
-use super::{READ, Set, WRITE};
+use super::{READ, SceneContext, WRITE};
 use crate::draw::{Color, Item, Point, Room, Sign, things};
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::Ask;
 use crate::sim::NodeId;
 
-pub(super) fn rules(set: &Set<'_>) -> Item {
+pub(super) fn rules(set: &SceneContext<'_>) -> Item {
     let Quorum { n, r, w, .. } = set.lesson;
     let write = (format!("A write needs {w} of {n} ACKs"), WRITE, None);
     let read = if set.lesson.read_repair {

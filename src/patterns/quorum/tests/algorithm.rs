@@ -27,7 +27,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 /// Existing links that name a mistake keep their meaning: the matching line is switched off.
 #[test]
 fn a_mistake_is_equivalent_to_a_disabled_line() {
-    rules::old_words_mean_the_same::<Quorum>(
+    rules::check_legacy_links::<Quorum>(
         &RULES,
         &["workload=busy&clients=4&latency=exponential&dup=20%", "handoff=hints"],
     );

@@ -14,7 +14,7 @@ use super::{Quorum, text};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::testing::{
-    badges, breaks, experiment, figure, holds, keeps_its_promises, measure, metric, notes,
+    assert_no_violations, badges, breaks, experiment, figure, holds, measure, metric, notes,
     promised, standing,
 };
 use crate::run::Trace;
@@ -242,7 +242,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
         let link = experiment::<Quorum>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
-        keeps_its_promises(&run(&link.replace(word, "mistake=none")));
+        assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }
 }
 

@@ -374,7 +374,7 @@ fn no_text_is_too_long() {
 /// A learner who predicted another answer can open a run in which that answer is correct.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
-    crate::patterns::testing::answers_are_elsewhere::<Quorum>();
+    crate::patterns::testing::check_alternative_answers::<Quorum>();
 }
 
 /// With `contact=quorum` a request goes only to R or W clinics. Otherwise it goes to all.

@@ -1,6 +1,6 @@
 //! The machine and its sensors.
 
-use super::Set;
+use super::SceneContext;
 use super::plant::{Condition, Plant};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
@@ -19,7 +19,7 @@ m16 0l7-12h6l-7 12z";
 const RIVETS: &str = "M-56-26v.1M24-26v.1M-56 22v.1M24 22v.1M40 24v.1M55 24v.1M70 24v.1";
 const HEAT: &str = "M-7-81c-6-6 6-12 0-18M5-81c-6-6 6-12 0-18M17-81c-6-6 6-12 0-18";
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let layout = &set.layout;
     let drawing = body(layout.machine, layout.machine_scale, &set.plant);
     let label = plate("state", layout.plate, set.plant.condition());
@@ -101,7 +101,7 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
 }
 
 /// Returns a sensor with its last request, its number of tries, and an hourglass while it waits.
-fn sensor(set: &Set<'_>, number: u16, frame: Rect) -> Item {
+fn sensor(set: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = set.raft.sensor(number);
     let (asked, outage) = (set.plant.asked[id.index()], things::outage(set.shot.status(id)));
     let (value, color) = match (outage, asked) {

@@ -1,7 +1,7 @@
 //! The listeners: the operator, the event stream and the database.
 
 use super::plant::{Condition, News};
-use super::{GUIDED, Set, factory};
+use super::{GUIDED, SceneContext, factory};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
@@ -15,11 +15,11 @@ const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 
 
 /// Returns whether a listener is drawn. Among the chapters, only the one without replication shows
 /// a listener, from its first request on.
-pub(super) fn is_shown(set: &Set<'_>, id: NodeId) -> bool {
+pub(super) fn is_shown(set: &SceneContext<'_>, id: NodeId) -> bool {
     !set.shot.has_cue(GUIDED) || (!set.is_replicated() && set.plant.asked[id.index()].is_some())
 }
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let raft = set.raft;
     let all = [
         (raft.stream(), stream(set)),
@@ -40,7 +40,7 @@ fn event_color(event: Event) -> Color {
 }
 
 /// Returns the name under a listener, or the word for its outage.
-fn caption(set: &Set<'_>, id: NodeId, at: Point, name: &str) -> Shape {
+fn caption(set: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     match things::outage(set.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
         None => Shape::text(at, name, MIN_SIZE).fill(Color::Soft),
@@ -49,13 +49,13 @@ fn caption(set: &Set<'_>, id: NodeId, at: Point, name: &str) -> Shape {
 }
 
 /// Returns the box of a listener at `center`, and the baseline of its name.
-fn frame(set: &Set<'_>, center: Point, width: f64) -> (Rect, Point) {
+fn frame(set: &SceneContext<'_>, center: Point, width: f64) -> (Rect, Point) {
     let (above, below) = if set.layout.is_narrow() { (13.0, 25.0) } else { (20.0, 37.0) };
     let frame = Rect::new(center.x - width / 2.0, center.y - above, width, above + below + 4.0);
     (frame, center.offset(0.0, below))
 }
 
-fn stream(set: &Set<'_>) -> Item {
+fn stream(set: &SceneContext<'_>) -> Item {
     let (id, center) = (set.raft.stream(), set.layout.listeners[0]);
     let (name, width, height) =
         if set.layout.is_narrow() { ("Stream", 74.0, 22.0) } else { ("Event stream", 86.0, 34.0) };
@@ -79,7 +79,7 @@ fn stream(set: &Set<'_>) -> Item {
     item.shape(caption(set, id, baseline, name)).children(record)
 }
 
-fn database(set: &Set<'_>) -> Item {
+fn database(set: &SceneContext<'_>) -> Item {
     let (id, center) = (set.raft.database(), set.layout.listeners[1]);
     let (frame, baseline) = frame(set, center, 64.0);
     let scale = if set.layout.is_narrow() { 0.6 } else { 1.0 };
@@ -98,7 +98,7 @@ fn database(set: &Set<'_>) -> Item {
 }
 
 /// Returns the operator's card: a heading, the latest update, and its color.
-fn knowledge(set: &Set<'_>) -> Option<(&'static str, String, Color)> {
+fn knowledge(set: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
     let (id, node) = (set.raft.operators(), set.shot.world.node(set.raft.operators()));
     if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
         return Some(("", word.to_string(), color));
@@ -116,7 +116,7 @@ fn knowledge(set: &Set<'_>) -> Option<(&'static str, String, Color)> {
     })
 }
 
-fn operator(set: &Set<'_>) -> Item {
+fn operator(set: &SceneContext<'_>) -> Item {
     let (center, known) = (set.layout.listeners[2], knowledge(set));
     let is_wrong = known.as_ref().is_some_and(|(.., color)| *color == Color::Bad);
     if set.layout.is_narrow() {
@@ -149,7 +149,7 @@ fn operator(set: &Set<'_>) -> Item {
 }
 
 /// Returns the operator's question after two different answers, if there is room below the table.
-fn speech(set: &Set<'_>) -> Option<Item> {
+fn speech(set: &SceneContext<'_>) -> Option<Item> {
     let News::Contradiction(first, second) = set.plant.news? else { return None };
     let (table, head) = (set.layout.grid.frame, set.layout.listeners[2].offset(0.0, -50.0));
     let slot = Rect::new(table.x, head.y - 52.0, 216.0, 52.0);

@@ -2,7 +2,7 @@
 
 use super::network::Crack;
 use super::tally::{self, Count};
-use super::{GUIDED, Set, cue, listeners, term_color};
+use super::{GUIDED, SceneContext, cue, listeners, term_color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::patterns::state_machine_replication::Raft;
@@ -17,7 +17,7 @@ use crate::sim::{NodeId, Span};
 const DRAWN_MAX: usize = 80;
 
 pub(super) fn add_messages(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
@@ -57,7 +57,7 @@ pub(super) fn add_messages(
 
 /// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
 /// lost recently and requests to a crashed node stay in view.
-fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
+fn is_relevant(set: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
     let is_hidden = |id: NodeId| id >= set.raft.stream() && !listeners::is_shown(set, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
         return false;
@@ -80,7 +80,7 @@ fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
 }
 
 /// Returns the first `share` of a track, but no less than the minimum track length.
-fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
+fn shortened(set: &SceneContext<'_>, track: &Track, share: f64) -> Track {
     let share = share.max(set.layout.shortest() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
     points.fold(Track::from(track.at(0.0)), Track::line_to)
@@ -88,7 +88,7 @@ fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
 
 /// Returns whether a message stays in view on arrival: one of the separate answers that the
 /// operator gets without replication, or the entries that overwrite a log.
-fn lingers(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
+fn lingers(set: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
     if set.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
         return is_append && tally::removed(set).iter().any(|it| it.0 == sent.to);
@@ -98,7 +98,7 @@ fn lingers(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
 }
 
 /// Keeps the lingering messages that arrive at this instant in view, side by side.
-fn add_lingering(set: &Set<'_>, scene: &mut Scene) {
+fn add_lingering(set: &SceneContext<'_>, scene: &mut Scene) {
     if set.is_replicated() && !set.shot.has_cue(cue::OVERWRITTEN) {
         return;
     }
@@ -118,7 +118,7 @@ fn plain(label: impl Into<String>) -> Cargo {
     Cargo::new(label.clone(), label)
 }
 
-fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
+fn cargo(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
     let kind = names::kind(sent.message);
     match sent.message {
         Message::Vote { round: Round::Pre, .. }
@@ -164,14 +164,14 @@ fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
     }
 }
 
-fn is_newer(set: &Set<'_>, term: u32, than: NodeId) -> bool {
+fn is_newer(set: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
     set.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
 /// Returns the capsule for AppendEntries, with a tile for its entry. Only the longest track of a
 /// broadcast shows the message's name. In a chapter none does, so that all copies look alike.
 fn append(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     sent: &Sent<'_, Raft>,
     previous: u32,
@@ -208,7 +208,7 @@ fn append(
 
 /// Returns the capsule for a successful response, labeled only if it adds to the leader's current
 /// count.
-fn stored(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
+fn stored(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
     let record = set.shot.trace.record(sent.sent_by);
     let has_written =
         record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");

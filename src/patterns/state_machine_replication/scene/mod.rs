@@ -41,7 +41,7 @@ fn term_color(term: u32) -> Color {
 }
 
 /// The inputs for drawing one moment: the run's state, the layout and the physical machine.
-struct Set<'s> {
+struct SceneContext<'s> {
     raft: &'s Raft,
     shot: &'s Shot<'s, Raft>,
     layout: Layout,
@@ -54,7 +54,7 @@ struct Set<'s> {
 pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Scene> {
     let layout = Layout::new(raft, room)?;
     let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
-    let set = Set { raft, shot, layout, plant, voters };
+    let set = SceneContext { raft, shot, layout, plant, voters };
     let counts = tally::counts(&set);
     let mut scene = Scene::new(room);
     scene.items.extend(factory::items(&set));
@@ -85,7 +85,7 @@ pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
     items
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn is_replicated(&self) -> bool {
         self.raft.replication == Replication::Raft
     }

@@ -1,7 +1,7 @@
 //! Draws the connections: tracks in use, cut links, and the crack that marks a partition.
 
 use super::tally::Count;
-use super::{GROUND, Set, cue, listeners};
+use super::{GROUND, SceneContext, cue, listeners};
 use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
 use crate::patterns::kit::words::many;
 use crate::patterns::state_machine_replication::message::Note;
@@ -17,7 +17,7 @@ pub(super) struct Crack {
 
 impl Crack {
     /// Returns the crack, if a single line separates exactly the nodes whose links are cut.
-    pub fn of(set: &Set<'_>) -> Option<Crack> {
+    pub fn of(set: &SceneContext<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
         let is_past = set.shot.has_cue(cue::RECAP);
         // After healing, identify the minority by the entries that it had to remove.
@@ -50,7 +50,7 @@ impl Crack {
         shares.find(|share| self.is_left(track.at(*share)) != side)
     }
 
-    fn item(&self, set: &Set<'_>) -> Item {
+    fn item(&self, set: &SceneContext<'_>) -> Item {
         let ([a, b], ring) = (self.ends, set.layout.ring);
         let reach = 2.6 * set.layout.radius;
         let outward = |end: Point| {
@@ -82,7 +82,7 @@ impl Crack {
     }
 
     /// Labels each side in the nearest free corner of the ring.
-    fn add_labels(&self, set: &Set<'_>, scene: &mut Scene) {
+    fn add_labels(&self, set: &SceneContext<'_>, scene: &mut Scene) {
         let (ring, floor) = (set.layout.ring, set.layout.room.area().bottom() - 16.0);
         let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
         let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
@@ -115,7 +115,7 @@ impl Crack {
 
 /// Returns the height at which a crack continues from `end` to the left edge, if one of two sensors
 /// is cut off from the node next to the machine.
-fn beside_sensor(set: &Set<'_>, end: Point) -> Option<f64> {
+fn beside_sensor(set: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &set.layout;
     let [upper, lower] = layout.sensors[..] else { return None };
     let x = |id: NodeId| layout.nodes[id.index()].x;
@@ -130,7 +130,7 @@ fn beside_sensor(set: &Set<'_>, end: Point) -> Option<f64> {
 }
 
 pub(super) fn add_tracks(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
@@ -173,7 +173,7 @@ pub(super) fn add_tracks(
 }
 
 /// Returns the connections to draw, each with the lower id first.
-fn pairs(set: &Set<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
+fn pairs(set: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
     let (raft, mut pairs) = (set.raft, Vec::new());
     for (id, server) in set.servers() {
         match &server.role {

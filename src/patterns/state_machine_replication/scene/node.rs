@@ -2,7 +2,7 @@
 
 use super::layout::SMALL;
 use super::plant::Condition;
-use super::{GROUND, Set, TIMER, remarks, tally, term_color};
+use super::{GROUND, SceneContext, TIMER, remarks, tally, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::state_machine_replication::lease::lasts;
@@ -16,7 +16,7 @@ pub(super) const CROWN: &str = "M-11 7l-2-13 7 5 6-8 6 8 7-5-2 13z";
 const FOLLOWER: &str = "follower";
 
 /// Returns the word under a node, and its color.
-pub(super) fn role(set: &Set<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
+pub(super) fn role(set: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
     if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
         return (word, color);
     }
@@ -39,11 +39,11 @@ pub(super) fn role(set: &Set<'_>, id: NodeId, server: &Server) -> (&'static str,
 }
 
 /// Returns the term of a node. A crashed node has only the one on its disk.
-pub(super) fn term(set: &Set<'_>, id: NodeId, server: &Server) -> u32 {
+pub(super) fn term(set: &SceneContext<'_>, id: NodeId, server: &Server) -> u32 {
     if set.is_down(id) { server.disk.term } else { server.term }
 }
 
-pub(super) fn node(set: &Set<'_>, id: NodeId, server: &Server) -> Item {
+pub(super) fn node(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Item {
     let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
     let (term, outage) = (term(set, id, server), things::outage(set.shot.status(id)));
     let color = outage.map_or(term_color(term), |(_, color, _)| color);
@@ -86,7 +86,7 @@ pub(super) fn node(set: &Set<'_>, id: NodeId, server: &Server) -> Item {
 }
 
 /// Returns what remains of a node's election timeout, or of a leader's lease.
-fn ring(set: &Set<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
+fn ring(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
     let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
     let arc = |left: f64, color: Color| {
         let width = if radius > SMALL { 4.0 } else { 3.0 };
@@ -108,7 +108,7 @@ fn ring(set: &Set<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Sha
     }
 }
 
-fn crown(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+fn crown(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
     let scale = 0.25 + radius / 26.0;
     let at = center.offset(0.0, -radius - 5.0 * scale);
@@ -125,7 +125,7 @@ fn crown(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
 }
 
 /// Returns the role on a plate that hides the tracks behind it.
-fn label(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+fn label(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     let (word, color) = remarks::tag(set, id).unwrap_or_else(|| role(set, id, server));
     if word == FOLLOWER && set.layout.is_narrow() {
         return None;
@@ -143,7 +143,7 @@ fn label(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
 }
 
 /// Returns the votes of a candidate or a new leader, or else the rate of a clock that drifts.
-fn second_line(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Item> {
+fn second_line(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     if !set.layout.has_second_line || set.is_down(id) {
         return None;
     }
@@ -175,7 +175,7 @@ fn pips(center: Point, votes: usize, voters: Voters) -> Item {
 }
 
 /// Returns the label that explains the ring of the lowest node.
-pub(super) fn timer_label(set: &Set<'_>) -> Option<Item> {
+pub(super) fn timer_label(set: &SceneContext<'_>) -> Option<Item> {
     let lowest = set.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
     let center = lowest.filter(|_| set.shot.has_cue(TIMER))?;
     let start = center.polar(set.layout.radius + 8.0, 110.0);

@@ -1,6 +1,6 @@
 //! The remark under the logs, which belongs to one part of a chapter.
 
-use super::Set;
+use super::SceneContext;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Rect, Shape};
 use crate::patterns::state_machine_replication::text::letter;
@@ -39,7 +39,7 @@ fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }
 
-fn wording(set: &Set<'_>) -> Option<(Vec<String>, String)> {
+fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     let has = |cue: &str| set.shot.has_cue(cue);
     let tries = set.plant.tries[set.raft.sensor(1).index()];
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
@@ -87,13 +87,13 @@ fn wording(set: &Set<'_>) -> Option<(Vec<String>, String)> {
 }
 
 /// Returns whether a node has stopped leading in the current event.
-fn steps_down(set: &Set<'_>, id: NodeId) -> bool {
+fn steps_down(set: &SceneContext<'_>, id: NodeId) -> bool {
     let led = set.shot.before.node(id).server().is_some_and(|it| it.lead().is_some());
     led && set.leaders().all(|it| it.0 != id)
 }
 
 /// Returns the word that replaces the role of the node that a part is about.
-pub(super) fn tag(set: &Set<'_>, id: NodeId) -> Option<(&'static str, Color)> {
+pub(super) fn tag(set: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
     let restarts = |event: u32| {
         let record = set.shot.trace.record(event);
         record.node == Some(id) && record.notes.iter().any(|it| it.fact == "restarts")
@@ -106,7 +106,7 @@ pub(super) fn tag(set: &Set<'_>, id: NodeId) -> Option<(&'static str, Color)> {
 }
 
 /// Returns the remark. It takes the place of the listeners, which these chapters do not show.
-pub(super) fn item(set: &Set<'_>) -> Option<Item> {
+pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
     let ((lines, short), table) = (wording(set)?, set.layout.grid.frame);
     let is_narrow = set.layout.is_narrow();
     let (lines, pitch, frame) = if is_narrow {

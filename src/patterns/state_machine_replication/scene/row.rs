@@ -4,7 +4,7 @@ use super::cue::OVERWRITTEN;
 use super::node::CROWN;
 use super::plant::Condition;
 use super::tally::Count;
-use super::{Set, factory, term_color};
+use super::{SceneContext, factory, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::patterns::state_machine_replication::log::{Entry, Log, What};
@@ -30,7 +30,7 @@ pub(super) struct Window {
 }
 
 impl Window {
-    pub fn of(set: &Set<'_>) -> Window {
+    pub fn of(set: &SceneContext<'_>) -> Window {
         let grid = &set.layout.grid;
         let logs: Vec<&Log> = set.servers().map(|(id, server)| set.log_of(id, server)).collect();
         let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
@@ -66,7 +66,7 @@ enum EntryState {
 
 /// Returns a node's row. `removed` holds the first index and the entries that it just truncated.
 pub(super) fn row(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     window: &Window,
     (id, server): (NodeId, &Server),
     removed: Option<(u32, &[Entry])>,
@@ -105,7 +105,7 @@ pub(super) fn row(
 }
 
 fn tiles(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     window: &Window,
     cells: Rect,
     (id, server): (NodeId, &Server),
@@ -216,7 +216,7 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
 }
 
 /// Returns the state of the node's own copy of the machine.
-fn state(set: &Set<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
+fn state(set: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
     let at = if set.is_replicated() { frame.center() } else { frame.at(30.0, frame.height / 2.0) };
     let scale = (frame.height / 24.0).min(1.1);
     let condition = Condition::from(server.machine.view.status);

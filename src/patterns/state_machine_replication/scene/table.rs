@@ -4,11 +4,11 @@ use super::cue::OVERWRITTEN;
 use super::plant::News;
 use super::row::{self, Window};
 use super::tally::{self, Count, Line};
-use super::{GROUND, Set};
+use super::{GROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
-pub(super) fn table(set: &Set<'_>, counts: &[Count]) -> Item {
+pub(super) fn table(set: &SceneContext<'_>, counts: &[Count]) -> Item {
     let (frame, window) = (set.layout.grid.frame, Window::of(set));
     let title = match (set.is_replicated(), window.is_dense) {
         _ if set.layout.is_narrow() => "",
@@ -37,7 +37,7 @@ pub(super) fn table(set: &Set<'_>, counts: &[Count]) -> Item {
 }
 
 /// Returns the tint behind the entry that a leader is counting.
-fn column(set: &Set<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
+fn column(set: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
     let count = counts.iter().find(|it| it.is_current && window.indexes().contains(&it.index))?;
     let cells = set.layout.grid.cells;
     let x = window.edge(count.index - 1);
@@ -48,7 +48,7 @@ fn column(set: &Set<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
 }
 
 /// Returns the empty slots of all logs as one shape.
-fn slots(set: &Set<'_>, window: &Window) -> Item {
+fn slots(set: &SceneContext<'_>, window: &Window) -> Item {
     let grid = &set.layout.grid;
     let (width, height) = (window.cell as i32 - 10, grid.pitch as i32 - 10);
     let mut d = String::new();
@@ -63,7 +63,7 @@ fn slots(set: &Set<'_>, window: &Window) -> Item {
     Item::new("slots", grid.cells).shape(shape).backdrop()
 }
 
-fn headings(set: &Set<'_>, window: &Window) -> Vec<Item> {
+fn headings(set: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
     let heading = |words: String, x: f64| {
         let text = Shape::text(Point::new(x, cells.y - 4.0), words.clone(), MIN_SIZE);
@@ -86,7 +86,7 @@ fn headings(set: &Set<'_>, window: &Window) -> Vec<Item> {
 }
 
 /// Returns the line after the last committed entry. It steps back around a conflicting entry.
-fn commit_line(set: &Set<'_>, window: &Window, title: &str) -> Option<Item> {
+fn commit_line(set: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
     let (grid, committed) = (&set.layout.grid, set.shot.world.history().committed());
     let last = (committed.len() as u32).min(window.indexes().end - 1);
     if last == 0 || last + 1 < window.first {
@@ -123,7 +123,7 @@ fn commit_line(set: &Set<'_>, window: &Window, title: &str) -> Option<Item> {
 }
 
 /// Returns up to two counts. A phone has one line, which two leaders share.
-fn footer(set: &Set<'_>, counts: &[Count]) -> Vec<Item> {
+fn footer(set: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
     let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
     let (height, gap, margin) = match set.layout.room {
         Room::Wide => (25.0, 4.0, 46.0),

@@ -1,6 +1,6 @@
 //! The counts under the logs: votes, copies of an entry, confirmations of a read, and leases.
 
-use super::Set;
+use super::SceneContext;
 use super::cue::OVERWRITTEN;
 use crate::draw::{Color, Sign};
 use crate::patterns::kit::words::listed;
@@ -52,7 +52,7 @@ fn share(count: usize, voters: Voters) -> String {
 
 /// Returns each leader's replica count for the entry that it has just committed, or else for the
 /// next entry to commit, or else for its last entry.
-pub(super) fn counts(set: &Set<'_>) -> Vec<Count> {
+pub(super) fn counts(set: &SceneContext<'_>) -> Vec<Count> {
     let count = |(leader, server): (NodeId, &Server)| {
         let before = set.shot.before.node(leader).server()?.commit;
         let is_fresh = before < server.commit;
@@ -72,7 +72,7 @@ pub(super) fn counts(set: &Set<'_>) -> Vec<Count> {
 
 /// Returns the votes that a candidate has counted. For a new leader, returns a majority until it
 /// appends anything after its no-op or commits an entry of its term.
-pub(super) fn votes(set: &Set<'_>, server: &Server) -> Option<usize> {
+pub(super) fn votes(set: &SceneContext<'_>, server: &Server) -> Option<usize> {
     let voters = set.raft.voters(server);
     match &server.role {
         Role::Candidate(votes) => {
@@ -88,12 +88,12 @@ pub(super) fn votes(set: &Set<'_>, server: &Server) -> Option<usize> {
 }
 
 /// Returns what remains of a leader's lease by its own clock.
-pub(super) fn lease_left(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Span> {
+pub(super) fn lease_left(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Span> {
     server.lead()?.lease.0.left(set.shot.world.slot(id).clock.stopwatch(set.shot.now()))
 }
 
 /// Returns the entries that nodes have removed at the current instant, each with the first index.
-pub(super) fn removed<'s>(set: &Set<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
+pub(super) fn removed<'s>(set: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
     let recent = set.shot.notes().iter().rev();
     let recent = recent.take_while(|it| set.shot.trace.record(it.0).time == set.shot.now());
     let cuts = recent.filter_map(|(_, who, note)| match note {
@@ -104,7 +104,7 @@ pub(super) fn removed<'s>(set: &Set<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
 }
 
 /// Returns the lines to show, the most important first.
-pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
+pub(super) fn lines(set: &SceneContext<'_>, counts: &[Count]) -> Vec<Line> {
     let copies = counts.iter().filter_map(|count| copies(set, count, counts.len()));
     let (mut lines, mut settled) = (Vec::from_iter(overwritten(set)), Vec::new());
     if counts.len() < 2 {
@@ -126,7 +126,7 @@ pub(super) fn lines(set: &Set<'_>, counts: &[Count]) -> Vec<Line> {
     lines
 }
 
-fn overwritten(set: &Set<'_>) -> Option<Line> {
+fn overwritten(set: &SceneContext<'_>) -> Option<Line> {
     let removed = removed(set);
     let (_, index, entries) = removed.first()?;
     let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
@@ -142,7 +142,7 @@ fn overwritten(set: &Set<'_>) -> Option<Line> {
     ))
 }
 
-fn elections(set: &Set<'_>) -> Vec<Line> {
+fn elections(set: &SceneContext<'_>) -> Vec<Line> {
     let election = |(id, server): (NodeId, &Server)| {
         let figure = share(votes(set, server)?, set.raft.voters(server));
         let (words, look) = if server.lead().is_some() {
@@ -155,7 +155,7 @@ fn elections(set: &Set<'_>) -> Vec<Line> {
     set.servers().filter(|(id, _)| !set.is_down(*id)).filter_map(election).collect()
 }
 
-fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
+fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line> {
     let server = set.shot.world.node(count.leader).server()?;
     let (voters, entry) = (set.raft.voters(server), server.log.get(count.index));
     if count.stored.is_empty() && leaders == 1 && votes(set, server).is_some() {
@@ -186,7 +186,7 @@ fn copies(set: &Set<'_>, count: &Count, leaders: usize) -> Option<Line> {
     Some(line(&key, figure, [&format!("confirmed {name}: {state}"), &short, state], look))
 }
 
-fn read(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
+fn read(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
     let (lead, voters) = (server.lead()?, set.raft.voters(server));
     let round = lead.reads.first()?.round;
     let confirms = |it: &NodeId| lead.peers.get(it).map_or(*it == id, |peer| peer.round >= round);
@@ -195,7 +195,7 @@ fn read(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
     Some(line(&format!("read-{}", id.0), figure, [&words, "for a read"], OPEN))
 }
 
-fn lease(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
+fn lease(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
     server.lead()?.lease.0.until?;
     let (key, owner) = (format!("lease-{}", id.0), text::node(id));
     Some(match lease_left(set, id, server) {
@@ -207,7 +207,7 @@ fn lease(set: &Set<'_>, id: NodeId, server: &Server) -> Option<Line> {
     })
 }
 
-fn membership(set: &Set<'_>) -> Option<Line> {
+fn membership(set: &SceneContext<'_>) -> Option<Line> {
     let count = set.voters.count();
     let figure = format!("{count} {}", if count == 1 { "voter" } else { "voters" });
     let look = (Color::Ink, Sign::Check);
@@ -215,7 +215,7 @@ fn membership(set: &Set<'_>) -> Option<Line> {
     is_partial.then(|| line("voters", figure, [&text::letters(set.voters), ""], look))
 }
 
-fn failures(set: &Set<'_>) -> Option<Line> {
+fn failures(set: &SceneContext<'_>) -> Option<Line> {
     let working = set.voters.iter().filter(|id| set.works(*id)).count();
     let (words, look) = if working >= set.voters.majority() {
         ("nodes up: a majority", GOOD)

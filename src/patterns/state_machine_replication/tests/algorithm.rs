@@ -26,7 +26,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 /// Links that use `mistake`, `prevote` or `check_quorum` keep their meaning: one line is off.
 #[test]
 fn a_mistake_is_equivalent_to_disabling_its_line() {
-    rules::old_words_mean_the_same::<Raft>(
+    rules::check_legacy_links::<Raft>(
         &RULES,
         &[
             "snapshot=2&latency=exponential&dup=20%&loss=10%",

@@ -9,7 +9,7 @@ use crate::patterns::state_machine_replication::measures;
 use crate::patterns::state_machine_replication::message::{Item, Note, Source, Why};
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{
-    breaks, holds, keeps_its_promises, mean, metric, promised, standing,
+    assert_no_violations, breaks, holds, mean, metric, promised, standing,
 };
 use crate::run::Trace;
 use crate::run::trace::{Bar, Standing};
@@ -65,7 +65,7 @@ fn alert_again(note: &Note) -> bool {
 fn the_default_link_plays_the_scenario() {
     let story = Played::new("");
     let trace = &story.trace;
-    keeps_its_promises(trace);
+    assert_no_violations(trace);
     let asks = |number: u32, ask: Ask| {
         move |note: &Note| {
             matches!(note, Note::Asked { op, ask: asked }
@@ -125,7 +125,7 @@ fn claim_1_without_replication_nodes_diverge() {
 #[test]
 fn claim_2_the_same_order_everywhere() {
     let Played { trace, notes } = experiment("same-order");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     let order = |id: u16| -> Vec<Note> {
         let mine = notes.iter().filter(|(_, who, _)| who.0 == id).map(|(.., note)| note);
         mine.filter(|note| matches!(note, Note::Applied { .. })).cloned().collect()
@@ -141,7 +141,7 @@ fn claim_2_the_same_order_everywhere() {
 #[test]
 fn claim_3_a_leader_crashes_and_no_alert_is_lost() {
     let crash = experiment("leader-crashes");
-    keeps_its_promises(&crash.trace);
+    assert_no_violations(&crash.trace);
     assert_eq!(crash.time("C", commits(2)), 395_000);
     let leaders = crash.all(|note| *note == Note::Leads { term: 2 });
     assert_eq!(leaders.len(), 1);
@@ -155,7 +155,7 @@ fn claim_3_a_leader_crashes_and_no_alert_is_lost() {
 fn claim_4_a_minority_commits_nothing() {
     let split = experiment("minority");
     let trace = &split.trace;
-    keeps_its_promises(trace);
+    assert_no_violations(trace);
     assert_eq!(log(trace, "C", 1_000), "1 1 1", "the alert is in its log");
     assert!(split.times("C", commits(3)).iter().all(|at| *at > 1_300_000));
     assert!(
@@ -170,7 +170,7 @@ fn claim_4_a_minority_commits_nothing() {
 #[test]
 fn claim_5_a_restarted_node_replays_and_catches_up() {
     let back = experiment("catches-up");
-    keeps_its_promises(&back.trace);
+    assert_no_violations(&back.trace);
     assert!(has_part(&back.trace, "caught-up"));
     let second = |note: &Note| matches!(note, Note::Applied { index: 2, .. });
     assert_eq!(back.times("E", second).len(), 2, "before the crash and again");
@@ -200,7 +200,7 @@ fn a_crashed_node_shows_only_its_disk() {
 #[test]
 fn claim_6_a_lagging_follower_gets_a_snapshot() {
     let far = experiment("snapshot");
-    keeps_its_promises(&far.trace);
+    assert_no_violations(&far.trace);
     let installs = |note: &Note| matches!(note, Note::Installed { .. });
     assert!(far.time("E", installs) > 800_000);
     assert_eq!(far.times("A", installs), [0_u64; 0]);
@@ -210,7 +210,7 @@ fn claim_6_a_lagging_follower_gets_a_snapshot() {
 #[test]
 fn claim_7_a_lost_log_needs_manual_repair() {
     let lost = experiment("lost-log");
-    keeps_its_promises(&lost.trace);
+    assert_no_violations(&lost.trace);
     let back = lost.time("E", |note| matches!(note, Note::Unreadable { .. }));
     assert_eq!(back, 500_000);
     let event = Note::Took { number: 1, item: Item::Unreadable(E) };
@@ -233,7 +233,7 @@ fn claim_8_a_duplicate_request_is_applied_once() {
     let twice = experiment("alert-twice");
     assert!(announces(&twice.trace, "has-request"));
     for trace in [again.trace, twice.trace] {
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         holds(&trace, ONCE);
         let card = trace.stage().card(trace.last(), trace.node("A").unwrap());
         let alerts = card.rows.iter().find(|row| row.name == words::ALERTS).expect("a row");
@@ -262,7 +262,7 @@ fn claim_10_a_rejoining_node_disrupts_without_prevote() {
     let downs = with.times("C", |note| matches!(note, Note::StepsDown { .. }));
     assert!(downs.into_iter().all(|at| at < 248_000), "the leader does not");
     assert!(!with.has(|note| *note == Note::Leads { term: 2 }));
-    keeps_its_promises(&with.trace);
+    assert_no_violations(&with.trace);
 }
 
 /// `paper` checks the events of these runs. This test checks that the story narrates them.
@@ -274,7 +274,7 @@ fn figures_7_and_8_are_narrated() {
         ("figure-8-own", &["old-term"]),
     ] {
         let trace = run(link(id));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         for part in parts {
             assert!(has_part(&trace, part), "{id}: {part}");
         }
@@ -309,7 +309,7 @@ fn claim_11_every_mistake_breaks_a_property() {
 fn claim_12_consensus_costs_a_round_trip_and_a_write() {
     for id in ["cost", "cost-nine"] {
         let trace = run(link(id));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         let commit = metric(&trace, "commit_ms").expect("entries were committed");
         assert!((20.9..=21.1).contains(&commit), "{id}: {commit}");
     }
@@ -321,7 +321,7 @@ fn claim_12_consensus_costs_a_round_trip_and_a_write() {
 #[test]
 fn claim_13_progress_requires_a_majority() {
     let crashes = experiment("majority");
-    keeps_its_promises(&crashes.trace);
+    assert_no_violations(&crashes.trace);
     assert!(crashes.time("S1", replies_shut_down(2)) < 600_000, "three of five");
     assert!(crashes.has(|note| *note == Note::StepsDown { term: 1, why: Why::NoQuorum }));
     let works = |note: &Note| matches!(note, Note::Committed { .. } | Note::Leads { .. });
@@ -334,7 +334,7 @@ fn claim_13_progress_requires_a_majority() {
 #[test]
 fn claim_14_subscribers_get_what_is_committed_in_order() {
     let down = experiment("subscribers");
-    keeps_its_promises(&down.trace);
+    assert_no_violations(&down.trace);
     let taken = |code: &str| -> Vec<(u32, Item)> {
         let who = down.trace.node(code).unwrap();
         let mine = down.notes.iter().filter(|(_, by, _)| *by == who);

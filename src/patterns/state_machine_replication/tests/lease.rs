@@ -14,7 +14,7 @@ use crate::patterns::state_machine_replication::machine::Ask;
 use crate::patterns::state_machine_replication::message::{Command, Message, Note, Timer};
 use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::card as words;
-use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, rules};
+use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, rules};
 use crate::run::Trace;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::Priority;
@@ -149,7 +149,7 @@ fn a_response_to_an_earlier_term_confirms_no_round() {
 fn a_read_by_lease_costs_no_message_between_the_nodes() {
     let [index, lease] = ["read-index", "read-lease"].map(|id| run(link(id)));
     for trace in [&index, &lease] {
-        keeps_its_promises(trace);
+        assert_no_violations(trace);
         assert_eq!(metric(trace, "answered"), Some(1.0));
     }
     assert!(announces(&index, "takes-read") && !announces(&index, "answers-alone"));
@@ -194,7 +194,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         holds(&allowed, guarantee);
         assert_eq!(promised(&allowed, guarantee), Ok(()));
     }
-    keeps_its_promises(&allowed);
+    assert_no_violations(&allowed);
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn disabling_a_lease_rule_allows_a_stale_read() {
         }
         assert!(has_part(&trace, "broken-rule"), "{}", rule.line);
         let kept = run(&query.replace(&format!("&off={}", rule.line), ""));
-        keeps_its_promises(&kept);
+        assert_no_violations(&kept);
         holds(&kept, LINEARIZABLE);
     }
 }

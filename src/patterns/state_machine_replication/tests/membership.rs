@@ -14,7 +14,7 @@ use crate::patterns::state_machine_replication::machine::Ask;
 use crate::patterns::state_machine_replication::message::{Command, Course, Message, Note, Why};
 use crate::patterns::state_machine_replication::message::{Snapshot, Timer};
 use crate::patterns::state_machine_replication::voters::{Change, Voters};
-use crate::patterns::testing::{breaks, holds, keeps_its_promises, promised};
+use crate::patterns::testing::{assert_no_violations, breaks, holds, promised};
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;
 use crate::sim::{
@@ -153,7 +153,7 @@ fn a_configuration_applies_until_its_entry_is_truncated() {
 #[test]
 fn a_crashed_node_is_replaced() {
     let Played { trace, notes } = Played::new(link("replace"));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     assert!(
         has_part(&trace, "copies") && has_part(&trace, "voters") && has_part(&trace, "removed")
     );
@@ -171,7 +171,7 @@ fn a_crashed_node_is_replaced() {
 #[test]
 fn a_leader_leaves() {
     let leaves = Played::new(link("leaves"));
-    keeps_its_promises(&leaves.trace);
+    assert_no_violations(&leaves.trace);
     let down = leaves.time("C", |note| *note == Note::StepsDown { term: 1, why: Why::Removed });
     let leads = leaves.all(|note| matches!(note, Note::Leads { .. }));
     assert!(leads.len() == 2 && leads[1] > down, "{leads:?}");
@@ -195,7 +195,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     assert!(broken.map(|at| trace.verdicts[*at as usize].name).eq([NOT_DEPOSED]));
     let (leaders, trace) = later("undisturbed");
     assert_eq!(leaders, 1);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     holds(&trace, NOT_DEPOSED);
     assert!(announces(&trace, "rejects-vote"), "it asks");
 }
@@ -226,7 +226,7 @@ fn two_changes_at_once_have_disjoint_majorities() {
         breaks(&trace, COMPLETE);
         assert!(promised(&trace, COMPLETE).is_ok() && has_part(&trace, "broken-rule"), "{id}");
         let kept = run(&link(id).replace(&format!("&off={line}"), ""));
-        keeps_its_promises(&kept);
+        assert_no_violations(&kept);
     }
     breaks(&run(link("disjoint")), SAME);
 }

@@ -7,7 +7,7 @@ use crate::patterns::state_machine_replication::paper::{
     FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE,
 };
 use crate::patterns::state_machine_replication::rules::Refusal;
-use crate::patterns::testing::{breaks, keeps_its_promises, promised};
+use crate::patterns::testing::{assert_no_violations, breaks, promised};
 use crate::sim::NodeId;
 
 const A: NodeId = NodeId(0);
@@ -44,7 +44,7 @@ fn figure_7_is_reached_and_repaired() {
         assert_eq!(live.on_disk(NodeId(id)), leader);
         assert_eq!(live.server(NodeId(id)).commit, 11);
     }
-    keeps_its_promises(&super::run(FIGURE_7));
+    assert_no_violations(&super::run(FIGURE_7));
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn figure_8_the_entry_of_term_2_is_replaced() {
     live.end();
     assert_eq!(logs(&live)[1..], [&[1, 3, 5][..], &[1, 3, 5], &[1, 3, 5], &[1, 3, 5]]);
     assert_eq!(committed(&live), 3);
-    keeps_its_promises(&super::run(FIGURE_8_D));
+    assert_no_violations(&super::run(FIGURE_8_D));
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn figure_8_an_entry_of_its_own_term_protects_it() {
     assert!(history.leaders.iter().all(|(term, who)| *term < 5 || *who != E), "E never leads");
     let terms: Vec<u32> = history.committed().iter().map(|entry| entry.term).collect();
     assert_eq!(terms[..3], [1, 2, 4]);
-    keeps_its_promises(&super::run(FIGURE_8_E));
+    assert_no_violations(&super::run(FIGURE_8_E));
 }
 
 #[test]

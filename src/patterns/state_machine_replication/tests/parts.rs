@@ -172,5 +172,5 @@ fn no_text_is_too_long() {
 /// For each wrong answer, a learner can see a run in which that answer is right.
 #[test]
 fn every_wrong_answer_is_right_in_another_run() {
-    crate::patterns::testing::answers_are_elsewhere::<Raft>();
+    crate::patterns::testing::check_alternative_answers::<Raft>();
 }

@@ -9,7 +9,7 @@ use crate::patterns::state_machine_replication::machine::{Ask, Status};
 use crate::patterns::state_machine_replication::message::{Course, Message, Note};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::voters::Change;
-use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
+use crate::patterns::testing::{assert_no_violations, holds, metric, standing};
 use crate::run::Trace;
 use crate::run::digest::{Reproduced, compare};
 use crate::run::trace::Standing;
@@ -45,7 +45,7 @@ fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
     };
     assert_eq!(played.all(reads_running).len(), 1);
     holds(&played.trace, LINEARIZABLE);
-    keeps_its_promises(&played.trace);
+    assert_no_violations(&played.trace);
 }
 
 #[test]

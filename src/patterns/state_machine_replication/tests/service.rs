@@ -8,7 +8,7 @@ use crate::patterns::state_machine_replication::machine::Status;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::message::{Command, Item};
 use crate::patterns::state_machine_replication::state::{Role, Subscriber};
-use crate::patterns::testing::{holds, keeps_its_promises, metric, standing};
+use crate::patterns::testing::{assert_no_violations, holds, metric, standing};
 use crate::run::trace::Standing;
 use crate::sim::NodeId;
 
@@ -40,7 +40,7 @@ fn readings_above_their_limits_slow_the_machine() {
     let trace = run(&format!("{CALM}{steps}"));
     assert!(announces(&trace, "machine-slows") && announces(&trace, "machine-runs"));
     assert_eq!(metric(&trace, "answered"), Some(3.0));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn events_are_consumed_once_and_in_order_despite_faults() {
         let trace = run(&format!("{CALM}{steps}&dup=40%&loss=10%&seed={seed}"));
         holds(&trace, TAKEN);
         holds(&trace, ONCE);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
     let script = Script::new(&format!("{CALM}{steps}"));
     let mut live = script.play();
@@ -103,7 +103,7 @@ fn a_lost_log_is_reported_and_needs_manual_repair() {
         assert_eq!(live.server(b).disk.lost, None);
         assert_eq!(live.server(b).machine, live.server(NodeId(0)).machine);
         assert_eq!(live.server(b).machine.view.alerts, 2);
-        keeps_its_promises(&run(&query));
+        assert_no_violations(&run(&query));
     }
 }
 

@@ -1,6 +1,6 @@
 //! A participant as a bank: its balance, banknotes, padlock, log and state.
 
-use super::{Set, log};
+use super::{SceneContext, log};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
@@ -28,7 +28,7 @@ pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
 }
 
 /// Returns the state of a participant in wordings from long to short, with its color and sign.
-pub(super) fn state(set: &Set<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
+pub(super) fn state(set: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
     let plain = |words: &[&str]| words.iter().map(ToString::to_string).collect::<Vec<_>>();
     if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {
         return Some((plain(&[word]), color, sign));
@@ -52,7 +52,7 @@ pub(super) fn state(set: &Set<'_>, id: NodeId) -> Option<(Vec<String>, Color, Si
 }
 
 /// Returns the change that is prepared, or in a saga the money that cannot be spent yet.
-fn open_change(set: &Set<'_>, bank: &Bank, room: f64) -> Option<String> {
+fn open_change(set: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
     let pending: i64 = set.lesson.pending(bank).values().sum();
     if prepared != 0 {
@@ -62,14 +62,14 @@ fn open_change(set: &Set<'_>, bank: &Bank, room: f64) -> Option<String> {
     (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, room).to_string())
 }
 
-pub(super) fn bank(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn bank(set: &SceneContext<'_>, id: NodeId) -> Item {
     let bank = view(set.lesson, set.shot.world, id);
     let item = if set.layout.is_spacious() { large(set, id, &bank) } else { small(set, id, &bank) };
     item.node(id)
 }
 
 /// Draws the roof with the name, the hall and the base. Returns the hall and the base, too.
-fn building(set: &Set<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
+fn building(set: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
     let (frame, [roof, base]) = (set.layout.node(id), heights);
     let outage = things::outage(set.shot.status(id));
     let paint = |shape: Shape, fill: Color| match outage {
@@ -105,7 +105,7 @@ fn building(set: &Set<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) 
     (item, hall.part(column, 0.0, hall.width - 2.0 * column, hall.height), base)
 }
 
-fn large(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
+fn large(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let roof = if set.layout.room == Room::Wide { 46.0 } else { 42.0 };
     let (item, hall, base) = building(set, id, [roof, 44.0]);
     let room = hall.width - 176.0;
@@ -132,7 +132,7 @@ fn large(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
 
 /// Returns the banknotes of an account. Those that will leave are amber; those that will arrive are
 /// dashed.
-fn banknotes(set: &Set<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
+fn banknotes(set: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let total = opening(set.lesson).max(1);
     let count = |amount: i64| ((2 * amount * NOTES + total) / (2 * total)).clamp(0, NOTES);
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
@@ -155,7 +155,7 @@ fn banknotes(set: &Set<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
 }
 
 /// Draws a bank without banknotes, which can be as narrow as 66 units.
-fn small(set: &Set<'_>, id: NodeId, bank: &Bank) -> Item {
+fn small(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let (heights, size) = match set.layout.room {
         Room::Wide => ([32.0, 52.0], 26.0),
         Room::Presenting | Room::Narrow => ([24.0, 46.0], 19.0),

@@ -1,11 +1,11 @@
 //! The labels of messages in the scene.
 
-use super::Set;
+use super::SceneContext;
 use crate::draw::{Cargo, Color};
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::text::Names;
 
-pub(super) fn cargo(set: &Set<'_>, message: &Message) -> Cargo {
+pub(super) fn cargo(set: &SceneContext<'_>, message: &Message) -> Cargo {
     let names = Names::Words(set.lesson, set.shot.world.history());
     let cargo = Cargo::new(names.message(message), names.short_message(message));
     match message {

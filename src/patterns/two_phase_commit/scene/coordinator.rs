@@ -1,6 +1,6 @@
 //! The coordinator with its tally of votes, and the backups that keep its decisions.
 
-use super::{DEPENDS, GOAL, Set, log};
+use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
@@ -13,7 +13,7 @@ use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Decision, account, money, node};
 use crate::sim::{NodeId, Status};
 
-pub(super) fn coordinator(set: &Set<'_>) -> Item {
+pub(super) fn coordinator(set: &SceneContext<'_>) -> Item {
     let (frame, status) = (set.layout.coordinator(), set.shot.status(COORDINATOR));
     let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
     let desk = set.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
@@ -40,7 +40,7 @@ pub(super) fn coordinator(set: &Set<'_>) -> Item {
 }
 
 /// Returns the first account that never got its credit, when no protocol is used.
-fn uncredited(set: &Set<'_>) -> Option<NodeId> {
+fn uncredited(set: &SceneContext<'_>) -> Option<NodeId> {
     if set.lesson.variant != Variant::None || set.missing() <= 0 {
         return None;
     }
@@ -50,7 +50,7 @@ fn uncredited(set: &Set<'_>) -> Option<NodeId> {
 }
 
 /// Returns a label on the track that the forgotten credit should have taken.
-pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
+pub(super) fn missing_credit(set: &SceneContext<'_>) -> Option<Item> {
     let is_down = set.shot.status(COORDINATOR) == Status::Down;
     let to = uncredited(set).filter(|_| is_down && set.layout.is_spacious())?;
     let at = set.layout.track(COORDINATOR, to).at(0.2);
@@ -60,7 +60,7 @@ pub(super) fn missing_credit(set: &Set<'_>) -> Option<Item> {
 }
 
 /// Returns a label across the tracks that shows the nodes' dependence on the coordinator.
-pub(super) fn dependence(set: &Set<'_>) -> Item {
+pub(super) fn dependence(set: &SceneContext<'_>) -> Item {
     let frame = set.layout.coordinator();
     let below = if set.layout.room == Room::Presenting { 20.0 } else { 34.0 };
     let center = frame.at(frame.width / 2.0, frame.height + below);
@@ -68,7 +68,7 @@ pub(super) fn dependence(set: &Set<'_>) -> Item {
 }
 
 /// Returns a line about a coordinator that has no open transaction in memory.
-fn remark(set: &Set<'_>, row: Rect) -> Item {
+fn remark(set: &SceneContext<'_>, row: Rect) -> Item {
     let (lesson, world) = (set.lesson, set.shot.world);
     let in_doubt = |id| view(lesson, world, id).held.values().any(|hold| hold.in_doubt());
     let decides_alone = matches!(lesson.variant, Variant::Basic | Variant::PresumedAbort)
@@ -96,7 +96,7 @@ fn remark(set: &Set<'_>, row: Rect) -> Item {
 }
 
 /// Returns whether the coordinator's latest answer was ABORT although its log has no decision.
-fn has_presumed_abort(set: &Set<'_>) -> bool {
+fn has_presumed_abort(set: &SceneContext<'_>) -> bool {
     let mut delivered = set.shot.deliveries().map(|(_, sent)| sent);
     let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
     let log = set.shot.world.node(COORDINATOR).journal();
@@ -176,7 +176,7 @@ fn pips(deal: &Deal, left: Point) -> Vec<Item> {
 }
 
 /// Draws a backup coordinator.
-pub(super) fn backup(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn backup(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (set.layout.node(id), set.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];
     let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);

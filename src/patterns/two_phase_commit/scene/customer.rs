@@ -1,12 +1,12 @@
 //! The customer, whose speech bubble reacts to the latest transfer.
 
-use super::{DEPENDS, Set};
+use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::guarantees::view;
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account, money};
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let (feet, slot) = match set.layout.room {
         Room::Wide => (Point::new(60.0, 104.0), Rect::new(104.0, 38.0, 190.0, 56.0)),
         Room::Presenting => (Point::new(42.0, 92.0), Rect::new(86.0, 30.0, 166.0, 56.0)),
@@ -28,7 +28,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
     items
 }
 
-fn speech(set: &Set<'_>) -> Option<(String, Mood, Color)> {
+fn speech(set: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     let (lesson, world) = (set.lesson, set.shot.world);
     if set.shot.has_cue(DEPENDS) {
         let words = format!("I am about to\nsend {}.", money(lesson.amount));

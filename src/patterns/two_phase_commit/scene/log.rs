@@ -1,7 +1,7 @@
 //! The tail of a node's log. Records that are only in memory are dashed, and a label shows whether
 //! the newest one is on disk.
 
-use super::Set;
+use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, CHIP_HEIGHT, Storage};
 use crate::draw::{Color, Item, Rect, Shape, Sign, text};
@@ -21,7 +21,7 @@ fn look(record: &Record) -> (String, Color) {
 }
 
 /// Returns a disk sign and as many of the newest records as fit into one row of `slot`.
-pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+pub(super) fn tail(set: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     let is_down = set.shot.status(node) == Status::Down;
     let lines = set.shot.world.node(node).journal().lines();
     let has_disk = slot.width >= 118.0;
@@ -64,7 +64,7 @@ pub(super) fn tail(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
 }
 
 /// Like [`tail`], but shows a label if the disk is empty.
-pub(super) fn tail_or_empty(set: &Set<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+pub(super) fn tail_or_empty(set: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     const EMPTY: &str = "nothing on disk";
     let items = tail(set, node, slot);
     let has_room = text::width(EMPTY, 14.0) + DISK_WIDTH <= slot.width;

@@ -30,7 +30,7 @@ pub(super) const DEPENDS: &str = "depends";
 pub(super) const REMEDIES: &str = "remedies";
 
 /// The inputs for drawing one moment: the run's state and the layout.
-struct Set<'s> {
+struct SceneContext<'s> {
     lesson: &'s TwoPhaseCommit,
     shot: &'s Shot<'s, TwoPhaseCommit>,
     layout: Layout,
@@ -48,7 +48,7 @@ pub(super) fn draw(
     let under_way = flights.iter().filter(|(flight, _)| flight.is_under_way());
     let under_way: Vec<_> = under_way.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &under_way);
-    let set = Set { lesson, shot, layout: Layout::new(lesson, room)?, total };
+    let set = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total };
     let mut scene = Scene::new(room);
     set.add_tracks(&mut scene);
     scene.items.extend(customer::items(&set));
@@ -69,7 +69,7 @@ pub(super) fn draw(
     Some(scene)
 }
 
-impl Set<'_> {
+impl SceneContext<'_> {
     /// Returns how much money is missing from the bank; negative if there is too much.
     fn missing(&self) -> i64 {
         opening(self.lesson) - self.total

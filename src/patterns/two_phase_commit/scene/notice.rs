@@ -1,6 +1,6 @@
 //! A card that names the current step of the protocol, shown when a part gives its cue.
 
-use super::Set;
+use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Shape};
 use crate::patterns::two_phase_commit::guarantees::view;
@@ -22,7 +22,7 @@ pub(crate) const PHASE_TWO: &str = "phase-two";
 /// Cue: say how long the accounts were locked.
 pub(crate) const LOCK_TIME: &str = "lock-time";
 
-pub(super) fn card(set: &Set<'_>) -> Option<Item> {
+pub(super) fn card(set: &SceneContext<'_>) -> Option<Item> {
     let (heading, wordings, color) = content(set)?;
     let frame = set.layout.notice();
     let (middle, room) = (frame.width / 2.0, frame.width - 12.0);
@@ -35,7 +35,7 @@ pub(super) fn card(set: &Set<'_>) -> Option<Item> {
 }
 
 /// Returns the heading, the second line in wordings from long to short, and the color.
-fn content(set: &Set<'_>) -> Option<(String, Vec<String>, Color)> {
+fn content(set: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
     let (lesson, shot) = (set.lesson, set.shot);
     let say = |heading: &str, wordings: &[&str], color| {
         Some((heading.to_string(), wordings.iter().map(ToString::to_string).collect(), color))

@@ -1,10 +1,10 @@
 //! The inset with the two ways to avoid blocking.
 
-use super::Set;
+use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let frame = set.layout.inset();
     let line = |at: Point, words: &str| Shape::text(at, words, MIN_SIZE).bold();
     if set.layout.room == Room::Narrow {

@@ -1,6 +1,6 @@
 //! The inset that adds up all money in the bank. It turns red only when the sum is wrong.
 
-use super::Set;
+use super::SceneContext;
 use super::bank::{amount_within, color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
@@ -19,7 +19,7 @@ struct Segment {
 }
 
 /// Returns the sum, and how it compares with the start.
-pub(super) fn verdict(set: &Set<'_>) -> String {
+pub(super) fn verdict(set: &SceneContext<'_>) -> String {
     let sum = money(opening(set.lesson) - set.missing());
     let balances = set.lesson.banks().map(|id| view(set.lesson, set.shot.world, id).balance);
     let moving = (opening(set.lesson) - balances.sum::<i64>()).abs();
@@ -37,7 +37,7 @@ pub(super) fn verdict(set: &Set<'_>) -> String {
     }
 }
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let (border, ink, sign) = match set.missing() {
         0 => (Color::Edge, Color::Answer, Sign::Check),
         _ => (Color::Bad, Color::Bad, Sign::Cross),
@@ -59,7 +59,7 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
 
 /// Returns the bar's segments: the accounts, the money in transit and the lost money. A change that
 /// is committed at one node counts as applied at the others, where it is drawn dashed.
-fn segments(set: &Set<'_>) -> Vec<Segment> {
+fn segments(set: &SceneContext<'_>) -> Vec<Segment> {
     let (lesson, world) = (set.lesson, set.shot.world);
     let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();
     let is_committed =
@@ -83,7 +83,7 @@ fn segments(set: &Set<'_>) -> Vec<Segment> {
     all
 }
 
-fn bar(set: &Set<'_>, frame: Rect) -> Vec<Item> {
+fn bar(set: &SceneContext<'_>, frame: Rect) -> Vec<Item> {
     let segments = segments(set);
     let whole: i64 = segments.iter().map(|segment| segment.amount).sum();
     let mut left = 0.0;

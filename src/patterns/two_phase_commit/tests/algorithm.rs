@@ -40,7 +40,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 
 #[test]
 fn a_mistake_is_equivalent_to_a_disabled_line() {
-    rules::old_words_mean_the_same::<TwoPhaseCommit>(
+    rules::check_legacy_links::<TwoPhaseCommit>(
         &RULES,
         &[
             "participants=4&concurrent=3&latency=exponential&loss=10%&dup=20%&do=60ms.crash.N2~\

@@ -3,7 +3,7 @@
 use super::{
     N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
 };
-use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric, promised};
+use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric, promised};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION,
 };
@@ -43,7 +43,7 @@ fn claim_1_both_commit() {
     // Requested at 5 ms; the commit point is at 45 ms, after one round trip and two forced writes.
     assert_metrics(&trace, &[("commit_ms", 40.0), ("everywhere_ms", 50.0), ("in_doubt_ms", 60.0)]);
     assert_eq!(trace.end, End::Quiet);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn claim_2_one_no_stops_it() {
     assert!(verdicts(query).iter().any(|(_, how, why)| (*how, *why) == (Abort, Why::Refused(N1))));
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     assert_metrics(&trace, &[("committed", 0.0), ("aborted", 1.0), ("lowest", 2_500.0)]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn claim_4_a_crash_during_prepare_aborts() {
         assert_aborts_on_vote_timeout(link(id));
         assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
         assert_metrics(&trace, &[("aborted", 1.0), ("undecided", 0.0)]);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
     let one_open = Note::Recovered { open: 1 };
     let between = run(link("vote-never-leaves"));
@@ -108,7 +108,7 @@ fn claim_5_in_doubt_and_blocked() {
     let cards = trace.stage().cards(trace.last());
     let locked = cards[1].rows.iter().find(|row| row.name == card::LOCKED).expect("a row");
     assert_eq!(locked.value, card::locked(Some(T1), 1_000));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn claim_6_the_log_decides() {
         assert_eq!(balances(&trace), balance, "{id}");
         assert_metrics(&trace, &[("undecided", 0.0), ("money", 5_000.0)]);
         assert_eq!(trace.end, End::Quiet);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
     // The crash is at 45 ms, with COMMIT durable and nothing sent: no node learns it before 400 ms.
     let trace = run(link("none-told"));
@@ -144,7 +144,7 @@ fn claim_7_lost_messages() {
     for seed in 0..150 {
         let query = "concurrent=3&participants=3&amount=500&loss=20%&dup=10%";
         let trace = run(&format!("{query}&seed={seed}"));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         assert_metrics(&trace, &[("undecided", 0.0), ("money", 7_500.0)]);
     }
 }
@@ -184,7 +184,7 @@ fn claim_9_cooperative_termination() {
         breaks(&run(&format!("latency=constant&{query}")), TERMINATION);
     }
     for trace in [knows, unasked, blocked] {
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -237,7 +237,7 @@ fn claim_10_three_phase() {
 fn claim_12_a_transfer_waits_as_long_as_the_coordinator_is_down() {
     let trace = run(link("waits-in-doubt"));
     assert!(announced(link("waits-in-doubt"), &Note::Queued { tx: T2, behind: T1 }));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     for (restart_ms, seed) in [(500_u32, 1), (2_000, 2), (8_000, 3)] {
         let query = "latency=constant&concurrent=2";
         let do_ = format!("do=30ms.crash.C~{restart_ms}ms.restart.C");

@@ -2,7 +2,7 @@
 //! old digests are recognized as those of an earlier version.
 
 use super::{N1, N2, T1, applied, run, time_of};
-use crate::patterns::testing::{holds, keeps_its_promises};
+use crate::patterns::testing::{assert_no_violations, holds};
 use crate::patterns::two_phase_commit::guarantees::AGREEMENT;
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::run::digest::{Reproduced, compare};
@@ -19,7 +19,7 @@ const HIDDEN_PROPOSAL: &str = "coordinators=5&latency=constant&do=0.drop.C-N3.1~
 fn a_promise_reports_a_proposal_even_after_a_higher_ballot_was_accepted() {
     let trace = run(HIDDEN_PROPOSAL);
     holds(&trace, AGREEMENT);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     let done = applied(HIDDEN_PROPOSAL).into_iter().map(|(who, tx, how, _)| (who, tx, how));
     assert_eq!(done.collect::<Vec<_>>(), [N1, N2].map(|who| (who, T1, Decision::Commit)));
     let old = "f161-maG0axnVrDFuVbPMCbaNCtZa-Gaf6tAqL43rYLWLuu8pLr2KRw_k5jMAYUKqB-5kDdWQ";

@@ -2,7 +2,7 @@
 
 use super::{link, run};
 use crate::lesson::{Choice, Lesson};
-use crate::patterns::testing::{breaks, keeps_its_promises, promised};
+use crate::patterns::testing::{assert_no_violations, breaks, promised};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT,
 };
@@ -24,7 +24,7 @@ fn every_mistake_breaks_a_promised_property() {
             assert_eq!(promised(&trace, property), Ok(()), "{id}");
         }
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a mistake");
-        keeps_its_promises(&run(&link.replace(word, "mistake=none")));
+        assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};
-use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric};
+use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric};
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, TERMINATION};
 use crate::patterns::two_phase_commit::message::Why;
 use crate::patterns::two_phase_commit::record::Decision::{Abort, Commit};
@@ -21,7 +21,7 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
     }
     assert_eq!(time_of(&trace, "takes-over"), 435_000);
     assert_eq!(badges(&trace)[1..3], ["$2,500", "$2,500"]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     // The coordinator crashed after proposing COMMIT, before notifying any participant.
     let query = link("commit-is-found");
     let trace = run(query);
@@ -29,7 +29,7 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
         assert!(applied(query).contains(&(who, T1, Commit, Why::Told(N3))));
     }
     assert_eq!(badges(&trace)[1..3], ["$1,500", "$3,500"]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn one_coordinator_crash_blocks_no_participant() {
                     let query = format!("protocol={protocol}&coordinators=3&latency=constant");
                     let trace = run(&format!("{query}&do={crash}"));
                     holds(&trace, TERMINATION);
-                    keeps_its_promises(&trace);
+                    assert_no_violations(&trace);
                 }
             }
         }
@@ -71,7 +71,7 @@ fn guarantees_hold_in_chaos_runs_with_backups() {
         let query =
             format!("coordinators={}&{}", 3 + 2 * (number % 2), chaos_query(protocol, number));
         let trace = run(&query);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
         committed += metric(&trace, "committed").expect("a count");
     }

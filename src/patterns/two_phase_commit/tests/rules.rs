@@ -3,7 +3,7 @@
 
 use super::{N1, N2, T1, announced, applied, run, time_of, verdicts};
 use crate::lesson::{Durability, Lesson};
-use crate::patterns::testing::{badges, keeps_its_promises, metric, notes};
+use crate::patterns::testing::{assert_no_violations, badges, metric, notes};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Why};
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
@@ -207,7 +207,7 @@ fn a_no_survives_a_crash() {
         let refused = |(_, _, why): &(_, _, Why)| *why == Why::Refused(N1);
         assert!(verdicts(&query).iter().any(refused), "{protocol}");
         assert!(time_of(&trace, "decides-abort") < 250_000, "{protocol}: it is not the timeout");
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -226,7 +226,7 @@ fn a_late_yes_on_a_forgotten_transaction_is_answered() {
         };
         assert!(applied(&query).iter().any(is_presumed), "{protocol}");
         assert_eq!(time_of(&trace, "aborts"), 235_000);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 

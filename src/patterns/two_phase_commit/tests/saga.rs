@@ -4,7 +4,7 @@ use super::money::chaos_query;
 use super::{N1, N2, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
 use crate::lesson::Picture;
 use crate::patterns::testing::{
-    badges, breaks, holds, keeps_its_promises, metric, moments, promised, standing,
+    assert_no_violations, badges, breaks, holds, metric, moments, promised, standing,
 };
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{
@@ -61,7 +61,7 @@ fn claim_13_compensation_does_not_wait_for_a_crashed_node() {
     assert_eq!(time_of(&trace, "decides-abort"), 355_000);
     assert_eq!(time_of(&trace, "compensates"), 465_000);
     assert!(time_of(&trace, "cancels-step") > 1_000_000);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     let trace = run(query);
     assert_eq!(balances(&trace), ["$1,500", "$3,500"]);
     assert!(announced(query, &Note::Recovered { open: 1 }));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 /// The coordinator crashes permanently after the debit. The half-done transfer is not reported as
@@ -170,7 +170,7 @@ fn claim_13_a_step_that_is_rejected_undoes_the_others() {
     let first = run("protocol=saga&amount=3000&latency=constant");
     assert_eq!((first.costs.messages, first.costs.forced_writes), (2, 3));
     for trace in [trace, votes, first] {
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -187,7 +187,7 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     let locked = run("latency=constant&do=30ms.audit.C");
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));
     for trace in [audit, seen, locked] {
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -195,7 +195,7 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
 fn claim_14_pending_money_cannot_be_spent() {
     let kept = run(link("saga-pending"));
     assert_eq!(balances(&kept), ["$2,500"; 3]);
-    keeps_its_promises(&kept);
+    assert_no_violations(&kept);
     let spent = run(link("pending"));
     assert_eq!(breaks(&spent, OVERDRAFT), broken::overdraft(N2, -400));
     holds(&spent, MONEY);
@@ -213,7 +213,7 @@ fn a_step_that_comes_after_its_compensation_is_not_done() {
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     let refused = trace.letters.iter().filter(|letter| letter.label == "REFUSED T1").count();
     assert!(refused >= 1, "a late CREDIT is answered");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 /// A coordinator that has decided to compensate does so again after a crash, and never decides both
@@ -230,7 +230,7 @@ fn the_outcome_of_a_saga_survives_a_crash() {
             };
             let query = format!("protocol=saga&latency=constant&{query}");
             let trace = run(&query);
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
             match metric(&trace, "committed") {
                 Some(1.0) => done += 1,
                 _ => undone += 1,
@@ -251,7 +251,7 @@ fn money_is_back_when_every_compensation_is_done() {
     let (mut settled, mut undone) = (0, 0);
     for number in 0..500 {
         let query = chaos_query("saga", number);
-        keeps_its_promises(&run(&query));
+        assert_no_violations(&run(&query));
         let mut end = None;
         moments::<TwoPhaseCommit>(&query, |now| {
             let undoes = |(_, note): (NodeId, &Note)| note.fact() == "compensates";

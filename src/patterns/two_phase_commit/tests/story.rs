@@ -287,5 +287,5 @@ fn predictions_of_the_story_hold() {
 /// A learner who predicted another answer can open a run in which that answer is correct.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
-    crate::patterns::testing::answers_are_elsewhere::<TwoPhaseCommit>();
+    crate::patterns::testing::check_alternative_answers::<TwoPhaseCommit>();
 }

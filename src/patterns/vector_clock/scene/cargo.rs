@@ -1,7 +1,7 @@
 //! The content of messages in the scene.
 
 use super::cells::number;
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Cargo, Color, Flight, Progress, Sign};
 use crate::patterns::vector_clock::likes::Likes;
@@ -10,7 +10,7 @@ use crate::patterns::vector_clock::message::Body;
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;
 
-pub(super) fn cargo(set: &Set<'_>, flight: Flight, body: &Body) -> Cargo {
+pub(super) fn cargo(set: &SceneContext<'_>, flight: Flight, body: &Body) -> Cargo {
     match body {
         Body::State { feed, .. } => {
             let count = number(feed.post.likes.count(), 48.0);

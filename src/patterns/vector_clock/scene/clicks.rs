@@ -1,6 +1,6 @@
 //! Likes and unlikes, and the hearts that represent them.
 
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
 use crate::lesson::Shot;
@@ -44,7 +44,7 @@ pub(super) fn all<'s>(shot: &Shot<'s, VectorClocks>) -> Vec<Click<'s>> {
     clicks
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     /// Returns the clicks that `clock` covers, sorted by entry. `holder` is the clock's server.
     pub(super) fn clicks_in(&self, clock: &PostClock, holder: NodeId) -> Vec<&Click<'s>> {
         let mut found = SortedMap::new();

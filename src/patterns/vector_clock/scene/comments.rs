@@ -1,6 +1,6 @@
 //! The comments at a server: those that it shows, and those that wait for an earlier one.
 
-use super::{INSET, Set, color};
+use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::vector_clock::feed::Comment;
@@ -17,7 +17,7 @@ enum State {
 }
 
 /// Returns the comments of a running server in causal order, the waiting ones last.
-fn comments<'s>(set: &Set<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
+fn comments<'s>(set: &SceneContext<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
     if set.is_down(id) {
         return Vec::new();
     }
@@ -35,7 +35,7 @@ fn comments<'s>(set: &Set<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
     all
 }
 
-pub(super) fn summary(set: &Set<'_>, id: NodeId) -> Option<String> {
+pub(super) fn summary(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let all = comments(set, id);
     let waiting = all.iter().filter(|(_, state)| *state == State::Waiting).count();
     let shown = all.len() - waiting;
@@ -43,7 +43,7 @@ pub(super) fn summary(set: &Set<'_>, id: NodeId) -> Option<String> {
 }
 
 /// Returns the latest comments of a server as a short list near its phone.
-pub(super) fn beside_phone(set: &Set<'_>, id: NodeId) -> Option<Item> {
+pub(super) fn beside_phone(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     const PITCH: f64 = 23.0;
     let (area, all) = (set.layout.site(id).comments?, comments(set, id));
     let (omitted, listed) = latest(&all, (area.height / PITCH) as usize);
@@ -73,7 +73,7 @@ pub(super) fn beside_phone(set: &Set<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns the inset that lists one server's comments, each with a status label.
-pub(super) fn inset(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, layout, all) = (set.layout.inset(), &set.layout, comments(set, id));
     let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
     let border = if has(State::Early) { Color::Bad } else { Color::Edge };

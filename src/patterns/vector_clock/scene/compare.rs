@@ -1,7 +1,7 @@
 //! The inset in which a server compares an arriving clock with its own, entry by entry.
 
 use super::cells::{Columns, caption, rule, slots};
-use super::{Accuracy, INSET, Set, color, cue, merge};
+use super::{Accuracy, INSET, SceneContext, color, cue, merge};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, things};
 use crate::patterns::vector_clock::Merge;
@@ -14,7 +14,7 @@ use std::cmp::Ordering;
 
 /// A comparison and its layout in the inset.
 pub(super) struct Sheet<'a, 's> {
-    pub(super) set: &'a Set<'s>,
+    pub(super) set: &'a SceneContext<'s>,
     /// The server that compares.
     pub(super) id: NodeId,
     pub(super) comparison: &'a Comparison,
@@ -37,7 +37,7 @@ pub(super) fn verdict(found: Found) -> (&'static str, Color) {
     }
 }
 
-pub(super) fn inset(set: &Set<'_>, id: NodeId, comparison: &Comparison) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
     let sheet = Sheet::new(set, id, comparison);
     let is_wrong = set.accuracy(id) == Accuracy::Wrong && !set.shot.has_cue(cue::SAFE_MERGE);
     let border = if is_wrong { Color::Bad } else { Color::Edge };
@@ -49,7 +49,7 @@ pub(super) fn inset(set: &Set<'_>, id: NodeId, comparison: &Comparison) -> Item 
 }
 
 impl<'a, 's> Sheet<'a, 's> {
-    fn new(set: &'a Set<'s>, id: NodeId, comparison: &'a Comparison) -> Self {
+    fn new(set: &'a SceneContext<'s>, id: NodeId, comparison: &'a Comparison) -> Self {
         let (frame, layout) = (set.layout.inset(), &set.layout);
         let clocks = [&comparison.theirs, &comparison.mine];
         let is_short = slots(&clocks, &[]).len() == 2;
@@ -120,7 +120,7 @@ impl<'a, 's> Sheet<'a, 's> {
     /// Returns whether a broken rule has made the server misjudge the two clocks.
     pub(super) fn is_misjudged(&self) -> bool {
         let Comparison { theirs, mine, .. } = self.comparison;
-        !self.set.lesson.keeps(Line::ByEntry) && theirs.relation(mine).is_none()
+        !self.set.lesson.is_enabled(Line::ByEntry) && theirs.relation(mine).is_none()
     }
 
     /// Returns the verdict. It appears beside the clocks if they have two entries, and otherwise

@@ -54,7 +54,7 @@ const HEART: Color = Color::Id(3);
 const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
-struct Set<'s> {
+struct SceneContext<'s> {
     lesson: &'s VectorClocks,
     shot: &'s Shot<'s, VectorClocks>,
     /// The state to draw.
@@ -77,8 +77,13 @@ enum Accuracy {
 pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: Room) -> Scene {
     let is_before_merge = shot.has_cue(cue::COMPARE);
     let world = if is_before_merge { shot.before } else { shot.world };
-    let set =
-        Set { lesson, shot, world, layout: Layout::new(lesson, room), clicks: clicks::all(shot) };
+    let set = SceneContext {
+        lesson,
+        shot,
+        world,
+        layout: Layout::new(lesson, room),
+        clicks: clicks::all(shot),
+    };
     let mut scene = Scene::new(room);
     set.add_tracks(&mut scene);
     for id in lesson.ids() {
@@ -113,7 +118,7 @@ fn color(server: NodeId) -> Color {
     Color::Id(server.0)
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn post(&self, id: NodeId) -> &'s Post {
         &self.world.node(id).feed.post
     }

@@ -2,7 +2,7 @@
 
 use super::cells::{caption, likes_within, number};
 use super::clicks::{heart, hidden};
-use super::{Accuracy, HEART, Set, color};
+use super::{Accuracy, HEART, SceneContext, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::sim::NodeId;
@@ -10,7 +10,7 @@ use crate::sim::NodeId;
 /// Size of the heart that travels from the phone to the server.
 const TAP: f64 = 34.0;
 
-pub(super) fn items(set: &Set<'_>, id: NodeId) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     let site = set.layout.site(id);
     let key = format!("phone-{}", id.0 + 1);
     let body = Item::new(key, site.phone).part_of(id);
@@ -39,7 +39,7 @@ pub(super) fn items(set: &Set<'_>, id: NodeId) -> Vec<Item> {
     items
 }
 
-fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+fn large(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let frame = item.bounds;
     let item = item
         .shapes([
@@ -65,7 +65,7 @@ fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
     ]))
 }
 
-fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+fn small(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let (frame, ink) = (item.bounds, set.ink(id));
     let screen = Shape::rect(frame.grown(-3.5), 6.0).tinted(ink).stroke(ink, 1.0);
     let item = item.shapes([Shape::rect(frame, 9.0).fill(Color::METAL), screen]);

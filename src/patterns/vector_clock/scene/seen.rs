@@ -2,7 +2,7 @@
 
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};
-use super::{INSET, Set, color};
+use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Rect, Shape, things};
 use crate::patterns::vector_clock::Merge;
@@ -12,7 +12,7 @@ use crate::sim::NodeId;
 /// Minimum width of a cell that shows hearts.
 const HEARTS_FROM: f64 = 70.0;
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let (frame, layout) = (set.layout.inset(), &set.layout);
     let (margin, left, top) = layout.pick((16.0, 92.0, 68.0), (10.0, 72.0, 52.0));
     let area = frame.part(left, top, frame.width - left - margin, frame.height - top - margin);
@@ -55,7 +55,13 @@ pub(super) fn inset(set: &Set<'_>) -> Item {
 }
 
 /// Returns one entry of a server's clock, with its hearts beside the number if they fit.
-fn cell(set: &Set<'_>, id: NodeId, slot: Slot, frame: Rect, seen: &[&Click<'_>]) -> Vec<Item> {
+fn cell(
+    set: &SceneContext<'_>,
+    id: NodeId,
+    slot: Slot,
+    frame: Rect,
+    seen: &[&Click<'_>],
+) -> Vec<Item> {
     let (value, color) = (set.post(id).clock.counts().get(slot), color(slot.server));
     let size = (0.45 * frame.height).round().clamp(15.0, 30.0);
     let indent = if value < 10 { 0.9 * size + 0.06 * frame.width - 3.0 } else { 1.5 * size };

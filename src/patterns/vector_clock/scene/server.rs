@@ -1,7 +1,7 @@
 //! A server with its count and its clock.
 
 use super::cells::{Columns, caption, number};
-use super::{HEART, Set, color};
+use super::{HEART, SceneContext, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
@@ -12,7 +12,7 @@ use crate::sim::NodeId;
 /// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;
 
-pub(super) fn server(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn server(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (set.layout.site(id).server, set.shot.status(id));
     let key = format!("server-{}", id.0 + 1);
     let mut item = things::server(&key, frame, &slot::server(id), color(id), status).node(id);
@@ -36,7 +36,7 @@ pub(super) fn server(set: &Set<'_>, id: NodeId) -> Item {
     item.children(names.into_iter().filter(|_| outage.is_none())).children(cells)
 }
 
-fn count(set: &Set<'_>, id: NodeId, body: Rect) -> Item {
+fn count(set: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
     let frame = body.part(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
     let room = frame.width - 37.0;
     let value = caption(frame.at(37.0, 20.0), number(set.count(id), room), 30.0).fit(room);
@@ -46,7 +46,7 @@ fn count(set: &Set<'_>, id: NodeId, body: Rect) -> Item {
     ])
 }
 
-fn written(set: &Set<'_>, id: NodeId, body: Rect) -> Vec<Item> {
+fn written(set: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
     let Likes::Register(Some(register)) = &set.post(id).likes else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
     let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::Soft);
@@ -58,7 +58,7 @@ fn written(set: &Set<'_>, id: NodeId, body: Rect) -> Vec<Item> {
 }
 
 /// Returns the names of the entries and their cells. Entries that have just grown are filled.
-fn clock(set: &Set<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
+fn clock(set: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
     let (area, name_y) = if set.layout.is_spacious() {
         (body.part(114.0, 28.0, 116.0, 36.0), 17.0)
     } else {

@@ -2,13 +2,13 @@
 
 use super::cells::{caption, rule};
 use super::clicks::heart;
-use super::{HEART, INSET, Set, color};
+use super::{HEART, INSET, SceneContext, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::vector_clock::USERS;
 use crate::sim::NodeId;
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let (frame, layout) = (set.layout.inset(), &set.layout);
     let fans = &USERS[1..usize::from(set.lesson.users)];
     let title = format!("{} users will like the post", fans.len());

@@ -1,6 +1,6 @@
 //! Draws the users. Each stands at the server that they used last and reacts to its count.
 
-use super::{Accuracy, Set, color};
+use super::{Accuracy, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Shape};
@@ -12,7 +12,7 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 /// Maximum width of the name below a user.
 const NAME_WIDTH: f64 = 54.0;
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let homes = homes(set);
     let mut items = Vec::new();
     for id in set.lesson.ids() {
@@ -52,7 +52,7 @@ fn name(user: &str) -> String {
 
 /// Returns each user's server and last event. A user who has not acted yet stands at the server
 /// that the script assigns.
-fn homes<'s>(set: &Set<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
+fn homes<'s>(set: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     let fans = (0..).zip(&USERS[1..usize::from(set.lesson.users)]);
     let mut homes: SortedMap<&str, (NodeId, u32)> =
         fans.map(|(number, user)| (*user, (NodeId(number % set.lesson.servers), 0))).collect();
@@ -68,7 +68,7 @@ fn homes<'s>(set: &Set<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     homes
 }
 
-fn complaint(set: &Set<'_>, id: NodeId) -> String {
+fn complaint(set: &SceneContext<'_>, id: NodeId) -> String {
     let (shown, given) = (set.count(id), set.given());
     let people: SortedSet<&str> = set.clicks.iter().map(|click| click.user).collect();
     let is_one_each = people.len() == set.clicks.len() && people.len() as i128 == given;

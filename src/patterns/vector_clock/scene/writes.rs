@@ -2,7 +2,7 @@
 
 use super::cells::{caption, number, rule};
 use super::clicks::{Click, heart};
-use super::{Accuracy, INSET, Set, color, phone};
+use super::{Accuracy, INSET, SceneContext, color, phone};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::vector_clock::likes::Likes;
@@ -10,7 +10,7 @@ use crate::patterns::vector_clock::message::Note;
 use crate::patterns::vector_clock::slot;
 use crate::sim::NodeId;
 
-pub(super) fn inset(set: &Set<'_>) -> Option<Item> {
+pub(super) fn inset(set: &SceneContext<'_>) -> Option<Item> {
     let (frame, layout) = (set.layout.inset(), &set.layout);
     if set.clicks.is_empty() {
         // Small phones have no room for the post.
@@ -63,7 +63,12 @@ pub(super) fn inset(set: &Set<'_>) -> Option<Item> {
 }
 
 /// Returns the row of one write: its server, time, heart and outcome.
-fn write(set: &Set<'_>, click: &Click<'_>, row: Rect, merger: Option<NodeId>) -> Vec<Item> {
+fn write(
+    set: &SceneContext<'_>,
+    click: &Click<'_>,
+    row: Rect,
+    merger: Option<NodeId>,
+) -> Vec<Item> {
     let (layout, key) = (&set.layout, click.key());
     let at = |x: f64| row.at(x, row.height / 2.0);
     let holds = |id: NodeId| {

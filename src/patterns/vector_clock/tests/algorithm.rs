@@ -23,7 +23,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
-    rules::old_words_mean_the_same::<VectorClocks>(
+    rules::check_legacy_links::<VectorClocks>(
         &RULES,
         &["servers=4&users=6&latency=exponential&dup=20%", "disk=lost&do=50ms.crash.S1"],
     );

@@ -2,7 +2,7 @@
 
 use super::{events, run, shown};
 use crate::lesson::{Durability, Lesson};
-use crate::patterns::testing::{badges, breaks, holds, keeps_its_promises, metric};
+use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric};
 use crate::patterns::vector_clock::feed::Feed;
 use crate::patterns::vector_clock::guarantees::{EXACT, OWNER, SAME};
 use crate::patterns::vector_clock::message::{Body, Command, Message, Revision};
@@ -37,7 +37,7 @@ fn durable_state_survives_a_crash() {
         (vec!["[4, 0]".into(); 2], vec!["2 likes".into(); 2])
     );
     holds(&trace, EXACT);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
     let cards = trace.stage().cards(trace.last());
     let comments = cards[2].rows.iter().filter(|row| row.name.starts_with("comment ")).count();
     assert_eq!(comments, 2, "gossip brings both");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]

@@ -15,7 +15,7 @@ use super::guarantees::{
 };
 use super::message::{Comparison, Early, Note};
 use crate::patterns::testing::{
-    badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised, standing,
+    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised, standing,
 };
 use crate::run::Trace;
 use crate::run::trace::{Relation, Standing};
@@ -76,7 +76,7 @@ fn claim_1_concurrent_likes_are_found_concurrent() {
     assert_eq!(trace.relation(b, c), Relation::Concurrent);
     let clock = |at: u32| trace.record(at).clock.clone().expect("an event has a clock");
     assert!(clock(b).is_concurrent_with(&clock(c)), "the vector clocks say the same");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn claim_4_a_double_click_counts_once_in_a_set() {
     let set = run(link("double-click-set"));
     assert_eq!(shown(&set), ["1 like", "1 like"]);
     assert_eq!((metric(&set, "likes_given"), metric(&set, "likes_due")), (Some(3.0), Some(1.0)));
-    keeps_its_promises(&set);
+    assert_no_violations(&set);
     let query = link("unlike");
     let below = run(query).stage().cards(0);
     assert_eq!(below.len(), 2);
@@ -246,7 +246,7 @@ fn claim_7_duplicates_and_order_change_nothing() {
     assert!(place("[3, 0]") < place("[2, 0]"), "the newer one is first");
     assert!(all.contains(&found("[1, 1]", "[1, 0]", Found::Older)));
     assert!(all.contains(&found("[3, 1]", "[2, 0]", Found::Older)));
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -258,7 +258,7 @@ fn claim_7_six_servers_on_a_ring_converge_on_a_lossy_network() {
         let trace = run(&format!("{link}&merge={merge}&seed={seed}"));
         assert_eq!(shown(&trace), ["7 likes"; 6], "seed {seed}");
         holds(&trace, EXACT);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         doubled += trace.letters.iter().filter(|letter| letter.copy_of.is_some()).count();
         lost += trace.costs.lost;
     }
@@ -270,7 +270,7 @@ fn claim_8_a_server_that_forgets_its_entry_loses_likes() {
     let kept = run(link("new-entry"));
     assert_eq!(badges(&kept), ["[1, 1, S1#2: 1]"; 2]);
     assert_eq!(shown(&kept), ["3 likes"; 2]);
-    keeps_its_promises(&kept);
+    assert_no_violations(&kept);
     let lost = run(link("old-entry"));
     assert_eq!(badges(&lost), ["[1, 1]"; 2]);
     assert_eq!(shown(&lost), ["2 likes"; 2], "three were given");
@@ -307,6 +307,6 @@ fn every_broken_rule_breaks_a_guarantee() {
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
         breaks(&trace, property);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
-        keeps_its_promises(&run(&link.replace(word, "mistake=none")));
+        assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }
 }

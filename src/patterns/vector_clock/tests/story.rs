@@ -1,6 +1,6 @@
 //! Tests the default story: its parts, its length, and its outcome under each merge rule.
 
-use super::{VectorClocks, badges, events, keeps_its_promises, run, shown};
+use super::{VectorClocks, assert_no_violations, badges, events, run, shown};
 use crate::lesson::{Cell, Lesson, Picture};
 use crate::patterns::testing::metric;
 use crate::patterns::vector_clock::text;
@@ -36,7 +36,7 @@ fn the_default_story_is_the_scenario() {
     assert_eq!(at(0), [pair("[0, 0]", "0 likes"), pair("[0, 0]", "0 likes")]);
     assert_eq!(at(2), [pair("[1, 0]", "1 like"), pair("[0, 1]", "1 like")]);
     assert_eq!(at(trace.last()), [pair("[1, 1]", "2 likes"), pair("[1, 1]", "2 likes")]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_like_by_an_unscripted_user_counts() {
         for users in [2, 8] {
             let trace = run(&format!("merge={merge}&users={users}&skip=all&do={acts}"));
             assert_eq!(shown(&trace), ["3 likes", "3 likes"], "{merge}, {users} users");
-            keeps_its_promises(&trace);
+            assert_no_violations(&trace);
         }
     }
 }
@@ -236,5 +236,5 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
 /// A learner who predicted wrongly can open a run in which that prediction is correct.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
-    crate::patterns::testing::answers_are_elsewhere::<VectorClocks>();
+    crate::patterns::testing::check_alternative_answers::<VectorClocks>();
 }

@@ -1,7 +1,7 @@
 //! The content of messages in the scene.
 
 use super::figures::amount;
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::{Cargo, Color, Room};
 use crate::patterns::version_vector::message::Message;
 use crate::patterns::version_vector::record::Tag;
@@ -9,7 +9,7 @@ use crate::patterns::version_vector::text::message_name;
 use crate::patterns::version_vector::version::{Value, Vector, signed};
 use crate::sim::NodeId;
 
-pub(super) fn cargo(set: &Set<'_>, from: NodeId, message: &Message) -> Cargo {
+pub(super) fn cargo(set: &SceneContext<'_>, from: NodeId, message: &Message) -> Cargo {
     let name = message_name(message);
     let stock = |value: Option<&Value>, versions: usize| {
         value.map_or_else(|| format!("{versions} siblings"), |it| amount(it.stock, 48.0))

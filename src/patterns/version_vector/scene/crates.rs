@@ -1,6 +1,6 @@
 //! Draws piles of crates in proportion to the number of items that they represent.
 
-use super::Set;
+use super::SceneContext;
 use super::figures::caption;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::patterns::kit::words::many;
@@ -67,7 +67,7 @@ pub(super) fn wooden(frame: Rect) -> [Shape; 2] {
 }
 
 /// Returns the legend that gives the items per crate, if the warehouses show crates.
-pub(super) fn legend(set: &Set<'_>) -> Option<Item> {
+pub(super) fn legend(set: &SceneContext<'_>) -> Option<Item> {
     let stage = set.layout.stage;
     let words = format!("= {}", many(set.unit.unsigned_abs(), "item"));
     let words = if words.len() > 16 { "= many items" } else { &words };

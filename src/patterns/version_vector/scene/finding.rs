@@ -1,7 +1,7 @@
 //! The conclusion that the inset draws from the latest write or sync.
 
 use super::figures::{Words, amount, width};
-use super::{Accuracy, Set, color, cue};
+use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::Color;
 use crate::draw::text::MIN_SIZE;
 use crate::patterns::version_vector::Resolve;
@@ -46,7 +46,7 @@ pub(super) struct Compared {
 }
 
 /// Returns the warehouse that acted last, and the finding about it.
-pub(super) fn latest(set: &Set<'_>) -> (NodeId, Finding) {
+pub(super) fn latest(set: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = set.latest() else { return (NodeId(0), Finding::Balance) };
     let stock = set.stock(id);
     let finding = match note {
@@ -60,7 +60,7 @@ pub(super) fn latest(set: &Set<'_>) -> (NodeId, Finding) {
     (id, finding.unwrap_or(Finding::Balance))
 }
 
-fn compared(set: &Set<'_>, note: &Note) -> Option<Compared> {
+fn compared(set: &SceneContext<'_>, note: &Note) -> Option<Compared> {
     const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
         Note::Booked(booking) => {
@@ -97,7 +97,7 @@ fn compared(set: &Set<'_>, note: &Note) -> Option<Compared> {
     Some(Compared { rows, verdict, reason })
 }
 
-fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
+fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
     let (record, lesson, history) = (set.stock(id).record, set.lesson, set.shot.world.history());
     let siblings = record.dots();
     let versions = record.versions();
@@ -127,8 +127,8 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
         reason.push((format!("{} siblings at {}", siblings.len(), letter(id)), Color::Soft));
     }
     let rule = match lesson.resolve {
-        _ if !lesson.keeps(Line::MovementsOnce) => "the stocks are added up".to_string(),
-        _ if !lesson.keeps(Line::SameForAll) => "each warehouse prefers its own".to_string(),
+        _ if !lesson.is_enabled(Line::MovementsOnce) => "the stocks are added up".to_string(),
+        _ if !lesson.is_enabled(Line::SameForAll) => "each warehouse prefers its own".to_string(),
         Resolve::MergeMovements => "start + changes on every branch".to_string(),
         Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].who)),
         Resolve::KeepHighest => "the highest stock wins".to_string(),
@@ -140,7 +140,7 @@ fn conflict(set: &Set<'_>, id: NodeId) -> Conflict {
 
 /// Returns the arithmetic that turns the siblings at `id` into its stock, in a form that fits
 /// `room`.
-pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words> {
+pub(super) fn calculation(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
     let (lesson, stock) = (set.lesson, set.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
     let result = (format!("= {shown}"), stock.ink());
@@ -155,9 +155,9 @@ pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words>
         };
         versions.iter().enumerate().map(piece).collect()
     };
-    let forms: Vec<Words> = if !lesson.keeps(Line::MovementsOnce) {
+    let forms: Vec<Words> = if !lesson.is_enabled(Line::MovementsOnce) {
         vec![[stocks("+ "), vec![result]].concat()]
-    } else if lesson.keeps(Line::SameForAll) && lesson.resolve == Resolve::MergeMovements {
+    } else if lesson.is_enabled(Line::SameForAll) && lesson.resolve == Resolve::MergeMovements {
         let movements = merge_movements(lesson.opening, &versions).movements;
         let each = movements.iter().map(|(dot, delta)| term(*delta, dot.who)).collect();
         let total = |who: NodeId| {
@@ -180,7 +180,7 @@ pub(super) fn calculation(set: &Set<'_>, id: NodeId, room: f64) -> Option<Words>
 }
 
 /// Describes the damage, if the record at `id` is wrong.
-pub(super) fn harm(set: &Set<'_>, id: NodeId) -> Option<String> {
+pub(super) fn harm(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let oversold = amount(set.truth.saturating_neg(), 48.0);
     (set.stock(id).accuracy == Accuracy::Wrong).then(|| match set.truth {
         -1 => "1 item too many was sold".to_string(),
@@ -190,7 +190,7 @@ pub(super) fn harm(set: &Set<'_>, id: NodeId) -> Option<String> {
 }
 
 /// Returns the color of the card on which the siblings at `id` join.
-pub(super) fn outcome(set: &Set<'_>, id: NodeId) -> Color {
+pub(super) fn outcome(set: &SceneContext<'_>, id: NodeId) -> Color {
     match (set.stock(id).shown, set.stock(id).accuracy) {
         (None, _) => Color::Warn,
         (_, Accuracy::Pending) => Color::Ink,

@@ -2,7 +2,7 @@
 
 use super::crates::{Pile, wooden};
 use super::figures::{self, caption, cells, letters};
-use super::{Accuracy, Set, Stock, color, cue};
+use super::{Accuracy, SceneContext, Stock, color, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::version_vector::message::{Note, What};
@@ -22,13 +22,13 @@ pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) ->
     }
 }
 
-pub(super) fn house(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn house(set: &SceneContext<'_>, id: NodeId) -> Item {
     let frame = set.layout.frame(id);
     let item = Item::new(format!("warehouse-{}", letter(id)), frame).node(id);
     if set.layout.is_large() { large(set, id, item) } else { small(set, id, item) }
 }
 
-fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+fn large(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let (frame, stock) = (item.bounds, set.stock(id));
     let figure = figures::stock(frame.at(17.0, 70.0), stock.shown, 30.0, frame.width - 124.0);
     let base = frame.part(0.0, frame.height - 6.0, frame.width, 6.0);
@@ -53,7 +53,7 @@ fn large(set: &Set<'_>, id: NodeId, item: Item) -> Item {
     }))
 }
 
-fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
+fn small(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let (frame, stock) = (item.bounds, set.stock(id));
     let middle = frame.width / 2.0;
     let names = [warehouse(id), letter(id).to_string()];
@@ -71,7 +71,7 @@ fn small(set: &Set<'_>, id: NodeId, item: Item) -> Item {
         .children(state)
 }
 
-fn pile(set: &Set<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
+fn pile(set: &SceneContext<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
     let corner = frame.at(frame.width / 2.0 - 89.0, frame.height - 7.0);
     let pile = Pile { corner, pitch: 18.0, columns: 10, unit: set.unit };
     match stock.shown {
@@ -86,7 +86,7 @@ fn pile(set: &Set<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
 }
 
 /// Returns the vector of a record, or the time of its write.
-fn version(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
+fn version(set: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let words = match set.stock(id).record.newness() {
         Some(Tag::Vector(vector)) => match cells(frame, &vector, &grown(set, id)) {
             Some(cells) => return cells,
@@ -103,14 +103,14 @@ fn version(set: &Set<'_>, id: NodeId, frame: Rect) -> Item {
 }
 
 /// Returns the entries of a warehouse's vector that the current event has increased.
-fn grown(set: &Set<'_>, id: NodeId) -> Vec<NodeId> {
+fn grown(set: &SceneContext<'_>, id: NodeId) -> Vec<NodeId> {
     let Some(before) = set.shot.before.node(id).as_warehouse() else { return Vec::new() };
     let (before, now) = (before.record.context().counts.0, set.stock(id).record.context().counts.0);
     set.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
 }
 
 /// Returns the most important status of a warehouse, in words that fit into `room`.
-fn state(set: &Set<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
+fn state(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
     let stock = set.stock(id);
     let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, room).to_string();
     if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {

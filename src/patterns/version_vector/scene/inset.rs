@@ -3,7 +3,7 @@
 use super::figures::{self, caption, cells, letters};
 use super::finding::{self, Compared, Conflict, Finding};
 use super::graph::{Graph, Placed, edge, tag_place, with_stock};
-use super::{Accuracy, INSET, Set, color, cue, leader, remarks, versions};
+use super::{Accuracy, INSET, SceneContext, color, cue, leader, remarks, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::patterns::version_vector::record::Tag;
@@ -18,7 +18,7 @@ const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
 
 /// The inset under construction.
 struct Panel<'p> {
-    set: &'p Set<'p>,
+    set: &'p SceneContext<'p>,
     /// The warehouse that the finding is about.
     id: NodeId,
     frame: Rect,
@@ -27,7 +27,7 @@ struct Panel<'p> {
     scale: f64,
 }
 
-pub(super) fn inset(set: &Set<'_>) -> Item {
+pub(super) fn inset(set: &SceneContext<'_>) -> Item {
     let frame = set.layout.inset;
     let scale = if set.layout.room == Room::Wide { 1.0 } else { 0.83 };
     if set.shot.has_cue(cue::LEADER) {

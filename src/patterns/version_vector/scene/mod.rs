@@ -63,7 +63,7 @@ const INSET: &str = "inset";
 const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
-struct Set<'s> {
+struct SceneContext<'s> {
     lesson: &'s VersionVectors,
     shot: &'s Shot<'s, VersionVectors>,
     layout: Layout,
@@ -101,7 +101,7 @@ pub(super) fn draw(
     shot: &Shot<'_, VersionVectors>,
     room: Room,
 ) -> Option<Scene> {
-    let set = Set::new(lesson, shot, room)?;
+    let set = SceneContext::new(lesson, shot, room)?;
     let mut scene = Scene::new(room);
     network::add(&set, &mut scene);
     scene.items.extend(lesson.ids().map(|id| house::house(&set, id)));
@@ -142,12 +142,12 @@ impl Stock<'_> {
     }
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn new(
         lesson: &'s VersionVectors,
         shot: &'s Shot<'s, VersionVectors>,
         room: Room,
-    ) -> Option<Set<'s>> {
+    ) -> Option<SceneContext<'s>> {
         let (world, layout) = (shot.world, Layout::new(lesson, room)?);
         let truth = world.history().due(lesson.opening);
         let warehouses =
@@ -182,7 +182,7 @@ impl<'s> Set<'s> {
         let stocks: Vec<Stock<'s>> = warehouses().map(stock).collect();
         let amounts = stocks.iter().flat_map(|it| [it.shown, it.movement()]).flatten();
         let unit = crates::unit(lesson.opening, amounts);
-        Some(Set { lesson, shot, layout, stocks, truth, unit })
+        Some(SceneContext { lesson, shot, layout, stocks, truth, unit })
     }
 
     fn stock(&self, id: NodeId) -> &Stock<'s> {

@@ -2,7 +2,7 @@
 
 use super::cargo::cargo;
 use super::layout::Plan;
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
 use crate::patterns::version_vector::message::Message;
 use crate::sim::NodeId;
@@ -10,7 +10,7 @@ use crate::sim::NodeId;
 /// With more nodes than this, only the tracks in use are drawn.
 const SPARSE_MAX: u16 = 4;
 
-pub(super) fn add(set: &Set<'_>, scene: &mut Scene) {
+pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
     let (shot, flights) = (set.shot, set.shot.flights());
     let nodes = set.lesson.warehouses + set.lesson.clerks;
     if set.layout.plan == Plan::Triangle {
@@ -59,7 +59,7 @@ fn up_to_cut(track: &Track, room: Room) -> Track {
 }
 
 /// Returns a label for cut connections, and a crack around Warehouse A or B if it is cut off.
-fn partition(set: &Set<'_>) -> Vec<Item> {
+fn partition(set: &SceneContext<'_>) -> Vec<Item> {
     let (layout, ids) = (&set.layout, || set.lesson.ids());
     if !ids().any(|a| set.lesson.others(a).any(|b| set.shot.is_cut(a, b))) {
         return Vec::new();

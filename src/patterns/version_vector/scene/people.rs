@@ -3,7 +3,7 @@
 use super::crates::Pile;
 use super::figures::{amount, arrowhead, caption, cells};
 use super::layout::Plan;
-use super::{Accuracy, Set, color, cue};
+use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
@@ -12,7 +12,7 @@ use crate::patterns::version_vector::version::{letter, signed};
 use crate::patterns::version_vector::warehouse::Node;
 use crate::sim::{NodeId, Status};
 
-pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
+pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = set.lesson.ids().filter_map(|id| truck(set, id)).collect();
     if set.layout.plan == Plan::Triangle && set.layout.is_large() {
         items.extend([NodeId(0), NodeId(1)].into_iter().flat_map(|id| person(set, id)));
@@ -23,7 +23,7 @@ pub(super) fn items(set: &Set<'_>) -> Vec<Item> {
 }
 
 /// Returns whether the latest write was a shipment at `id`, of items that turn out not to exist.
-fn has_oversold(set: &Set<'_>, id: NodeId) -> bool {
+fn has_oversold(set: &SceneContext<'_>, id: NodeId) -> bool {
     let latest = set.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
     let is_known = set.truth < 0 && set.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
     let has_shipped = set.stock(id).movement().is_some_and(|delta| delta < 0);
@@ -31,7 +31,7 @@ fn has_oversold(set: &Set<'_>, id: NodeId) -> bool {
 }
 
 /// Returns the truck with the latest delivery or shipment of a warehouse.
-fn truck(set: &Set<'_>, id: NodeId) -> Option<Item> {
+fn truck(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (road, stock, own) = (set.layout.road(id)?, set.stock(id), color(id));
     let (delta, write) = (stock.movement()?, stock.write?.dot.count);
     let crates = delta.unsigned_abs().div_ceil(set.unit.unsigned_abs());
@@ -66,7 +66,7 @@ fn truck(set: &Set<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns the person in front of Warehouse A or B, and what that person says.
-fn person(set: &Set<'_>, id: NodeId) -> Vec<Item> {
+fn person(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     let (stage, is_left) = (set.layout.stage, id.0 == 0);
     let from_edge = |x: f64| if is_left { stage.x + x } else { stage.right() - x };
     let (feet, slot, tail) = if set.layout.room == Room::Wide {
@@ -94,7 +94,7 @@ fn person(set: &Set<'_>, id: NodeId) -> Vec<Item> {
     [person.part_of(id)].into_iter().chain(bubble).collect()
 }
 
-fn customer(set: &Set<'_>, id: NodeId) -> (String, Color, Mood) {
+fn customer(set: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
     let (words, color, mood) = match set.stock(id).movement() {
         None => ("I want the last one.", Color::Ink, Mood::Plain),
         Some(_) if has_oversold(set, id) => ("But I paid for it!", Color::Bad, Mood::Sad),
@@ -103,7 +103,7 @@ fn customer(set: &Set<'_>, id: NodeId) -> (String, Color, Mood) {
     (words.to_string(), color, mood)
 }
 
-fn worker(set: &Set<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
+fn worker(set: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
     let (stock, short) = (set.stock(id), |value: i64| amount(value, 40.0));
     if set.shot.status(id) != Status::Up {
         return None;
@@ -142,7 +142,7 @@ fn worker(set: &Set<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
 }
 
 /// Returns a clerk with the stock and the vector that the clerk has read.
-fn clerk(set: &Set<'_>, id: NodeId) -> Option<Item> {
+fn clerk(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let Node::Clerk(clerk) = set.shot.world.node(id) else { return None };
     let (frame, status) = (set.layout.frame(id), set.shot.status(id));
     let read = clerk.read.as_ref().filter(|_| status != Status::Down);

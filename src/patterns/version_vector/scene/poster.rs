@@ -2,7 +2,7 @@
 
 use super::crates::Pile;
 use super::house::building;
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::{Color, Item, POSTER, Room, Shape};
 use crate::lesson::Shot;
 use crate::patterns::version_vector::VersionVectors;
@@ -11,7 +11,7 @@ use crate::sim::{NodeId, Status};
 
 pub(crate) fn poster(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Item> {
     const SHIPPER: NodeId = NodeId(1);
-    let Some(set) = Set::new(lesson, shot, Room::Wide) else { return Vec::new() };
+    let Some(set) = SceneContext::new(lesson, shot, Room::Wide) else { return Vec::new() };
     let (stock, frame) = (set.stock(SHIPPER), POSTER.part(20.0, 18.0, 140.0, 100.0));
     let shown = stock.shown.unwrap_or(set.truth);
     let pile = Pile { corner: frame.at(22.0, 92.0), pitch: 19.5, columns: 5, unit: set.unit };

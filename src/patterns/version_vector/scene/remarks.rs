@@ -1,11 +1,11 @@
 //! Remarks in the inset that belong to one part of a chapter.
 
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{number, signed};
 use crate::sim::NodeId;
 
 /// Returns two lines that introduce the record. They fill the space that the history needs later.
-pub(super) fn introduction(set: &Set<'_>) -> Option<[String; 2]> {
+pub(super) fn introduction(set: &SceneContext<'_>) -> Option<[String; 2]> {
     if set.shot.has_cue(cue::COPIES) {
         let total = format!("{} items in the whole company", number(set.truth));
         Some([total, "Each record is a copy of this total.".to_string()])
@@ -16,7 +16,7 @@ pub(super) fn introduction(set: &Set<'_>) -> Option<[String; 2]> {
 }
 
 /// Returns the changes that are listed in the sibling that `id` has received.
-pub(super) fn changes(set: &Set<'_>, id: NodeId) -> Option<String> {
+pub(super) fn changes(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
     if !set.shot.has_cue(cue::CHANGES) {
         return None;
     }

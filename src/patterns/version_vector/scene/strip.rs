@@ -4,7 +4,7 @@
 use super::figures::{self, Words, amount, arrowhead};
 use super::finding::{self, Compared, Finding};
 use super::graph::{Graph, Placed, with_stock};
-use super::{Accuracy, INSET, Set, cue, remarks, versions};
+use super::{Accuracy, INSET, SceneContext, cue, remarks, versions};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::patterns::version_vector::version::letter;
@@ -13,7 +13,7 @@ use crate::sim::NodeId;
 /// Minimum height of a strip that has room for the history.
 const HISTORY_HEIGHT: f64 = 100.0;
 
-pub(super) fn strip(set: &Set<'_>) -> Item {
+pub(super) fn strip(set: &SceneContext<'_>) -> Item {
     let (frame, (id, finding)) = (set.layout.inset, finding::latest(set));
     let (room, is_remedy) = (frame.width - 12.0, set.shot.has_cue(cue::LEADER));
     let (border, width) = match set.stock(id).accuracy {
@@ -43,7 +43,7 @@ pub(super) fn strip(set: &Set<'_>) -> Item {
     if frame.height < HISTORY_HEIGHT { strip } else { strip.children(history(set, id, &finding)) }
 }
 
-fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] {
+fn lines(set: &SceneContext<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] {
     let piece = |words: &str, color: Color| (words.to_string(), color);
     let (stock, name) = (set.stock(id), letter(id));
     let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
@@ -94,7 +94,7 @@ fn lines(set: &Set<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] 
     }
 }
 
-fn history(set: &Set<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
+fn history(set: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
     let (frame, siblings) = (set.layout.inset, finding.siblings());
     let has_join = !siblings.is_empty() && !set.shot.has_cue(cue::UNRESOLVED);
     let columns = if siblings.is_empty() { 4 } else { 3 };

@@ -1,6 +1,6 @@
 //! The recent versions of the record, each with the versions that its author had read.
 
-use super::{Set, cue};
+use super::{SceneContext, cue};
 use crate::patterns::version_vector::counts::pieces_found;
 use crate::patterns::version_vector::message::{Booking, Note, Read, What};
 use crate::patterns::version_vector::record::{Record, Tag};
@@ -31,7 +31,7 @@ pub(super) struct Card {
 }
 
 /// Returns the recent versions, oldest first. With `siblings`, returns only their ancestors.
-pub(super) fn recent(set: &Set<'_>, siblings: &[Dot]) -> Vec<Card> {
+pub(super) fn recent(set: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
     let (history, notes) = (set.shot.world.history(), set.shot.notes());
     let records: Vec<Vec<Dot>> = set.stocks.iter().map(|it| it.record.dots()).collect();
     let heard: Vec<_> = set.lesson.ids().map(|id| history.heard(id)).collect();
@@ -63,7 +63,7 @@ pub(super) fn recent(set: &Set<'_>, siblings: &[Dot]) -> Vec<Card> {
 }
 
 /// Inserts a card with the siblings' merged stock between them and the write that replaced them.
-fn insert_merged(set: &Set<'_>, cards: &mut Vec<Card>) {
+fn insert_merged(set: &SceneContext<'_>, cards: &mut Vec<Card>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = set.stocks.iter().find(|it| {
         let dots = it.record.dots();
@@ -80,7 +80,7 @@ fn insert_merged(set: &Set<'_>, cards: &mut Vec<Card>) {
     cards.insert(cards.len() - 1, merged);
 }
 
-fn opening(set: &Set<'_>, record: &Record) -> Card {
+fn opening(set: &SceneContext<'_>, record: &Record) -> Card {
     let vector = Vector::new(record.context().warehouses, VectorClock::new());
     Card {
         event: 0,
@@ -94,7 +94,7 @@ fn opening(set: &Set<'_>, record: &Record) -> Card {
     }
 }
 
-fn card(set: &Set<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
+fn card(set: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
     let Booking { what, read, dot, tag, held, .. } = booking;
     let is_alone = held.dots.len() == 1;
     let (parents, base) = match read {

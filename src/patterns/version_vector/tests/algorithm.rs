@@ -38,7 +38,7 @@ fn the_shortest_run_without_a_rule_is_found() {
 
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
-    rules::old_words_mean_the_same::<VersionVectors>(
+    rules::check_legacy_links::<VersionVectors>(
         &RULES,
         &[
             "workload=busy&warehouses=4&latency=exponential&dup=20%",

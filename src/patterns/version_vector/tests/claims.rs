@@ -5,7 +5,7 @@ use super::{
     stocks, versions,
 };
 use crate::patterns::testing::{
-    badges, breaks, holds, keeps_its_promises, metric, notes, promised, standing,
+    assert_no_violations, badges, breaks, holds, metric, notes, promised, standing,
 };
 use crate::patterns::version_vector::guarantees::{
     CONVERGED, COUNTED, KEEPS, MET, NOT_OVERSOLD, STOCK, TRUE_CONFLICTS,
@@ -32,7 +32,7 @@ fn claim_1_vectors_that_do_not_descend_from_each_other_are_in_conflict() {
         assert_eq!(trace.stage().cards(at)[1].badge, "[2, 1, 0]");
         let bar = trace.bars.iter().find(|bar| bar.node == B).expect("a bar while both stand");
         assert_eq!((bar.what.words.as_str(), bar.from), ("2 versions", at));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
 }
 
@@ -47,7 +47,7 @@ fn claim_2_what_descends_from_both_is_no_conflict() {
     assert_eq!(nodes, [A, C], "Warehouse A takes it over, and Warehouse C");
     assert_eq!(metric(&trace, "conflicts"), Some(3.0), "the two versions are in conflict still");
     assert_eq!(badges(&trace), ["[2, 1, 0]", "[2, 1, 0]", "[2, 1, 1]"]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     // A write that has read both versions replaces both, and no warehouse detects a new conflict.
     let last = bookings("").pop().expect("a write");
     assert_eq!((last.dot, last.gone), (dot("C.1"), vec![dot("A.2"), dot("B.1")]));
@@ -107,7 +107,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
         let lost = card.rows.iter().find(|row| row.name == card::UNCOUNTED);
         assert_eq!(lost.expect("a row").value, "B.1 −40");
         holds(&trace, CONVERGED);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
     }
     let trace = run(link("keep-one"));
     assert_eq!(shown(&trace), ["60"; 3]);
@@ -149,7 +149,7 @@ fn claim_6_both_sides_of_a_split_go_on_and_reconcile() {
     assert_eq!(shown(&trace), ["95"; 4]);
     assert!(metric(&trace, "conflicts") >= Some(1.0));
     holds(&trace, STOCK);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]
@@ -275,7 +275,7 @@ fn claim_11_no_vector_prevents_overselling() {
     let who = trace.record(at).node.expect("a warehouse finds it");
     assert_eq!(narration(&trace, "oversold"), story::oversold(who, &Shows::One(-1), true));
     holds(&trace, STOCK);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     for scheme in ["dotted", "version-vector"] {
         let link = "opening=1&sync=200ms&skip=all&do=2ms.split.A.B,C~10ms.ship.A.1~14ms.ship.B.1~\
                     100ms.heal";

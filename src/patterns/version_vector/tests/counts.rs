@@ -2,7 +2,7 @@
 
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{chance, pick};
-use crate::patterns::testing::{breaks, holds, keeps_its_promises, metric, promised, standing};
+use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, standing};
 use crate::patterns::version_vector::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
 use crate::run::Trace;
 use crate::run::trace::Standing;
@@ -40,7 +40,7 @@ fn a_count_includes_the_movements_before_it_and_not_those_after_it() {
     let in_flight = run(in_flight);
     assert_eq!(metric(&in_flight, "stock_due"), Some(60.0));
     breaks(&in_flight, STOCK);
-    keeps_its_promises(&in_flight);
+    assert_no_violations(&in_flight);
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
         assert_eq!(metric(&trace, "stock_due"), Some(shelf as f64), "{query}");
         let is_right = shown(&trace).iter().all(|stock| *stock == shelf.to_string());
         assert_eq!(*standing(&trace, STOCK) == Standing::Held, is_right, "{query}");
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         *(if is_right { &mut right } else { &mut wrong }) += 1;
     }
     assert!(right > 40 && wrong > 40, "{right} right, {wrong} wrong");

@@ -2,7 +2,7 @@
 //! examples from two papers, which the engine replays.
 
 use super::{A, C, bookings, dot, events, link, run, versions};
-use crate::patterns::testing::{badges, keeps_its_promises};
+use crate::patterns::testing::{assert_no_violations, badges};
 use crate::patterns::version_vector::vectors::{
     Occurred, Pruning, counted, newest, occurred, prune,
 };
@@ -182,7 +182,7 @@ fn reproduces_the_figure_in_the_dynamo_paper() {
     assert_eq!(vectors(&trace, A, written - 1), [d3, d4]);
     assert_eq!(versions(&trace, A, written), ["A.3"]);
     assert_eq!(badges(&trace), [d5; 3]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 /// Parker and others 1983: a file replicated at A, B, C and D under a series of partitions.
@@ -197,5 +197,5 @@ fn reproduces_the_figure_in_parker_1983() {
     assert_eq!(at_c.tag.expect("it stays").to_string(), "[2, 0, 1, 0]");
     let written = events(&trace, "records")[2];
     assert!(written < met, "B and C had met without a conflict");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }

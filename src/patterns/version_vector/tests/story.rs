@@ -5,7 +5,7 @@ use crate::lesson::{AnyLesson, Durability, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::testing::support::stories;
 use crate::patterns::testing::{
-    answers_are_elsewhere, badges, keeps_its_promises, metric, notes, promised,
+    assert_no_violations, badges, check_alternative_answers, metric, notes, promised,
 };
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::guarantees::LAWS;
@@ -45,7 +45,7 @@ fn the_default_story_is_the_scenario() {
     assert_eq!(badge(1), ["[1, 0, 0]", "[0, 0, 0]", "[0, 0, 0]"]);
     assert_eq!(badge(3), ["[2, 0, 0]", "[0, 1, 0]", "[0, 0, 0]"]);
     assert_eq!(stocks(&trace, 3), ["130", "60", "100"]);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     // All warehouses have the same stock, and a vector that dominates both siblings.
     let agreed = trace.beats.iter().find(|part| part.name == "agree").and_then(|part| part.at);
     let agreed = agreed.expect("they agree");
@@ -125,7 +125,7 @@ fn experiments_settle_every_question_they_ask() {
 /// A learner who predicted wrongly can open a run in which that prediction is correct.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
-    answers_are_elsewhere::<VersionVectors>();
+    check_alternative_answers::<VersionVectors>();
 }
 
 /// All schemes have the same events until their behavior diverges, so a learner can change one

@@ -12,7 +12,7 @@ use crate::patterns::failure_detector::swim::theory::{
 };
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{
-    badges, breaks, experiment, holds, keeps_its_promises, metric, notes, promised, run, standing,
+    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised, run, standing,
 };
 use crate::run::trace::{Standing, Trace};
 
@@ -21,7 +21,7 @@ type L = FailureDetector;
 /// Runs the experiment for a claim, and asserts that its guarantees hold.
 fn claim(id: &str) -> Trace {
     let trace = broken(id);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     trace
 }
 
@@ -233,12 +233,12 @@ fn a_restarted_member_rejoins() {
 #[test]
 fn a_member_leaves_and_joins_again() {
     let trace = run::<L>("detector=swim&skip=all&do=2s.leave.M8");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     assert!(badges(&trace)[..7].iter().all(|badge| badge == "7 up"), "{:?}", badges(&trace));
     assert_eq!(badges(&trace)[7], "out");
     assert_eq!((count(&trace, "suspects"), count(&trace, "declares-dead")), (0, 0));
     let trace = run::<L>("detector=swim&skip=all&do=2s.leave.M8~20s.join.M8");
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"), "{:?}", badges(&trace));
     let trace = run::<L>("detector=swim&skip=all&do=2s.join.M8~3s.leave.M8~4s.leave.M8");
     assert_eq!(count(&trace, "no-effect"), 2);

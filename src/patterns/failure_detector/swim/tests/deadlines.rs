@@ -5,7 +5,7 @@ use crate::patterns::failure_detector::message::Note::Swim;
 use crate::patterns::failure_detector::swim::Note;
 use crate::patterns::failure_detector::swim::standing::State;
 use crate::patterns::failure_detector::tests::{count, run};
-use crate::patterns::testing::{keeps_its_promises, notes};
+use crate::patterns::testing::{assert_no_violations, notes};
 use crate::run::digest::{Reproduced, compare};
 use crate::sim::Span;
 
@@ -35,7 +35,7 @@ fn a_confirmation_after_the_shortened_deadline_ends_the_suspicion_at_once() {
 fn a_moved_deadline_is_not_reported_as_an_ignored_pause() {
     let trace = run(&format!("{CRASH}&off=blame-no-other"));
     assert_eq!(count(&trace, "overlooks-its-pause"), 0);
-    keeps_its_promises(&trace);
+    assert_no_violations(&trace);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::swim::guarantees::{LEARN, bound};
 use crate::patterns::failure_detector::tests::count;
-use crate::patterns::testing::{badges, keeps_its_promises, run, standing};
+use crate::patterns::testing::{assert_no_violations, badges, run, standing};
 use crate::run::trace::{Standing, Stretch, StretchKind};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
@@ -86,7 +86,7 @@ fn the_group_recovers_after_faults_are_repaired() {
         query.push_str("~60s.heal~260s.heal");
         let query = query.replace("200ms", "50ms").replace("pareto", "uniform");
         let trace = run::<L>(&query.replace("gossip=0", "gossip=2").replace("k=0", "k=3"));
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         let whole = format!("{members} up");
         let all = badges(&trace);
         assert!(all.iter().all(|badge| *badge == whole), "{query}\n{all:?}");
@@ -110,7 +110,7 @@ fn the_completeness_bound_holds_and_is_tight() {
             2 + seed % 3
         );
         let trace = run::<L>(&query);
-        keeps_its_promises(&trace);
+        assert_no_violations(&trace);
         let known = trace.metrics.iter().find(|metric| metric.name == "known");
         longest = longest.max(known.and_then(|known| known.value).expect("everybody knows"));
     }

@@ -44,7 +44,7 @@ pub(crate) fn in_sentence(title: &str) -> String {
 }
 
 /// Returns the caption for a delivered message.
-pub(crate) fn arrives(message: &dyn Display, from: &str, to: &str) -> String {
+pub(crate) fn message_delivered(message: &dyn Display, from: &str, to: &str) -> String {
     format!("{to} receives {message} from {from}.")
 }
 
@@ -54,12 +54,12 @@ pub(crate) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) ->
 }
 
 /// Returns the caption for a timer that fires.
-pub(crate) fn goes_off(node: &str, timer: &dyn Display) -> String {
+pub(crate) fn timer_fired(node: &str, timer: &dyn Display) -> String {
     format!("{node}: {timer}.")
 }
 
 /// Returns the caption for a completed fsync.
-pub(crate) fn is_on_disk(node: &str) -> String {
+pub(crate) fn fsync_completed(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 

@@ -120,12 +120,12 @@ impl<'m> StepSummary<'m> {
                 let title = title.as_deref().map(text::in_sentence);
                 let message = title.as_ref().map_or(label, |title| title as &dyn Display);
                 match why {
-                    None => text::arrives(message, name(from), name(to)),
+                    None => text::message_delivered(message, name(from), name(to)),
                     Some(why) => text::is_lost(message, name(from), name(to), why),
                 }
             }
-            StepKind::Timer(node, timer) => text::goes_off(name(node), timer),
-            StepKind::Forced(node) => text::is_on_disk(name(node)),
+            StepKind::Timer(node, timer) => text::timer_fired(name(node), timer),
+            StepKind::Forced(node) => text::fsync_completed(name(node)),
             StepKind::Command(node, command) => text::command_issued(name(node), command, why),
             StepKind::Fault(fault) => text::with_effect(text::fault_words(fault, cast), why),
             StepKind::Fate(message, fate) => {

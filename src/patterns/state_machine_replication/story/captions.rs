@@ -1,7 +1,7 @@
 //! Event captions that depend on the state of the cluster, and replace the generic sentence.
 
 use super::{Now, applied_by, name};
-use crate::lesson::text::{arrives, goes_off, is_on_disk};
+use crate::lesson::text::{fsync_completed, message_delivered, timer_fired};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::state_machine_replication::message::{Command, Note};
 use crate::patterns::state_machine_replication::text::{self, Forgotten};
@@ -18,10 +18,10 @@ pub(in super::super) fn caption(now: &Now<'_>) -> Option<String> {
     let step = match &now.step.event {
         Some(Event::Fault(_)) => return Some(text::crashes_and_forgets(&who, &forgotten)),
         Some(Event::Deliver { from, message, .. }) => {
-            arrives(&text::names::title(message), &name(now, *from), &who)
+            message_delivered(&text::names::title(message), &name(now, *from), &who)
         }
-        Some(Event::Timer { timer, .. }) => goes_off(&who, timer),
-        Some(Event::Forced { .. }) => is_on_disk(&who),
+        Some(Event::Timer { timer, .. }) => timer_fired(&who, timer),
+        Some(Event::Forced { .. }) => fsync_completed(&who),
         _ => caption.clone()?,
     };
     Some(text::forgets_in_step(&caption.unwrap_or(step), &forgotten))

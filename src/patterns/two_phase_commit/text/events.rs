@@ -1,7 +1,7 @@
 //! Node names, and the texts of events: messages, timers, commands and notes.
 
 use super::names::Names;
-use crate::lesson::text::{capital, goes_off};
+use crate::lesson::text::{capital, timer_fired};
 use crate::patterns::kit::names::letter;
 use crate::patterns::kit::words::{listed, many};
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Vote, Why};
@@ -121,7 +121,7 @@ fn timer(timer: Timer, names: Names<'_>) -> String {
 /// Returns the event line for a timer that fires at `who`.
 pub fn timer_fires(who: NodeId, fired: Timer, names: Names<'_>) -> String {
     let who = if who.0 == 0 { COORDINATOR.to_string() } else { node(who) };
-    goes_off(&who, &timer(fired, names))
+    timer_fired(&who, &timer(fired, names))
 }
 
 impl fmt::Display for Command {

@@ -22,6 +22,7 @@
 //! | [`view`] | Drawings of a trace, as shapes or as [SVG](view::svg()) |
 //! | [`session`] | The learner's state, and the actions that update it |
 //! | [`guide`] | The home page, story endings, comparisons and glossary |
+//! | [`worksheet`] | Worksheets and their hand-ins, as files and links |
 //! | [`logs`] | Import of logs from other systems |
 //! | `native` | The command line; not compiled for wasm32 |
 //!
@@ -58,3 +59,4 @@ pub mod run;
 pub mod session;
 pub mod sim;
 pub mod view;
+pub mod worksheet;

@@ -42,6 +42,7 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("src/check/", CORE),
     ("src/exercise/", CORE),
     ("src/export/", CORE),
+    ("src/worksheet/", CORE),
     ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),
     ("src/view/", &[&["World<", "crate::patterns", "crate::session"], BROWSER, CHANCE]),
     ("src/view/", &[FLOATS]),

@@ -442,6 +442,10 @@ pub trait Lesson: Protocol {
     fn exercises() -> &'static str {
         ""
     }
+    /// Returns the pattern's ready [worksheet](crate::worksheet) as a file, or `""` if it has none.
+    fn worksheet() -> &'static str {
+        ""
+    }
 
     /// Returns a stable id for what `note` reports, such as `confirmed`. Exercise conditions and
     /// exports use it instead of the wording.

@@ -18,7 +18,7 @@ mod html;
 pub mod intervention;
 pub mod params;
 mod parts;
-mod pasted;
+pub(crate) mod pasted;
 pub(crate) mod spelling;
 
 pub use complaint::Complaint;

@@ -15,7 +15,7 @@ use super::{decode, parts};
 const PUNCTUATION_MAX: usize = 8;
 
 /// Returns the link in `text`, in the form `pattern?part&part`.
-pub(super) fn extract_link(text: &str) -> String {
+pub(crate) fn extract_link(text: &str) -> String {
     let mut text: String = text.trim().chars().filter(|c| !is_invisible(*c)).collect();
     if text.contains('\n') {
         text = without_quote_markers(&text);

@@ -12,7 +12,7 @@ pub mod two_phase_commit;
 pub mod vector_clock;
 pub mod version_vector;
 
-use crate::lesson::{Catalog, Listed};
+use crate::lesson::{Catalog, Lesson, Listed};
 
 #[cfg(not(feature = "chunks"))]
 macro_rules! listed {
@@ -149,3 +149,20 @@ fn all<const EXERCISES: bool>() -> Catalog {
         ]),
     ])
 }
+
+/// Returns the file of each pattern's ready worksheet, in the order of the learning path. The files
+/// are not part of the catalog, so that a first visit does not download them.
+pub fn ready_worksheets() -> impl Iterator<Item = &'static str> {
+    WORKSHEETS.iter().map(|file| file())
+}
+
+const WORKSHEETS: &[fn() -> &'static str] = &[
+    vector_clock::VectorClocks::worksheet,
+    version_vector::VersionVectors::worksheet,
+    failure_detector::FailureDetector::worksheet,
+    lease::Lease::worksheet,
+    quorum::Quorum::worksheet,
+    state_machine_replication::Raft::worksheet,
+    two_phase_commit::TwoPhaseCommit::worksheet,
+    federated_query::Federation::worksheet,
+];

@@ -34,6 +34,7 @@ pub mod tour;
 pub mod variants;
 pub mod verdict;
 mod view_state;
+mod worksheet;
 
 use crate::exercise::Exercise;
 use crate::guide;

@@ -3,6 +3,7 @@
 
 mod facts;
 mod previews;
+mod worksheets;
 
 use patternscope::guide;
 use patternscope::guide::read::{self, Shown};

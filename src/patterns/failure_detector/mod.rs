@@ -463,6 +463,10 @@ impl Lesson for FailureDetector {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }

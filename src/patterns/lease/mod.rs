@@ -342,6 +342,10 @@ impl Lesson for Lease {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }

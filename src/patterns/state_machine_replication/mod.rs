@@ -480,6 +480,10 @@ impl Lesson for Raft {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }

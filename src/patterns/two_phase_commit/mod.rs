@@ -320,6 +320,10 @@ impl Lesson for TwoPhaseCommit {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }

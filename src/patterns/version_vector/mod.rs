@@ -364,6 +364,10 @@ impl Lesson for VersionVectors {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }

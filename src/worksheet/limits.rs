@@ -1,0 +1,168 @@
+//! The limits of a worksheet, and the checks that it must pass before students get it.
+
+use super::fields::{clean, excerpt, link_text};
+use super::{Item, Kind, Worksheet};
+use crate::exercise::{Exercise, named};
+use crate::lesson::Catalog;
+use crate::link::{Link, TOO_LONG, length};
+use std::fmt;
+
+/// Maximum number of items.
+pub const ITEMS_MAX: usize = 40;
+/// Maximum number of options of a multiple-choice question.
+pub const OPTIONS_MAX: usize = 8;
+/// Maximum points of an item.
+pub const POINTS_MAX: u32 = 100;
+/// Maximum number of characters in a title, a heading or a student's name.
+pub const TITLE_MAX: usize = 120;
+/// Maximum number of characters in an option.
+pub const OPTION_MAX: usize = 300;
+/// Maximum number of characters in a question, instructions or a free-text answer.
+pub const TEXT_MAX: usize = 2_000;
+/// Maximum size of a worksheet's link in bytes, as [`length`] counts it.
+pub const LINK_MAX: usize = 64 * 1_024;
+/// Maximum size of a hand-in in bytes, as [`length`] counts it.
+pub const HAND_IN_MAX: usize = 100 * 1_024;
+/// Maximum size of a file in bytes. It leaves room for model answers and comments.
+pub const FILE_MAX: usize = 512 * 1_024;
+/// Maximum size of a text that is searched for a link. Percent-encoding can triple a link's size.
+pub(super) const PASTED_MAX: usize = 4 * HAND_IN_MAX;
+
+const MISSING: &str = "is missing";
+
+/// A reason why a worksheet cannot be handed out, or why a hand-in cannot be made.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The index of the item, or `None` if the problem concerns the whole.
+    pub item: Option<usize>,
+    /// A sentence without a final period.
+    pub why: String,
+}
+
+impl Problem {
+    /// Whether a text has yet to be written, as opposed to being wrong.
+    pub fn is_omission(&self) -> bool {
+        self.why.ends_with(MISSING)
+    }
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.item {
+            Some(at) => write!(f, "item {}: {}", at + 1, self.why),
+            None => f.write_str(&self.why),
+        }
+    }
+}
+
+/// Refuses a file of this many bytes if it is too large, so that it need not be read.
+pub fn check_file_size(bytes: usize) -> Result<(), String> {
+    if bytes > FILE_MAX {
+        return Err(format!("a worksheet file can have {} KB", FILE_MAX / 1_024));
+    }
+    Ok(())
+}
+
+/// Returns the error for a text with more than `max` characters. `what` names the text.
+pub(super) fn too_long(what: &str, text: &str, max: usize) -> Option<String> {
+    let count = clean(text).chars().count();
+    (count > max).then(|| format!("{what} has {count} characters, and the limit is {max}"))
+}
+
+/// Returns the error for a link of more than `max` bytes. `what` names the link.
+pub(super) fn too_large(what: &str, link: &str, max: usize) -> Option<String> {
+    let (size, max) = (length(link).div_ceil(1_024), max / 1_024);
+    (size > max).then(|| format!("{what} would have {size} KB, and the limit is {max} KB"))
+}
+
+fn missing(what: &str, text: &str) -> Option<String> {
+    clean(text).is_empty().then(|| format!("{what} {MISSING}"))
+}
+
+impl Worksheet {
+    /// Returns everything that is missing or over a limit. This does not check that the patterns
+    /// and exercises exist.
+    pub fn problems(&self) -> Vec<Problem> {
+        let count = self.items.len();
+        let whole = [
+            missing("the title", &self.title),
+            too_long("the title", &self.title, TITLE_MAX),
+            too_long("the introduction", &self.intro, TEXT_MAX),
+            (count == 0).then(|| "the worksheet has no items".to_string()),
+            (count > ITEMS_MAX).then(|| format!("a worksheet can have {ITEMS_MAX} items")),
+        ];
+        let mut all: Vec<Problem> =
+            whole.into_iter().flatten().map(|why| Problem { item: None, why }).collect();
+        for (at, item) in self.items.iter().enumerate() {
+            all.extend(item.problems().into_iter().map(|why| Problem { item: Some(at), why }));
+        }
+        if all.is_empty() {
+            let why = too_large("the students' link", &self.to_link(), LINK_MAX);
+            all.extend(why.map(|why| Problem { item: None, why }));
+        }
+        all
+    }
+}
+
+impl Item {
+    fn problems(&self) -> Vec<String> {
+        let (heading, max) = match self.link() {
+            Some(_) => ("the title", TITLE_MAX),
+            None => ("the question", TEXT_MAX),
+        };
+        let mut all = vec![
+            missing(heading, &self.title),
+            too_long(heading, &self.title, max),
+            too_long("the text of the instructions", &self.text, TEXT_MAX),
+            (self.points > POINTS_MAX).then(|| format!("an item can have {POINTS_MAX} points")),
+            self.link().and_then(|link| self.link_problem(link)),
+        ];
+        match &self.kind {
+            Kind::Choice { options, .. } => all.extend(option_problems(options)),
+            Kind::Text { key } => all.push(too_long("the model answer", key, TEXT_MAX)),
+            _ => {}
+        }
+        all.into_iter().flatten().collect()
+    }
+
+    pub(super) fn link_problem(&self, link: &Link) -> Option<String> {
+        if link.param(TOO_LONG).is_some() {
+            return Some("the link is too long".to_string());
+        }
+        missing("the link", &link_text(link)).or_else(|| match &self.kind {
+            Kind::Exercise(_) if link.exercise.is_none() => {
+                let why = Exercise::said(link).wrong.into_iter().next();
+                why.map(|why| format!("the exercise cannot be graded: {why}"))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns an error if the item's pattern or built-in exercise does not exist. This loads no
+    /// engine, so `catalog` must [list its exercises](crate::patterns::catalog_with_exercises).
+    pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
+        let link = catalog.called_by_name(self.link()?.clone());
+        let Some(listed) = catalog.listed().iter().find(|it| it.about.name == link.pattern) else {
+            return Some(format!("there is no pattern {}", excerpt(&link.pattern)));
+        };
+        let id = link.exercise.as_deref()?;
+        let is_known = named(listed.about.name, listed.exercises, id).is_some();
+        (!is_known).then(|| format!("{} has no exercise {}", listed.about.title, excerpt(id)))
+    }
+}
+
+fn option_problems(options: &[String]) -> Vec<Option<String>> {
+    let is_counted = (2..=OPTIONS_MAX).contains(&options.len());
+    let mut all =
+        vec![(!is_counted).then(|| format!("a question needs 2 to {OPTIONS_MAX} options"))];
+    for (at, option) in options.iter().enumerate() {
+        let name = format!("option {}", at + 1);
+        let repeated = || {
+            let first = options[..at].iter().position(|other| clean(other) == clean(option))?;
+            Some(format!("{name} is the same as option {}", first + 1))
+        };
+        let problem = missing(&name, option).or_else(|| too_long(&name, option, OPTION_MAX));
+        all.push(problem.or_else(repeated));
+    }
+    all
+}

@@ -1,0 +1,119 @@
+//! Worksheets: a titled sequence of chapters, runs, exercises and questions, handed in as one link.
+//!
+//! ```text
+//! file, with keys ─from_file─▶ Worksheet ─to_link─▶ students' link, without keys
+//!        │                                                 │ answered in the page
+//!        └──────────────▶ grader ◀─from_link─ Submission ◀─┘
+//! ```
+//!
+//! ```
+//! use patternscope::worksheet::Worksheet;
+//!
+//! let file = "worksheet 1\ntitle Majorities\nchoice How many of 5?\noption 2\nright 3\n";
+//! let sheet = Worksheet::from_file(file)?;
+//! let sent = Worksheet::from_link(&sheet.to_link())?;
+//! assert_eq!(sent, sheet.without_keys());
+//! assert_eq!(sent.fingerprint(), sheet.fingerprint());
+//! # Ok::<(), String>(())
+//! ```
+//!
+//! Files and links are two spellings of one list of fields (`fields.rs`). Reading and writing them
+//! needs no pattern's engine. Errors are sentences for the user, without a final period.
+
+mod fields;
+mod file;
+mod item;
+pub mod limits;
+mod query;
+mod submission;
+
+use crate::run::digest::{CHAIN_START, chain};
+
+pub use item::{Item, Kind};
+pub use limits::Problem;
+pub use submission::{Answer, Submission};
+
+/// The name of the worksheet page in links.
+pub const NAME: &str = "worksheet";
+
+/// The version of the file and link formats.
+const VERSION: u32 = 1;
+
+/// A worksheet, with or without its answer keys.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Worksheet {
+    /// The title.
+    pub title: String,
+    /// The text above the first item. May be empty.
+    pub intro: String,
+    /// The items, in order.
+    pub items: Vec<Item>,
+}
+
+impl Worksheet {
+    /// Parses a worksheet's link, or a text that contains it, and checks it against the [`limits`].
+    pub fn from_link(text: &str) -> Result<Worksheet, String> {
+        query::read_worksheet(text)?.checked()
+    }
+
+    /// Returns the students' link, `/worksheet?v=1&…`, which never contains a key.
+    pub fn to_link(&self) -> String {
+        query::write_worksheet(&self.without_keys())
+    }
+
+    /// Whether `text` contains the start of a worksheet's link.
+    pub fn is_link(text: &str) -> bool {
+        query::starts_with_field(text, query::WORKSHEET)
+    }
+
+    /// Parses a worksheet's file, and checks it against the [`limits`].
+    pub fn from_file(text: &str) -> Result<Worksheet, String> {
+        limits::check_file_size(text.len())?;
+        Worksheet::from_draft(text)?.checked()
+    }
+
+    /// Parses a file that may be unfinished or over the limits, so that it can be edited.
+    pub fn from_draft(text: &str) -> Result<Worksheet, String> {
+        file::read(text)
+    }
+
+    /// Returns the lecturer's file, which contains the keys.
+    pub fn to_file(&self) -> String {
+        file::write(self)
+    }
+
+    /// Whether `text` starts like a worksheet's file.
+    pub fn is_file(text: &str) -> bool {
+        file::has_header(text)
+    }
+
+    /// Returns the worksheet as students get it.
+    pub fn without_keys(&self) -> Worksheet {
+        Worksheet { items: self.items.iter().map(Item::without_key).collect(), ..self.clone() }
+    }
+
+    /// Returns the sum of the items' points.
+    pub fn points(&self) -> u32 {
+        self.items.iter().fold(0, |sum, item| sum.saturating_add(item.points))
+    }
+
+    /// Returns the id by which a hand-in names its worksheet. It covers the title and what each item
+    /// asks. Keys, points and instructions can be corrected without invalidating hand-ins.
+    pub fn fingerprint(&self) -> String {
+        let asked = self.items.iter().flat_map(Item::identity);
+        short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))
+    }
+
+    fn checked(self) -> Result<Worksheet, String> {
+        match self.problems().first() {
+            Some(problem) => Err(problem.to_string()),
+            None => Ok(self),
+        }
+    }
+}
+
+/// Hashes `texts` to 8 hexadecimal digits. This detects accidents, not forgeries.
+fn short_hash(texts: impl Iterator<Item = String>) -> String {
+    let hash = texts.fold(CHAIN_START, |hash, text| chain(hash, &text));
+    format!("{:08x}", (hash ^ hash >> 32) & 0xffff_ffff)
+}

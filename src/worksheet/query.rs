@@ -1,0 +1,101 @@
+//! Fields as a link that survives mail, chat and CSV.
+//!
+//! ```text
+//! /worksheet?v=1&title=Quorums&choice=How+many%3F&option=2&option=3&end=5c1d09aa
+//! /worksheet?hand-in=1&sheet=77e0b2c4&id=s123&name=Ada&chose=2&end=1
+//! ```
+//!
+//! The first field is the version. The last one is `end`, so a link that was cut off is refused
+//! instead of being read as a shorter one. In a worksheet, its value is a checksum.
+
+use super::fields::{Field, apply, check_version, groups};
+use super::limits::PASTED_MAX;
+use super::{NAME, VERSION, Worksheet, short_hash};
+use crate::link::pasted::extract_link;
+use crate::link::{decode, encode};
+
+/// The first field of a worksheet's link.
+pub(super) const WORKSHEET: &str = "v";
+/// The first field of a hand-in.
+pub(super) const HAND_IN: &str = "hand-in";
+const END: &str = "&end=";
+
+/// A link's fields between the version and the end, and the text that follows `end=`.
+pub(super) struct Query {
+    pub(super) fields: Vec<(String, String)>,
+    pub(super) end: String,
+}
+
+pub(super) fn write(first: &str, fields: &[Field], end: &str) -> String {
+    let mut out = format!("/{NAME}?{first}={VERSION}");
+    for (name, value) in fields {
+        out.push_str(&format!("&{name}={}", encode(value, "-.").replace("%20", "+")));
+    }
+    format!("{out}{END}{end}")
+}
+
+/// Returns the query of the link in `text`, from its version number on.
+fn find(text: &str, first: &str) -> Option<String> {
+    let start = format!("{NAME}?{first}=");
+    let after_start = |text: &str| Some(extract_link(text).split_once(&start)?.1.to_string());
+    // These links contain neither spaces nor `>`, so lines that mail has wrapped and quoted can
+    // always be joined.
+    let joined = || {
+        let text: String = text.chars().filter(|c| !c.is_whitespace() && *c != '>').collect();
+        after_start(&text[text.find(&start).unwrap_or(0)..])
+    };
+    let is_wrapped = text.trim().contains(char::is_whitespace);
+    let whole = is_wrapped.then(joined).flatten().filter(|query| query.contains(END));
+    whole.or_else(|| after_start(text))
+}
+
+/// Whether `text` contains the start of a link whose first field is `first`.
+pub(super) fn starts_with_field(text: &str, first: &str) -> bool {
+    find(&text[..text.floor_char_boundary(PASTED_MAX)], first).is_some()
+}
+
+/// Refuses a text that is too long to search for a link. `what` names the expected kind of link.
+pub(super) fn check_size(text: &str, what: &str) -> Result<(), String> {
+    if text.len() > PASTED_MAX {
+        return Err(format!("the link is too long to be a {what}"));
+    }
+    Ok(())
+}
+
+/// Reads the link in `text`. `what` names the expected kind of link in errors.
+pub(super) fn read(text: &str, first: &str, what: &str) -> Result<Query, String> {
+    let query = find(text, first).ok_or_else(|| format!("this is not the link of a {what}"))?;
+    let cut_off = || format!("the end of the {what}'s link is missing, so it was cut off");
+    let (version, _) = query.split_once('&').ok_or_else(cut_off)?;
+    check_version(version)?;
+    let (fields, end) = query.split_once(END).ok_or_else(cut_off)?;
+    let field = |part: &str| {
+        let (name, value) = part.split_once('=').unwrap_or((part, ""));
+        (name.to_string(), decode(&value.replace('+', " ")))
+    };
+    Ok(Query { fields: fields.split('&').skip(1).map(field).collect(), end: end.to_string() })
+}
+
+fn checksum<'f>(fields: impl Iterator<Item = (&'f str, &'f str)>) -> String {
+    short_hash(fields.map(|(name, value)| format!("{name}={value}")))
+}
+
+pub(super) fn write_worksheet(sheet: &Worksheet) -> String {
+    let fields = groups(sheet).concat();
+    let sum = checksum(fields.iter().map(|(name, value)| (*name, value.as_str())));
+    write(WORKSHEET, &fields, &sum)
+}
+
+pub(super) fn read_worksheet(text: &str) -> Result<Worksheet, String> {
+    check_size(text, "worksheet")?;
+    let Query { fields, end } = read(text, WORKSHEET, "worksheet")?;
+    let fields = fields.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    if !end.starts_with(&checksum(fields.clone())) {
+        return Err("the worksheet's link was damaged or edited after it was copied".to_string());
+    }
+    let mut sheet = Worksheet::default();
+    for (name, value) in fields {
+        apply(&mut sheet, name, value)?;
+    }
+    Ok(sheet)
+}

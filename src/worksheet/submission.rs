@@ -1,0 +1,169 @@
+//! A student's answers to a worksheet, and the link that hands them in.
+//!
+//! A hand-in holds no verdicts. The grader replays each solution against the lecturer's worksheet,
+//! so a student gains nothing by editing the link.
+
+use super::fields::{Field, clean, excerpt, link_text};
+use super::limits::{
+    HAND_IN_MAX, ITEMS_MAX, OPTIONS_MAX, TEXT_MAX, TITLE_MAX, too_large, too_long,
+};
+use super::query::{self, HAND_IN, Query};
+use super::{Problem, Worksheet};
+use crate::exercise::assignment::normalize_id;
+use crate::link::Link;
+
+/// The answer to one item.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Answer {
+    /// No answer.
+    #[default]
+    Blank,
+    /// The student has read the chapter or run to its end, or says so.
+    Seen,
+    /// The student's solution to an exercise, as a hand-in of that exercise.
+    Solution(Box<Link>),
+    /// The index of the chosen option.
+    Choice(usize),
+    /// A free-text answer.
+    Text(String),
+}
+
+impl Answer {
+    /// Whether there is no answer. A text of only spaces is none.
+    pub fn is_blank(&self) -> bool {
+        match self {
+            Answer::Blank => true,
+            Answer::Text(text) => clean(text).is_empty(),
+            _ => false,
+        }
+    }
+
+    fn field(&self) -> Field {
+        match self {
+            Answer::Seen => ("seen", "1".to_string()),
+            Answer::Solution(link) => ("solution", link_text(link)),
+            Answer::Choice(at) => ("chose", (at + 1).to_string()),
+            Answer::Text(text) if !self.is_blank() => ("wrote", clean(text)),
+            Answer::Text(_) | Answer::Blank => ("blank", "1".to_string()),
+        }
+    }
+
+    fn read(name: &str, value: &str) -> Result<Answer, String> {
+        Ok(match name {
+            "blank" => Answer::Blank,
+            "seen" => Answer::Seen,
+            "solution" => Answer::Solution(Box::new(Link::parse(value))),
+            "chose" => {
+                let number = value.parse().ok().filter(|it| (1..=OPTIONS_MAX).contains(it));
+                let why = || format!("{} is not the number of an option", excerpt(value));
+                Answer::Choice(number.ok_or_else(why)? - 1)
+            }
+            "wrote" => Answer::Text(clean(value)),
+            _ => return Err(format!("{} is not a field of a hand-in", excerpt(name))),
+        })
+    }
+}
+
+/// A student's work on a worksheet.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Submission {
+    /// The [fingerprint](Worksheet::fingerprint) of the worksheet.
+    pub worksheet: String,
+    /// The student ID, as typed. Use [`normalize_id`] before comparing it.
+    pub student: String,
+    /// The student's name. May be empty.
+    pub name: String,
+    /// One answer for each item, in the worksheet's order.
+    pub answers: Vec<Answer>,
+}
+
+impl Submission {
+    /// Creates a submission to `sheet` in which nothing is answered.
+    pub fn new(sheet: &Worksheet) -> Submission {
+        let answers = vec![Answer::Blank; sheet.items.len()];
+        Submission { worksheet: sheet.fingerprint(), answers, ..Submission::default() }
+    }
+
+    /// Whether `text` contains the start of a worksheet's hand-in.
+    pub fn is_link(text: &str) -> bool {
+        query::starts_with_field(text, HAND_IN)
+    }
+
+    /// Parses a hand-in, or a text that contains one, and checks it against the limits.
+    pub fn from_link(text: &str) -> Result<Submission, String> {
+        query::check_size(text, "hand-in")?;
+        let submission = Submission::from_draft(text)?;
+        match submission.problems().first() {
+            Some(problem) => Err(problem.to_string()),
+            None => Ok(submission),
+        }
+    }
+
+    /// Parses a hand-in that may lack its ID or have answers that are too long.
+    pub fn from_draft(text: &str) -> Result<Submission, String> {
+        let Query { fields, end } = query::read(text, HAND_IN, "hand-in")?;
+        let mut submission = Submission::default();
+        for (name, value) in &fields {
+            match name.as_str() {
+                "sheet" => submission.worksheet = clean(value),
+                "id" => submission.student = clean(value),
+                "name" => submission.name = clean(value),
+                _ if submission.answers.len() == ITEMS_MAX => {
+                    return Err(format!("a hand-in can have {ITEMS_MAX} answers"));
+                }
+                _ => submission.answers.push(Answer::read(name, value)?),
+            }
+        }
+        if submission.worksheet.is_empty() || !end.starts_with(&submission.end()) {
+            return Err("a part of the hand-in's link is missing".to_string());
+        }
+        Ok(submission)
+    }
+
+    /// Returns the hand-in, `/worksheet?hand-in=1&…`.
+    pub fn to_link(&self) -> String {
+        let about = [("sheet", &self.worksheet), ("id", &self.student), ("name", &self.name)];
+        let about = about.into_iter().map(|(name, text)| (name, clean(text)));
+        let fields: Vec<Field> = about.chain(self.answers.iter().map(Answer::field)).collect();
+        query::write(HAND_IN, &fields, &self.end())
+    }
+
+    /// Returns the value of the last field: the number of answers, always with two digits.
+    fn end(&self) -> String {
+        format!("{:02}", self.answers.len())
+    }
+
+    /// Whether this submission answers `sheet`.
+    pub fn is_for(&self, sheet: &Worksheet) -> bool {
+        self.worksheet == sheet.fingerprint() && self.answers.len() == sheet.items.len()
+    }
+
+    /// Whether the item at this index of `sheet` has an answer. A solution to another student's
+    /// variant is none.
+    pub fn has_answered(&self, sheet: &Worksheet, at: usize) -> bool {
+        match (self.answers.get(at), sheet.items.get(at)) {
+            (Some(Answer::Solution(link)), Some(item)) => item.is_attempted_by(link, &self.student),
+            (Some(answer), Some(_)) => !answer.is_blank(),
+            _ => false,
+        }
+    }
+
+    /// Returns everything that keeps this from being handed in. Blank answers do not.
+    pub fn problems(&self) -> Vec<Problem> {
+        let about =
+            [normalize_id(&self.student).err(), too_long("the name", &self.name, TITLE_MAX)];
+        let mut all: Vec<Problem> =
+            about.into_iter().flatten().map(|why| Problem { item: None, why }).collect();
+        for (at, answer) in self.answers.iter().enumerate() {
+            if let Answer::Text(text) = answer {
+                let why = too_long("the answer", text, TEXT_MAX);
+                all.extend(why.map(|why| Problem { item: Some(at), why }));
+            }
+        }
+        if all.is_empty() {
+            let why = too_large("the hand-in", &self.to_link(), HAND_IN_MAX);
+            all.extend(why.map(|why| Problem { item: None, why }));
+        }
+        all
+    }
+}

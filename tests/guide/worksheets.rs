@@ -1,0 +1,100 @@
+//! The ready worksheets: every item opens, and the runs in `worksheet_claims.txt` show what each key,
+//! model answer and note claims.
+
+use crate::{facts, opened};
+use patternscope::exercise::assignment::is_practice_only;
+use patternscope::guide::read::{Shown, sections};
+use patternscope::lesson::{AnyLesson, Catalog};
+use patternscope::link::Link;
+use patternscope::patterns::{catalog, ready_worksheets};
+use patternscope::run::trace::Trace;
+use patternscope::session::Session;
+use patternscope::worksheet::{Item, Kind, Worksheet};
+
+const CLAIMS: &str = include_str!("worksheet_claims.txt");
+
+/// Returns the ready worksheet that starts with a chapter of `lesson`.
+fn ready(lesson: &dyn AnyLesson) -> Worksheet {
+    let mut all = ready_worksheets().map(|file| {
+        let sheet = Worksheet::from_file(file).expect("a valid file");
+        assert_eq!(sheet.to_file(), file, "the file is in the form that the page saves");
+        sheet
+    });
+    let name = lesson.about().name;
+    let is_own = |sheet: &Worksheet| sheet.items[0].link().is_some_and(|it| it.pattern == name);
+    all.find(is_own).unwrap_or_else(|| panic!("{name} has no ready worksheet"))
+}
+
+fn open(catalog: &Catalog, item: &Item) -> Option<Session> {
+    let link = catalog.meant(item.link_for("s123")?);
+    Some(Session::open(catalog, link).expect("a known pattern"))
+}
+
+#[test]
+fn every_item_of_a_ready_worksheet_opens() {
+    let catalog = catalog();
+    for lesson in catalog.iter() {
+        let sheet = ready(lesson);
+        for item in &sheet.items {
+            let Some(session) = open(&catalog, item) else { continue };
+            let title = item.title.as_str();
+            assert_eq!(item.unknown_target(&catalog), None, "{title}");
+            assert!(session.trace.complaints.is_empty(), "{title}");
+            match &item.kind {
+                Kind::Chapter(_) => assert_eq!(session.chapter().map(|it| it.1.title), Some(title)),
+                Kind::Run(link) => assert_eq!(session.notes().len(), link.notes.len(), "{title}"),
+                _ => {
+                    let id = session.link.exercise.as_deref().expect("a built-in exercise");
+                    assert!(!is_practice_only(lesson.exercises(), id), "{title}");
+                    assert_eq!(session.exercise.as_ref().map(|it| it.title.as_str()), Some(title));
+                    assert!(session.attempt().is_some_and(|it| !it.is_solved()), "{title}");
+                }
+            }
+        }
+    }
+}
+
+/// Returns the keys, model answers and notes of `item`.
+fn claims(catalog: &Catalog, item: &Item) -> Vec<String> {
+    match &item.kind {
+        Kind::Choice { options, key } => vec![options[key.expect("a key")].clone()],
+        Kind::Text { key } => vec![key.clone()],
+        _ => {
+            let session = open(catalog, item).expect("an item with a link");
+            session.notes().iter().map(|note| note.text.clone()).collect()
+        }
+    }
+}
+
+/// Checks one of the guide's facts, or `promises ID` or `does-not-promise ID` for a guarantee.
+fn wrong(trace: &Trace, at: u32, fact: &str) -> Vec<String> {
+    let Some((verb @ ("promises" | "does-not-promise"), id)) = fact.split_once(' ') else {
+        return facts::wrong(trace, at, fact);
+    };
+    let verdict = trace.verdicts.iter().find(|it| it.id == Some(id)).expect("a guarantee");
+    let is_wrong = verdict.promised.is_ok() != (verb == "promises");
+    is_wrong.then(|| format!("{fact}: {:?}", verdict.promised)).into_iter().collect()
+}
+
+#[test]
+fn runs_show_what_the_keys_and_notes_of_ready_worksheets_claim() {
+    let (catalog, sections) = (catalog(), sections(CLAIMS));
+    let mut errors = Vec::new();
+    for lesson in catalog.iter() {
+        let name = lesson.about().name;
+        let checked = &sections.iter().find(|it| it.kind == name).expect("a section").items;
+        let made: Vec<String> =
+            ready(lesson).items.iter().flat_map(|item| claims(&catalog, item)).collect();
+        assert_eq!(made, checked.iter().map(|item| item.part(0)).collect::<Vec<_>>(), "{name}");
+        assert!(checked.iter().all(|item| !item.shown.is_empty()), "{name}: a claim has no run");
+        for Shown { link: text, facts } in checked.iter().flat_map(|item| &item.shown) {
+            let link = Link::parse(text);
+            let trace = lesson.run(&link);
+            let at = opened(&trace, &link);
+            let why = facts.split(';').flat_map(|fact| wrong(&trace, at, fact.trim()));
+            let why = why.chain(trace.complaints.iter().map(ToString::to_string));
+            errors.extend(why.map(|why| format!("{text}\n  {why}")));
+        }
+    }
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}

@@ -1,0 +1,282 @@
+//! The worksheet formats: files, links and hand-ins keep every text, and refuse what is damaged or
+//! over a limit.
+#![cfg(not(target_arch = "wasm32"))]
+
+use patternscope::exercise::assignment::reference_solution;
+use patternscope::link::{Link, encode};
+use patternscope::patterns::catalog_with_exercises;
+use patternscope::session::Session;
+use patternscope::worksheet::limits::{FILE_MAX, ITEMS_MAX, TEXT_MAX};
+use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+const FILE: &str = "\
+worksheet 1
+title Week 3
+text Two lines,
+|
+| with a gap.
+
+chapter quorum?r=1&w=1
+title The problem
+
+run quorum?note=3.Why+wait%3F
+title A run
+
+exercise quorum?exercise=stale-read.assigned
+title Stale read
+points 3
+
+choice How many of 5?
+option 2
+right 3
+
+question Why?
+text One sentence.
+answer Majorities overlap.
+points 2
+";
+
+/// `FILE` and a hand-in, as version 1 writes them. Students keep such links, so never change these.
+const LINK: &str = "@LINK@";
+const HAND_IN: &str = "@HAND@";
+
+fn sheet() -> Worksheet {
+    Worksheet::from_file(FILE).expect("a valid file")
+}
+
+fn submission() -> Submission {
+    let solution = Link::parse("quorum?exercise=stale-read.id.s1&do=40ms.read.B");
+    let answers = vec![
+        Answer::Seen,
+        Answer::Blank,
+        Answer::Solution(Box::new(solution)),
+        Answer::Choice(1),
+        Answer::Text("R + W > N,\nso “they” overlap.".to_string()),
+    ];
+    Submission { student: "s1".into(), name: "Zoë".into(), answers, ..Submission::new(&sheet()) }
+}
+
+#[test]
+fn version_1_reads_and_writes_unchanged() {
+    assert_eq!(sheet().to_file(), FILE);
+    assert_eq!(sheet().points(), 6);
+    assert_eq!([sheet().to_link(), submission().to_link()], [LINK, HAND_IN]);
+    assert_eq!(Worksheet::from_link(LINK), Ok(sheet().without_keys()));
+    assert_eq!(Submission::from_link(HAND_IN), Ok(submission()));
+    assert!(submission().is_for(&sheet()));
+    let windows = format!("\u{feff}# Mine\r\n{}", FILE.replace('\n', "\r\n"));
+    assert_eq!(Worksheet::from_file(&windows), Ok(sheet()));
+}
+
+#[test]
+fn the_students_link_does_not_depend_on_keys_or_solutions() {
+    let other = FILE
+        .replace("option 2\nright 3", "right 2\noption 3")
+        .replace("Majorities overlap.", "Another answer.")
+        .replace(".assigned", ".id.lecturer&r=2&do=40ms.read.B&at=7");
+    assert_eq!(Worksheet::from_file(&other).map(|it| it.to_link()), Ok(sheet().to_link()));
+    let solved = Link::parse("quorum?r=3&do=4ms.read.B&goal=keep.fresh&may=set.r:1~read.1");
+    let start = Link::parse("quorum?r=1&goal=keep.fresh&may=set.r:1~read.1");
+    assert_eq!(Kind::of_link(solved), Kind::Exercise(start));
+}
+
+#[test]
+fn only_changes_to_what_is_asked_invalidate_hand_ins() {
+    let is_valid = |from: &str, to: &str| {
+        assert!(FILE.contains(from));
+        submission().is_for(&Worksheet::from_file(&FILE.replace(from, to)).expect("a valid file"))
+    };
+    assert!(is_valid("points 3", "points 5"));
+    assert!(is_valid("option 2\nright 3", "right 2\noption 3"));
+    assert!(is_valid("One sentence.", "Two sentences."));
+    assert!(!is_valid("option 2\nright 3", "right 3\noption 2"));
+    assert!(!is_valid("stale-read", "lost-write"));
+    assert!(!is_valid("question Why?", "question How?"));
+    assert!(!is_valid("Week 3", "Week 4"));
+}
+
+/// Returns the URL of `link` as mail, chat and learning platforms deliver it.
+fn delivered(link: &str) -> Vec<String> {
+    let url = format!("https://lab.example.edu/#{link}");
+    let wrapped = |text: &str, width: usize, gap: &str| {
+        let lines = text.as_bytes().chunks(width).map(String::from_utf8_lossy);
+        lines.collect::<Vec<_>>().join(gap)
+    };
+    vec![
+        format!("Here it is: {url}. Thanks, Ada"),
+        format!("<{url}>"),
+        format!("[my work]({url})"),
+        format!("<a href=\"{}\">link</a>", url.replace('&', "&amp;")),
+        format!("Hello,\n{}\nAda", wrapped(&url, 72, "\r\n")),
+        format!("> {}", wrapped(&url, 40, "\n> ")),
+        wrapped(&url.replace('=', "=3D"), 75, "=\r\n"),
+        url.replace('&', "\\&").replace('%', "\\%"),
+        format!("https://safe.example.com/?url={}&data=05", encode(&url, "-.")),
+        url,
+    ]
+}
+
+#[test]
+fn links_survive_mail_and_chat() {
+    for text in delivered(LINK) {
+        assert_eq!(Worksheet::from_link(&text), Ok(sheet().without_keys()), "{text}");
+        assert!(Worksheet::is_link(&text) && !Submission::is_link(&text), "{text}");
+    }
+    for text in delivered(HAND_IN) {
+        assert_eq!(Submission::from_link(&text), Ok(submission()), "{text}");
+        assert!(Submission::is_link(&text) && !Worksheet::is_link(&text), "{text}");
+    }
+}
+
+#[test]
+fn a_link_that_is_cut_off_or_damaged_is_refused() {
+    for end in 0..LINK.len() {
+        assert!(Worksheet::from_link(&LINK[..end]).is_err(), "{}", &LINK[..end]);
+    }
+    for end in 0..HAND_IN.len() {
+        assert!(Submission::from_link(&HAND_IN[..end]).is_err(), "{}", &HAND_IN[..end]);
+    }
+    assert!(Worksheet::from_link(&LINK.replace("option=2", "option=4")).is_err());
+    assert!(Submission::from_link(&HAND_IN.replace("&blank=1", "")).is_err());
+    assert!(Submission::from_link(&HAND_IN.replace("chose=2", "chose=0")).is_err());
+    assert!(Submission::from_link(&HAND_IN.replace("id=s1&", "id=&")).is_err());
+    let newer = Worksheet::from_link(&LINK.replace("v=1", "v=2"));
+    assert!(newer.is_err_and(|why| why.contains("version 2")));
+}
+
+#[test]
+fn an_error_in_a_file_names_its_line_or_item() {
+    for (from, to, place) in [
+        ("points 3", "points many", "line 15:"),
+        ("option 2", "right 2", "line 19:"),
+        ("option 2", "opton 2", "line 18:"),
+        ("title A run", "points 1", "line 11:"),
+        ("text One sentence.", "option Yes", "line 22:"),
+        ("points 3", "points 101", "item 3:"),
+        ("option 2\n", "", "item 4:"),
+        ("option 2", "option 3", "item 4:"),
+        ("exercise=stale-read.assigned", "n=3", "item 3:"),
+    ] {
+        let why = Worksheet::from_file(&FILE.replace(from, to)).expect_err(to);
+        assert!(why.starts_with(place), "{to}: {why}");
+    }
+}
+
+#[test]
+fn limits_are_inclusive_and_a_draft_over_them_is_kept() {
+    let with = |count: usize, text: String| Worksheet {
+        items: vec![Item::new(&text, Kind::Text { key: String::new() }); count],
+        ..sheet()
+    };
+    let reads = |sheet: &Worksheet| {
+        [Worksheet::from_file(&sheet.to_file()), Worksheet::from_link(&sheet.to_link())]
+            .map(|it| it.is_ok())
+    };
+    assert_eq!(reads(&with(ITEMS_MAX, "Why?".into())), [true; 2]);
+    assert_eq!(reads(&with(ITEMS_MAX + 1, "Why?".into())), [false; 2]);
+    assert_eq!(reads(&with(1, "é".repeat(TEXT_MAX))), [true; 2]);
+    assert_eq!(reads(&with(ITEMS_MAX, "é".repeat(TEXT_MAX))), [false; 2]);
+    let long = with(1, "é".repeat(TEXT_MAX + 1));
+    assert_eq!(reads(&long), [false; 2]);
+    assert_eq!(Worksheet::from_draft(&long.to_file()), Ok(long));
+    assert!(Worksheet::from_file(&format!("{FILE}{}", "\n".repeat(FILE_MAX))).is_err());
+
+    let mut work = submission();
+    work.answers[4] = Answer::Text("x".repeat(TEXT_MAX + 1));
+    assert_eq!(work.problems().iter().map(|it| it.item).collect::<Vec<_>>(), [Some(4)]);
+    assert!(Submission::from_link(&work.to_link()).is_err());
+    work.answers[4] = Answer::Text("é".repeat(1_000_000));
+    assert!(Submission::from_link(&work.to_link()).is_err());
+    assert_eq!(Submission::from_draft(&work.to_link()), Ok(work));
+}
+
+#[test]
+fn unknown_patterns_and_exercises_are_reported() {
+    let catalog = catalog_with_exercises();
+    let is_known = |link: &str| {
+        Item::new("", Kind::of_link(Link::parse(link))).unknown_target(&catalog).is_none()
+    };
+    assert!(is_known("dynamo") && is_known("quorum?exercise=stale-read.assigned"));
+    assert!(!is_known("paxos?n=3") && !is_known("quorum?exercise=none") && !is_known("glossary"));
+}
+
+#[test]
+fn a_pasted_link_becomes_the_right_kind_of_item() {
+    let catalog = catalog_with_exercises();
+    let kind = |link: &str| Item::from_link(&catalog, Link::parse(link)).map(|it| it.kind.label());
+    assert_eq!(kind("https://lab.example.edu/#/quorum"), Ok("Chapter"));
+    assert_eq!(kind("quorum?note=3.Why"), Ok("Run"));
+    assert_eq!(kind("dynamo?n=4"), Ok("Run"));
+    assert_eq!(kind("quorum?exercise=stale-read&do=40ms.read.B"), Ok("Exercise"));
+    assert_eq!(kind("quorum?goal=break.fresh&may=read.1"), Ok("Exercise"));
+    for wrong in ["", "hello", LINK, "quorum?n=many", "quorum?exercise=none", "quorum?goal=win"] {
+        assert!(kind(wrong).is_err(), "{wrong}");
+    }
+}
+
+const OWN: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
+                   given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1";
+
+/// Returns the item of a worksheet that the lab shows at `link`, and whether that answers it.
+fn visit(link: &str) -> Option<(usize, bool)> {
+    let (catalog, mut sheet) = (catalog_with_exercises(), sheet());
+    sheet.items.push(Item::new("Own", Kind::of_link(Link::parse(OWN))));
+    let session = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
+    let at = session.worksheet_item(&sheet, "S1", None)?;
+    Some((at, session.worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
+}
+
+#[test]
+fn a_run_is_seen_at_its_last_note_or_its_end() {
+    assert_eq!(visit("quorum?r=1&w=1"), Some((0, false)));
+    assert_eq!(visit("quorum?r=1&w=1&at=end"), Some((0, true)));
+    assert_eq!(visit("quorum?note=3.Why+wait%3F&at=2"), Some((1, false)));
+    assert_eq!(visit("quorum?note=3.Why+wait%3F&at=3"), Some((1, true)));
+    assert_eq!(visit("quorum?n=4"), None);
+}
+
+#[test]
+fn only_a_solution_to_the_students_own_exercise_is_recorded() {
+    let catalog = catalog_with_exercises();
+    let solution = |student: &str| {
+        let exercise = catalog.exercise(&sheet().items[2].link_for(student).expect("a link"));
+        reference_solution(&exercise.expect("a variant")).expect("a solution").address()
+    };
+    assert_eq!(visit("quorum?exercise=stale-read.id.s1"), Some((2, false)));
+    assert_eq!(visit(&solution("s1")), Some((2, true)));
+    assert_eq!(visit(&solution("s2")), None);
+    let solved = format!("{OWN}&do=40ms.read.B");
+    assert_eq!(visit(&solved), Some((5, true)));
+    assert_eq!(visit(&solved.replace("read.B", "read.A")), Some((5, false)));
+    assert_eq!(visit(&solved.replace("break.fresh", "least.reads.1")), None);
+    assert_eq!(visit(&solved.replace("latency=constant", "latency=uniform")), Some((5, false)));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 200,
+        rng_seed: RngSeed::Fixed(43),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn any_text_stays_text(
+        pieces in prop::collection::vec(prop::sample::select(&[
+            "&end=1", "&amp;", "%26", "%", "+", " x", "\nright y", "\n| z", "\n# z", "\n\n  z", "=3D",
+            "<b>", "\"", ",", "\\", "~", "é", "😀", "\u{200b}", "https://a.example/#/worksheet?v=1",
+        ][..]), 0..8),
+    ) {
+        let text = format!("{}.", pieces.concat().trim_start());
+        let mut sheet = sheet();
+        sheet.intro.clone_from(&text);
+        sheet.items[3].kind = Kind::Choice { options: vec![text.clone(), "b".into()], key: Some(0) };
+        sheet.items[4].title.clone_from(&text);
+        prop_assert_eq!(Worksheet::from_file(&sheet.to_file()), Ok(sheet.clone()));
+        prop_assert_eq!(Worksheet::from_link(&sheet.to_link()), Ok(sheet.without_keys()));
+        let work = Submission { answers: vec![Answer::Text(text)], ..submission() };
+        prop_assert_eq!(Submission::from_link(&work.to_link()), Ok(work));
+    }
+}

@@ -10,6 +10,8 @@
 //! A computed style depends only on the names and classes of an element and its ancestors, so it is
 //! memoized. Interactive states such as `:hover` match nothing.
 
+use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
+
 /// The CSS properties that have a presentation attribute of the same name. The other properties
 /// only affect interaction.
 const ATTRIBUTES: [&str; 14] = [
@@ -32,30 +34,6 @@ const ATTRIBUTES: [&str; 14] = [
 /// weights.
 const BOLD: u32 = 600;
 
-/// A compound selector: the conditions on a single element.
-#[derive(Debug, Default)]
-struct Compound<'c> {
-    /// Number of conditions, not counting the element name.
-    parts: usize,
-    name: Option<&'c str>,
-    classes: Vec<&'c str>,
-    /// A substring that the `class` attribute must contain.
-    within: Option<&'c str>,
-    not: Vec<&'c str>,
-    /// Whether it has a condition that only a live page can meet, such as `:hover`.
-    never: bool,
-}
-
-/// One selector with its declarations.
-struct Rule<'c> {
-    /// The compound selectors, from the outermost ancestor to the subject. The flag marks a child
-    /// combinator (`>`) before the compound.
-    steps: Vec<(bool, Compound<'c>)>,
-    /// The number of class-level conditions and of element names in the selector.
-    specificity: (usize, usize),
-    says: Vec<(&'c str, &'c str)>,
-}
-
 /// A node in the memoized element tree: its computed style, and the children seen so far.
 #[derive(Default)]
 struct StyledElement {
@@ -63,49 +41,43 @@ struct StyledElement {
     class: String,
     parent: Option<usize>,
     inner: Vec<usize>,
-    look: Look,
+    style: ComputedStyle,
 }
 
 /// The computed style of an element.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Look {
+pub(super) struct ComputedStyle {
     /// Whether the element is hidden by `display: none`.
-    pub gone: bool,
+    pub(super) is_hidden: bool,
     /// Its presentation attributes, apart from those that its shape sets itself.
-    pub says: Vec<(&'static str, String)>,
+    pub(super) attributes: Vec<(&'static str, String)>,
     /// The attributes of a text's halo: a thicker copy in the background color, drawn below it.
-    pub halo: Option<Vec<(&'static str, String)>>,
+    pub(super) halo: Option<Vec<(&'static str, String)>>,
     /// The value of `currentColor`.
     color: String,
 }
 
 /// Computes and memoizes the style of each element in a picture.
-pub struct Dresser<'c> {
-    rules: Vec<Rule<'c>>,
+pub(super) struct Cascade<'c> {
+    sheet: StyleSheet<'c>,
     all: Vec<StyledElement>,
 }
 
-impl<'c> Dresser<'c> {
-    /// Parses the rules of `css`, which must not contain variables.
-    pub fn new(css: &'c str) -> Dresser<'c> {
-        let mut rules: Vec<Rule> = Vec::new();
-        for (selectors, block) in css.split('}').filter_map(|rule| rule.split_once('{')) {
-            let selectors = selectors.rsplit("*/").next().unwrap_or_default();
-            let says = block.split(';').filter_map(|line| line.split_once(':'));
-            let says: Vec<_> = says.map(|(name, value)| (name.trim(), value.trim())).collect();
-            for selector in split(selectors, |c| c == ',') {
-                let rule = Rule::new(selector, says.clone());
-                // Of two rules with equal specificity, the later one wins.
-                let place = rules.partition_point(|other| other.specificity <= rule.specificity);
-                rules.insert(place, rule);
-            }
-        }
-        Dresser { rules, all: Vec::new() }
+impl<'c> Cascade<'c> {
+    /// Parses the rules of `css`, which must be the output of [`simplify_selectors`] and must not
+    /// contain variables.
+    pub(super) fn new(css: &'c str) -> Cascade<'c> {
+        Cascade { sheet: StyleSheet::parse(css), all: Vec::new() }
     }
 
     /// Returns the index of the element with this name and class inside the parent `parent`, adding
     /// it if it is new.
-    pub fn meet(&mut self, parent: Option<usize>, name: &'static str, class: &str) -> usize {
+    pub(super) fn intern(
+        &mut self,
+        parent: Option<usize>,
+        name: &'static str,
+        class: &str,
+    ) -> usize {
         let known = parent.map(|parent| self.all[parent].inner.as_slice()).unwrap_or_default();
         let same = |at: &&usize| self.all[**at].name == name && self.all[**at].class == class;
         if let Some(at) = known.iter().find(same) {
@@ -114,7 +86,7 @@ impl<'c> Dresser<'c> {
         let at = self.all.len();
         let class = class.to_string();
         self.all.push(StyledElement { name, class, parent, ..StyledElement::default() });
-        self.all[at].look = self.compute_style(at);
+        self.all[at].style = self.compute_style(at);
         if let Some(parent) = parent {
             self.all[parent].inner.push(at);
         }
@@ -122,127 +94,92 @@ impl<'c> Dresser<'c> {
     }
 
     /// Returns the computed style of the element with this index.
-    pub fn look(&self, at: usize) -> &Look {
-        &self.all[at].look
+    pub(super) fn style(&self, at: usize) -> &ComputedStyle {
+        &self.all[at].style
     }
 
-    fn compute_style(&self, at: usize) -> Look {
+    fn compute_style(&self, at: usize) -> ComputedStyle {
         let mut declared: Vec<(&str, &str)> = Vec::new();
-        for rule in self.rules.iter().filter(|rule| self.matches(&rule.steps, at)) {
-            for (name, value) in
-                rule.says.iter().flat_map(|(name, value)| expand_shorthand(name, value))
-            {
+        let element = Element { tree: &self.all, index: at };
+        // The rules are sorted by specificity, so a later declaration wins.
+        for rule in self.sheet.rules.iter().filter(|rule| rule.selector.matches(&element)) {
+            let declarations = rule.declarations.iter();
+            for (name, value) in declarations.flat_map(|it| expand_shorthand(it.name, it.value)) {
                 declared.retain(|(other, _)| *other != name);
                 declared.push((name, value));
             }
         }
         let find =
             |name: &str| declared.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
-        let parent = self.all[at].parent.map(|parent| self.all[parent].look.color.clone());
+        let parent = self.all[at].parent.map(|parent| self.all[parent].style.color.clone());
         let color = find("color").map_or(parent.unwrap_or_else(|| "#000".into()), str::to_string);
-        let says = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
-        let mut says: Vec<(&str, String)> =
-            says.map(|(name, value)| (name, portable_value(name, value, &color))).collect();
+        let attributes = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
+        let mut attributes: Vec<(&str, String)> =
+            attributes.map(|(name, value)| (name, portable_value(name, value, &color))).collect();
         let outlined = find("paint-order").is_some_and(|order| order.starts_with("stroke"))
             && find("stroke").is_some_and(|stroke| stroke != "none");
         let halo = (self.all[at].name == "text" && outlined).then(|| {
-            let ground = says.iter().find(|(name, _)| *name == "stroke").cloned();
-            let mut halo = says.clone();
+            let ground = attributes.iter().find(|(name, _)| *name == "stroke").cloned();
+            let mut halo = attributes.clone();
             halo.retain(|(name, _)| *name != "fill");
             halo.extend(ground.map(|(_, color)| ("fill", color)));
-            says.retain(|(name, _)| !name.starts_with("stroke"));
+            attributes.retain(|(name, _)| !name.starts_with("stroke"));
             halo
         });
-        Look { gone: find("display") == Some("none"), says, halo, color }
-    }
-
-    /// Whether the last of `steps` matches element `at`, and the others match its ancestors.
-    fn matches(&self, steps: &[(bool, Compound)], at: usize) -> bool {
-        let Some(((direct, last), before)) = steps.split_last() else {
-            return true;
-        };
-        if !last.is(&self.all[at]) {
-            return false;
-        }
-        let mut parent = self.all[at].parent;
-        while let Some(one) = parent {
-            if self.matches(before, one) {
-                return true;
-            }
-            parent = self.all[one].parent.filter(|_| !direct);
-        }
-        before.is_empty()
+        ComputedStyle { is_hidden: find("display") == Some("none"), attributes, halo, color }
     }
 }
 
-impl<'c> Rule<'c> {
-    fn new(selector: &'c str, says: Vec<(&'c str, &'c str)>) -> Rule<'c> {
-        let (mut steps, mut direct) = (Vec::new(), false);
-        for word in split(selector, char::is_whitespace).into_iter().filter(|word| !word.is_empty())
-        {
-            if word == ">" {
-                direct = true;
-            } else {
-                steps.push((std::mem::take(&mut direct), Compound::new(word)));
+/// An element of the memoized tree, as `simplecss` matches selectors against it.
+struct Element<'t> {
+    tree: &'t [StyledElement],
+    index: usize,
+}
+
+impl simplecss::Element for Element<'_> {
+    fn parent_element(&self) -> Option<Self> {
+        Some(Element { tree: self.tree, index: self.tree[self.index].parent? })
+    }
+
+    fn prev_sibling_element(&self) -> Option<Self> {
+        None
+    }
+
+    fn has_local_name(&self, name: &str) -> bool {
+        self.tree[self.index].name == name
+    }
+
+    fn attribute_matches(&self, name: &str, operator: AttributeOperator<'_>) -> bool {
+        let class = self.tree[self.index].class.as_str();
+        match (name, operator) {
+            ("class", operator) => operator.matches(class),
+            ("class-has", AttributeOperator::Matches(text)) => class.contains(text),
+            ("class-not", AttributeOperator::Matches(list)) => {
+                let mut excluded = list.split(',').filter_map(|it| it.trim().strip_prefix('.'));
+                !excluded.any(|name| class.split(' ').any(|own| own == name))
             }
+            _ => false,
         }
-        let specificity = (
-            steps.iter().map(|(_, one)| one.parts).sum(),
-            steps.iter().filter(|(_, one)| one.name.is_some()).count(),
-        );
-        Rule { steps, specificity, says }
+    }
+
+    fn pseudo_class_matches(&self, _: PseudoClass<'_>) -> bool {
+        false
     }
 }
 
-impl<'c> Compound<'c> {
-    /// Parses a compound selector, such as `path.mark:not(.tick):hover`.
-    fn new(word: &'c str) -> Compound<'c> {
-        let mut one = Compound::default();
-        let begins = |c: char| matches!(c, '.' | ':' | '[');
-        let (name, mut rest) = word.split_at(word.find(begins).unwrap_or(word.len()));
-        one.name = (!name.is_empty() && name != "*").then_some(name);
-        while !rest.is_empty() {
-            let end = match rest.strip_prefix(":not(").map(|inner| inner.find(')')) {
-                Some(end) => end.map_or(rest.len(), |end| end + ":not()".len()),
-                None => rest[1..].find(begins).map_or(rest.len(), |end| end + 1),
-            };
-            let (part, after) = rest.split_at(end);
-            let inner = |before: &str, after: &str| {
-                part.strip_prefix(before).and_then(|part| part.strip_suffix(after))
-            };
-            one.parts += 1;
-            if let Some(classes) = inner(":not(", ")") {
-                one.not.extend(classes.split(',').filter_map(|one| one.trim().strip_prefix('.')));
-            } else if let Some(text) = inner("[class*=\"", "\"]") {
-                one.within = Some(text);
-            } else if let Some(class) = part.strip_prefix('.') {
-                one.classes.push(class);
-            } else {
-                one.never = true;
-            }
-            rest = after;
-        }
-        one
+/// Rewrites the selectors that `simplecss` does not support as attribute selectors of the same
+/// specificity: `:not(.a, .b)` and `[class*="a"]`. It also replaces the newer focus states, because
+/// an unknown pseudo-class would invalidate its whole selector list.
+pub(super) fn simplify_selectors(css: &str) -> String {
+    let css = css.replace("[class*=", "[class-has=");
+    let css = css.replace(":focus-visible", ":focus").replace(":focus-within", ":focus");
+    let mut pieces = css.split(":not(");
+    let mut out = pieces.next().unwrap_or_default().to_string();
+    for piece in pieces {
+        let (list, rest) = piece.split_once(')').unwrap_or((piece, ""));
+        out.extend(["[class-not='", list, "']", rest]);
     }
-
-    fn is(&self, element: &StyledElement) -> bool {
-        let has = |class: &&str| element.class.split(' ').any(|one| one == *class);
-        !self.never
-            && self.name.is_none_or(|name| name == element.name)
-            && self.classes.iter().all(has)
-            && !self.not.iter().any(has)
-            && self.within.is_none_or(|text| element.class.contains(text))
-    }
-}
-
-/// Splits `text` at each matching character that is outside parentheses.
-fn split(text: &str, at: fn(char) -> bool) -> Vec<&str> {
-    let mut depth = 0;
-    let outside = |c: char| {
-        depth += i32::from(c == '(') - i32::from(c == ')');
-        depth == 0 && at(c)
-    };
-    text.split(outside).collect()
+    out
 }
 
 /// Expands the shorthand `font: 600 12px serif` into four properties. Other declarations are
@@ -282,12 +219,13 @@ mod tests {
 
     /// Returns the attributes that `css` gives the innermost of these nested elements.
     fn declared(css: &str, elements: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
-        let mut dresser = Dresser::new(css);
+        let css = simplify_selectors(css);
+        let mut cascade = Cascade::new(&css);
         let mut at = None;
         for (name, class) in elements {
-            at = Some(dresser.meet(at, name, class));
+            at = Some(cascade.intern(at, name, class));
         }
-        dresser.look(at.expect("an element")).says.clone()
+        cascade.style(at.expect("an element")).attributes.clone()
     }
 
     #[test]
@@ -315,10 +253,32 @@ mod tests {
             (".a { color: red } .c { color: blue } .x { fill: currentColor }", Some("blue")),
             (".x { fill: transparent }", Some("none")),
         ] {
-            let says = declared(css, IN);
-            let found = says.iter().find(|(name, _)| *name == "fill").map(|(_, it)| it.as_str());
+            let attributes = declared(css, IN);
+            let found =
+                attributes.iter().find(|(name, _)| *name == "fill").map(|(_, it)| it.as_str());
             assert_eq!(found, fill, "{css}");
         }
+    }
+
+    #[test]
+    fn every_declaration_of_the_style_sheet_is_parsed() {
+        let css = simplify_selectors(&super::super::resolved(include_str!(
+            "../../../static/drawing.css"
+        )));
+        let mut rules = 0;
+        for rule in css.split_inclusive('}').filter(|rule| rule.contains('{')) {
+            let (selectors, block) = rule.rsplit("*/").next().unwrap().split_once('{').unwrap();
+            let written = ATTRIBUTES.iter().chain(&["font", "display"]);
+            let written = written.filter(|name| block.contains(&format!(" {name}: ")));
+            let parsed = StyleSheet::parse(rule).rules;
+            for name in written {
+                let declares =
+                    |it: &simplecss::Rule| it.declarations.iter().any(|it| it.name == *name);
+                assert!(!parsed.is_empty() && parsed.iter().all(declares), "{selectors}: {name}");
+                rules += 1;
+            }
+        }
+        assert!(rules > 100, "{rules}");
     }
 
     #[test]

@@ -11,10 +11,11 @@
 
 mod cascade;
 pub(super) mod path;
+#[doc(hidden)]
 pub mod raster;
 
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape, Track};
-use cascade::Dresser;
+use cascade::{Cascade, simplify_selectors};
 use path::number;
 use std::fmt::{self, Write};
 
@@ -40,12 +41,13 @@ impl Sheet {
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
 pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
     let (width, height) = (Number(scene.width), Number(scene.height));
-    let css = resolved(css);
-    let mut writer = SvgWriter { dresser: Dresser::new(&css), out: String::new() };
-    let root = writer.dresser.meet(None, "svg", "drawing");
-    let ground = writer.dresser.meet(Some(root), "g", sheet.word());
-    let paper = writer.dresser.meet(Some(ground), "rect", "paper");
-    let [root, style, paper] = [root, ground, paper].map(|at| Style(&writer.dresser.look(at).says));
+    let css = simplify_selectors(&resolved(css));
+    let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
+    let root = writer.cascade.intern(None, "svg", "drawing");
+    let ground = writer.cascade.intern(Some(root), "g", sheet.word());
+    let paper = writer.cascade.intern(Some(ground), "rect", "paper");
+    let [root, style, paper] =
+        [root, ground, paper].map(|at| Style(&writer.cascade.style(at).attributes));
     // Writing to a String cannot fail.
     let _ = write!(
         writer.out,
@@ -63,7 +65,7 @@ pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
 
 /// Writes elements with their computed styles.
 struct SvgWriter<'c> {
-    dresser: Dresser<'c>,
+    cascade: Cascade<'c>,
     out: String,
 }
 
@@ -82,13 +84,13 @@ impl SvgWriter<'_> {
             },
             Shape::Group(group) => ("g", &group.class),
         };
-        let index = self.dresser.meet(Some(parent), name, class);
-        let (look, out) = (self.dresser.look(index), &mut self.out);
+        let index = self.cascade.intern(Some(parent), name, class);
+        let (computed, out) = (self.cascade.style(index), &mut self.out);
         // Skip hidden elements and invisible hit areas.
-        if look.gone || class == "hit" {
+        if computed.is_hidden || class == "hit" {
             return;
         }
-        let (style, class) = (Style(&look.says), Escaped(class));
+        let (style, class) = (Style(&computed.attributes), Escaped(class));
         let _ = match shape {
             Shape::Line { from, to, .. } => {
                 let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(Number);
@@ -116,29 +118,29 @@ impl SvgWriter<'_> {
             Shape::Text { at, anchor, text, .. } => {
                 let ([x, y], text) = ([at.x, at.y].map(Number), Escaped(text));
                 let place = format!("x=\"{x}\" y=\"{y}\" text-anchor=\"{}\"", anchor_word(*anchor));
-                if let Some(halo) = &look.halo {
+                if let Some(halo) = &computed.halo {
                     let halo = Style(halo);
                     let _ = writeln!(out, "<text {place} aria-hidden=\"true\"{halo}>{text}</text>");
                 }
                 writeln!(out, "<text {place} class=\"{class}\"{style}>{text}</text>")
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
-                let [x, y, length, gone] =
+                let [x, y, length, elapsed] =
                     [dial.at.x, dial.at.y, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<path d=\"M{x} {y}h{length}\" class=\"{class}\" \
-                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{gone}\"{style}/>"
+                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{elapsed}\"{style}/>"
                 )
             }
             Shape::Dial(dial) => {
-                let [x, y, r, length, gone] =
+                let [x, y, r, length, elapsed] =
                     [dial.at.x, dial.at.y, dial.r, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\" \
                      transform=\"rotate(-90 {x} {y})\" stroke-dasharray=\"{length} {length}\" \
-                     stroke-dashoffset=\"{gone}\"{style}/>"
+                     stroke-dashoffset=\"{elapsed}\"{style}/>"
                 )
             }
             Shape::Group(group) => {

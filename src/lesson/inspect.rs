@@ -99,6 +99,18 @@ impl Cell {
     }
 }
 
+/// A symbol in badges or flags that the diagram's legend explains.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Symbol {
+    /// A vector of counters, such as `[2, 1]`.
+    Vector,
+    /// `<`, for a version that is older than another.
+    Older,
+    /// `∥`, for concurrent versions.
+    Concurrent,
+}
+
 /// Whether any cell has a group, as log entries do. Such a row is drawn as a strip.
 pub fn grouped(cells: &[Cell]) -> bool {
     cells.iter().any(|cell| cell.group.is_some())

@@ -2,7 +2,7 @@
 
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
-use super::inspect::{Card, Lasting, Tone};
+use super::inspect::{Card, Lasting, Symbol, Tone};
 use super::metric::{Costs, Measured, Metric, Milestone, Theory};
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases, find};
@@ -151,7 +151,7 @@ pub struct Run<'r, L: Lesson> {
 /// | Scene | Chapters with their own picture | [`storyboard`], [`scene`], [`poster`] |
 /// | Stage | Topology, groups and countdowns | [`linked`], [`outlines`], [`awaits`] |
 /// | | Faster cards, better form defaults | [`glance`], [`usual_node`] |
-/// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`lasting`] |
+/// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`symbols`], [`lasting`] |
 /// | | Heartbeats in the background | [`is_routine`] |
 /// | | Vector and physical clocks | [`clock`], [`keeps_time`] |
 /// | Pseudocode | Code that follows the run | [`algorithm`] |
@@ -200,6 +200,7 @@ pub struct Run<'r, L: Lesson> {
 /// [`usual_node`]: Self::usual_node
 /// [`flag`]: Self::flag
 /// [`flag_tone`]: Self::flag_tone
+/// [`symbols`]: Self::symbols
 /// [`lasting`]: Self::lasting
 /// [`is_routine`]: Self::is_routine
 /// [`clock`]: Self::clock
@@ -399,6 +400,11 @@ pub trait Lesson: Protocol {
     /// Returns the tone of the [`flag`](Self::flag) for `note`.
     fn flag_tone(&self, _note: &Self::Note) -> Tone {
         Tone::Plain
+    }
+
+    /// Returns the symbols that the legend must explain in a run that announces `note`.
+    fn symbols(&self, _note: &Self::Note) -> &'static [Symbol] {
+        &[]
     }
 
     /// Returns the ongoing states of `node`, such as being in doubt or holding a lease, which are

@@ -22,7 +22,7 @@ pub mod tree;
 pub use algorithm::{Algorithm, Rule, lines};
 pub use catalog::{Catalog, Listed};
 pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
-pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone, clock_cells};
+pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
 pub use lesson::{About, AnyLesson, Citation, Entry, Lesson, Preset, Run, Shows, TradeOff, limits};
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, figure, reading};
 pub use outline::Outline;

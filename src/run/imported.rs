@@ -102,6 +102,7 @@ impl Recorded {
             cache: Cache::new(self.keepers),
             waits: Waits::new(nodes),
             corrected: None,
+            symbols: Vec::new(),
             recorded: Some(kept),
         }
     }

@@ -1,26 +1,20 @@
 //! The diagram's legend: the symbols in a run that need an explanation.
 
 use super::trace::Trace;
-use crate::lesson::inspect::grouped;
+use crate::lesson::inspect::{Symbol, grouped};
+
+/// Each symbol as it is written, and its meaning.
+const MEANINGS: [(Symbol, &str, &str); 3] = [
+    (Symbol::Vector, "[2, 1]", "for example: changes known of each node"),
+    (Symbol::Older, "<", "older: known to the other"),
+    (Symbol::Concurrent, "∥", "concurrent: neither knew the other"),
+];
 
 impl Trace {
     /// Returns each symbol that this run uses, with its meaning.
     pub fn legend(&self) -> Vec<(&'static str, String)> {
-        let notes = || self.records.iter().flat_map(|record| &record.notes);
-        let flags = || notes().filter_map(|note| note.flag.as_deref());
-        let flagged = |sign: &str| flags().any(|flag| flag.split(' ').any(|word| word == sign));
-        let chips = self.records.iter().filter_map(|record| record.chip.as_ref());
-        let counts = chips.map(|(text, _)| text.as_str()).chain(flags()).any(has_counts);
-        let mut all = Vec::new();
-        if counts {
-            all.push(("[2, 1]", "for example: changes known of each node".to_string()));
-        }
-        if flagged("<") {
-            all.push(("<", "older: known to the other".to_string()));
-        }
-        if flagged("∥") {
-            all.push(("∥", "concurrent: neither knew the other".to_string()));
-        }
+        let used = MEANINGS.iter().filter(|(symbol, ..)| self.symbols.contains(symbol));
+        let mut all: Vec<_> = used.map(|(_, sign, meaning)| (*sign, meaning.to_string())).collect();
         let cards = self.stage().glances(self.last());
         if let Some(log) = cards.iter().find(|card| grouped(&card.cells)) {
             let own = log.marks.iter().filter(|mark| mark.whose.is_empty());
@@ -41,14 +35,6 @@ impl Trace {
     }
 }
 
-/// Whether `text` contains a vector of counters, such as `[1, 0]`.
-fn has_counts(text: &str) -> bool {
-    let inside = text.split_once('[').and_then(|(_, rest)| rest.split_once(']'));
-    inside.is_some_and(|(row, _)| {
-        row.contains(", ") && row.split(", ").all(|count| count.parse::<u64>().is_ok())
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use crate::link::Link;
@@ -61,10 +47,16 @@ mod tests {
             ("version-vector", &["[2, 1]", "<", "∥"]),
             ("state-machine-replication", &["1 1 2"]),
             ("quorum", &[]),
+            ("version-vector?scheme=last-writer-wins", &[]),
         ] {
             let trace = catalog().run(&Link::parse(link)).expect("a known pattern");
             let shown: Vec<&str> = trace.legend().into_iter().map(|(sign, _)| sign).collect();
             assert_eq!(shown, signs, "{link}");
+            let notes = trace.records.iter().flat_map(|record| &record.notes);
+            let flags: String = notes.filter_map(|note| note.flag.as_deref()).collect();
+            for sign in ["<", "∥"] {
+                assert_eq!(flags.contains(sign), shown.contains(&sign), "{link}: {sign}");
+            }
         }
     }
 }

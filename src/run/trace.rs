@@ -8,7 +8,7 @@ use super::timers::Waits;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
-use crate::lesson::inspect::{Card, Lasting, Tone};
+use crate::lesson::inspect::{Card, Lasting, Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::outline::Outline;
 use crate::lesson::shot::Direction;
@@ -390,6 +390,8 @@ pub struct Trace {
     pub(crate) titles: Vec<(MessageName, String)>,
     /// The first event that a released version [got wrong](crate::lesson::Lesson::is_corrected).
     pub(crate) corrected: Option<u32>,
+    /// The symbols that the run's badges and flags use.
+    pub(crate) symbols: Vec<Symbol>,
     pub(crate) stage: Box<dyn Stage>,
     pub(crate) cache: Cache,
     pub(crate) waits: Waits,

@@ -44,7 +44,7 @@ use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
     Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Study,
-    Sweep, Tone, Value, Values,
+    Sweep, Symbol, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -414,6 +414,10 @@ impl Lesson for VectorClocks {
 
     fn flag(&self, note: &Note) -> Option<String> {
         text::flag(note)
+    }
+
+    fn symbols(&self, note: &Note) -> &'static [Symbol] {
+        text::symbols(note)
     }
 
     fn linked(&self, a: NodeId, b: NodeId) -> bool {

@@ -9,7 +9,7 @@ use super::message::{Body, Command, Comparison, Counted, Early, Merges, Message,
 use super::slot::{PostClock, Slot, likes, server};
 use super::{Disk, Merge};
 use crate::lesson::phrase::said_of;
-use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
+use crate::lesson::{Phrase, Phrases, Symbol, TradeOff, phrase};
 use crate::patterns::kit::story::Asked;
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::{capital, listed, many};
@@ -600,20 +600,36 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
 /// Returns the diagram flag for a note, such as `[0, 1] ∥ [1, 0]`. Longer versions get only the
 /// verdict, and a copy with nothing new gets no flag.
 pub(super) fn flag(note: &Note) -> Option<String> {
-    const SHORT: usize = 2;
-    let Comparison { found, mine, theirs, .. } = match note {
+    let comparison @ Comparison { found, mine, theirs, .. } = match note {
         Note::Compared(comparison) => comparison,
         Note::HeldBack { .. } => return Some("waits".to_string()),
         Note::Shown { early: Early::Yes, .. } => return Some("too early".to_string()),
         _ => return None,
     };
-    let is_short = [mine, theirs].iter().all(|version| version.slots().len() <= SHORT);
+    let is_short = fits_flag(comparison);
     match found {
         Found::Same | Found::Older => None,
         Found::Newer if is_short => Some(format!("{mine} < {theirs}")),
         Found::Concurrent if is_short => Some(format!("{mine} ∥ {theirs}")),
         Found::Newer => Some("newer".to_string()),
         Found::Concurrent => Some("concurrent".to_string()),
+    }
+}
+
+/// Whether both versions are short enough to be written on a flag.
+fn fits_flag(Comparison { mine, theirs, .. }: &Comparison) -> bool {
+    [mine, theirs].iter().all(|version| version.slots().len() <= 2)
+}
+
+/// Returns the symbols in the flag of a note, and in the badge of its server.
+pub(super) fn symbols(note: &Note) -> &'static [Symbol] {
+    match note {
+        Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
+            Found::Newer => &[Symbol::Vector, Symbol::Older],
+            Found::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
+            Found::Same | Found::Older => &[Symbol::Vector],
+        },
+        _ => &[Symbol::Vector],
     }
 }
 

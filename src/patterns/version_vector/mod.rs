@@ -53,7 +53,7 @@ use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values,
+    Preset, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -520,6 +520,13 @@ impl Lesson for VersionVectors {
 
     fn flag(&self, note: &Note) -> Option<String> {
         text::flag(note)
+    }
+
+    fn symbols(&self, note: &Note) -> &'static [Symbol] {
+        match self.scheme {
+            Scheme::LastWriterWins => &[],
+            Scheme::VersionVector | Scheme::Dotted => text::symbols(note),
+        }
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {

@@ -6,7 +6,7 @@ use super::plan;
 use super::step_summary::StepSummary;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
-use crate::lesson::inspect::Tone;
+use crate::lesson::inspect::{Symbol, Tone};
 use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::statement::Statements;
@@ -38,6 +38,8 @@ pub(super) struct TraceBuilder {
     pub(super) waits: Waits,
     pub(super) complaints: Vec<Complaint>,
     pub(super) corrected: Option<u32>,
+    /// The symbols for the legend, each once.
+    pub(super) symbols: Vec<Symbol>,
     last_at: Vec<Option<u32>>,
     last_global: Option<u32>,
     pub(super) badges: Vec<String>,
@@ -89,6 +91,7 @@ impl TraceBuilder {
             waits: Waits::new(cast.len()),
             complaints: Vec::new(),
             corrected: None,
+            symbols: Vec::new(),
             last_at: vec![None; cast.len()],
             last_global: None,
             badges: vec![String::new(); cast.len()],
@@ -247,6 +250,7 @@ impl TraceBuilder {
             opening,
             entrances,
             corrected: self.corrected,
+            symbols: self.symbols,
             stage,
             cache: Cache::new(details.keepers),
             waits: self.waits,

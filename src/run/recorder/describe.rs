@@ -42,6 +42,11 @@ impl<L: Lesson> Recorder<'_, L> {
             }
             None => text,
         };
+        for symbol in moment.notes().flat_map(|(_, note)| lesson.symbols(note)) {
+            if !self.builder.symbols.contains(symbol) {
+                self.builder.symbols.push(*symbol);
+            }
+        }
         let notes = moment.notes().map(|(node, note)| Announcement {
             node,
             fact: lesson.fact(note),

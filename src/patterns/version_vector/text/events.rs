@@ -2,6 +2,7 @@
 
 use super::card::stocks;
 use super::{at, few, items, letters, moved, shipment, tagged, warehouses};
+use crate::lesson::Symbol;
 use crate::patterns::version_vector::message::{
     Booking, By, Command, Comparison, Message, Note, Read, Timer, What,
 };
@@ -49,11 +50,27 @@ pub fn flag(note: &Note) -> Option<String> {
 
 /// Returns the diagram flag for a comparison, such as `own ∥ [2, 0, 0]`. Longer vectors get only
 /// the verdict, and a record with nothing new gets no flag.
+/// Whether the received version's tag is short enough to be written on a flag.
+fn fits_flag(comparison: &Comparison) -> bool {
+    tagged(comparison.theirs.as_ref()).chars().count() <= 10
+}
+
+/// Returns the symbols in the flag of a note and in the badges, under a scheme with vectors.
+pub fn symbols(note: &Note) -> &'static [Symbol] {
+    match note {
+        Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
+            Occurred::After => &[Symbol::Vector, Symbol::Older],
+            Occurred::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
+            _ => &[Symbol::Vector],
+        },
+        _ => &[Symbol::Vector],
+    }
+}
+
 fn compared(comparison: &Comparison) -> Option<String> {
-    const SHORT: usize = 10;
     let Comparison { found, by, theirs, .. } = comparison;
     let theirs = tagged(theirs.as_ref());
-    let is_short = theirs.chars().count() <= SHORT;
+    let is_short = fits_flag(comparison);
     match (found, by) {
         (Occurred::Concurrent, _) if is_short => Some(format!("own ∥ {theirs}")),
         (Occurred::Concurrent, _) => Some("conflict".to_string()),

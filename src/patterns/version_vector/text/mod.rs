@@ -22,7 +22,7 @@ use crate::patterns::kit::words::{listed, many};
 use crate::sim::{Dot, NodeId};
 use std::fmt;
 
-pub use events::{asked, flag, message_name, message_title};
+pub use events::{asked, flag, message_name, message_title, symbols};
 pub use experiments::{
     CHECKS, EXPERIMENTS, FIGURES, ONE_ENTRY_EACH, ONE_TIME, SWEEPS, TOPICS, check,
 };

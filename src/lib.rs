@@ -12,25 +12,26 @@
 //! assert!(trace.records.iter().any(|record| record.text == "Clinic B crashes."));
 //! ```
 //!
-//! # Modules
+//! # Where to start
 //!
-//! | Module | Contents |
+//! | To | Use |
 //! |---|---|
-//! | [`sim`] | The deterministic simulator, the model checker and the linearizability check |
-//! | [`lesson`] | What a pattern declares, plus links, traces, exercises and exports |
-//! | [`patterns`] | The patterns and their [catalog](patterns::catalog) |
-//! | [`view`] | Drawings of a trace, as shapes or as [SVG](view::svg()) |
-//! | [`session`] | The learner's state, and the actions that update it |
-//! | [`guide`] | The home page, story endings, comparisons and glossary |
-//! | [`logs`] | Import of logs from other systems |
-//! | `native` | The command line; not compiled for wasm32 |
+//! | Run a link | [`link`] parses it, and the [catalog](patterns::catalog) finds its pattern |
+//! | Read a trace | [`run`] has the events, messages and verdicts, and queries on them |
+//! | Save a run | [`export`] writes JSON, Mermaid and ShiViz, and [`view`] draws SVG |
+//! | Write a pattern | Implement [`sim::Protocol`] and [`lesson::Lesson`], and [`draw`] a scene |
+//! | Prove a guarantee | [`check`] runs the model checker within bounds |
+//! | Grade a solution | [`exercise`] has goals, budgets and the grader |
+//! | Read a real system's log | [`logs`] turns it into a trace |
 //!
-//! To write a pattern, implement [`Protocol`](sim::Protocol) and [`Lesson`](lesson::Lesson).
-//! `tests/extension` is a complete example.
+//! [`patterns::quorum`] is the smallest complete pattern.
 //!
 //! Some parts also work by themselves: the [relational engine](patterns::federated_query::plan),
 //! the [failure detectors](patterns::failure_detector::watch) and the
 //! [CRDTs](patterns::vector_clock::crdt).
+//!
+//! The modules that only the page and the command use are public, but hidden here: `session`,
+//! `guide`, `native` and parts of `view`.
 //!
 //! # Further reading
 //!
@@ -47,14 +48,17 @@ pub mod draw;
 pub mod encoding;
 pub mod exercise;
 pub mod export;
+#[doc(hidden)]
 pub mod guide;
 pub mod lesson;
 pub mod link;
 pub mod logs;
 #[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
 pub mod native;
 pub mod patterns;
 pub mod run;
+#[doc(hidden)]
 pub mod session;
 pub mod sim;
 pub mod view;

@@ -12,26 +12,35 @@
 
 pub mod chart;
 pub mod diagram;
+#[doc(hidden)]
 pub mod labels;
 mod marks;
 pub mod ring;
 pub mod shapes;
 pub mod stage;
 pub mod svg;
+#[doc(hidden)]
 pub mod tree;
 
 pub use chart::ChartOptions;
-pub use chart::y_axis::Rise;
 pub use diagram::export::keepsake;
-pub use diagram::layout::lane_height;
-pub use diagram::viewport::{frontier_at, least_width, panned, share_at, time_at, zoomed};
-pub use diagram::{Axis, Ghost, SpacetimeOptions, event_near, share_of, sides, spacetime};
-pub use ring::log_strip::group_class;
-pub use ring::thumbnail::tableau;
-pub use ring::{TopologyOptions, enlarged, sides_of_line, topology};
+pub use diagram::{Axis, Ghost, SpacetimeOptions, spacetime};
+pub use ring::{TopologyOptions, topology};
 pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
-pub use svg::path::number;
 pub use svg::{Sheet, svg};
+
+// Used by the page to turn pointer positions into actions, and to animate.
+#[doc(hidden)]
+pub use {
+    chart::y_axis::Rise,
+    diagram::layout::lane_height,
+    diagram::viewport::{frontier_at, least_width, panned, share_at, time_at, zoomed},
+    diagram::{event_near, share_of, sides},
+    ring::log_strip::group_class,
+    ring::thumbnail::tableau,
+    ring::{enlarged, sides_of_line},
+    svg::path::number,
+};
 
 #[doc(hidden)]
 pub use crate::compat::view::*;

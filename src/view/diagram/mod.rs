@@ -10,10 +10,12 @@ mod arrows;
 mod bars;
 mod cuts;
 mod dense;
+#[doc(hidden)]
 pub mod dial;
 mod events;
 pub mod export;
 mod focus;
+#[doc(hidden)]
 pub mod fold;
 mod ghosts;
 mod lanes;
@@ -23,6 +25,7 @@ mod overlaps;
 pub(super) mod playhead;
 pub(super) mod routes;
 pub(super) mod tags;
+#[doc(hidden)]
 pub mod viewport;
 pub(super) mod x_axis;
 

@@ -7,8 +7,10 @@ pub(super) mod layout;
 pub(super) mod log_strip;
 mod messages;
 mod outlines;
+#[doc(hidden)]
 pub mod overlay;
 mod pictures;
+#[doc(hidden)]
 pub mod thumbnail;
 
 use crate::lesson::Card;

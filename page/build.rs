@@ -1,4 +1,4 @@
-//! Leaves in the program what the linker knows of its parts, where it is to be taken apart.
+//! Keeps relocations in the wasm binary when the `chunks` feature is on, so that it can be split.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -1,6 +1,7 @@
-//! The address bar: what follows `#` is the whole state. A change of the experiment is a new
-//! entry of the history, so that Back undoes it; looking around only rewrites the entry. An address
-//! that was pasted in a form of its own stays as it is until then, for who typed it to mend.
+//! Syncs the page with the address bar. The URL fragment holds the whole state.
+//!
+//! Changing the experiment pushes a history entry, so that Back undoes it. Moving within a run only
+//! replaces the entry. A pasted address is not normalized until then, so that the user can fix it.
 //!
 //! ```text
 //! #/   #/quorum   #/quorum?n=3   #/quorum?n=3&do=…      an entry each; its state says where it is
@@ -19,32 +20,32 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use yew::Callback;
 
-/// Browsers refuse to rewrite an address many times a second.
+/// Minimum interval between address updates, because browsers rate-limit them.
 const PATIENCE_MS: u32 = 400;
 /// Changes of one parameter in quick succession, as by dragging a slider, are undone as one.
 const SAME_GESTURE_MS: f64 = 1_000.0;
 
-/// The window; the page runs nowhere else.
+/// Returns the global window. Panics in a worker.
 pub fn window() -> web_sys::Window {
     web_sys::window().expect("the page runs in a window")
 }
 
-/// What the address says after `#`.
+/// Returns the URL fragment, including its `#`.
 pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Where an entry of the history is.
+/// The position of a history entry.
 #[derive(Copy, Clone, Default)]
 struct Entry {
-    /// How many entries of this page are before it.
+    /// Number of earlier entries that belong to this page.
     place: u32,
-    /// The first entry from which on all, up to this one, are of the same pattern.
+    /// Index of the entry at which the current pattern was opened.
     opened: u32,
 }
 
 impl Entry {
-    /// What the browser keeps with the entry; `None` when we have not written it.
+    /// Reads the entry from `history.state`. Returns `None` if this page has not written it.
     fn read() -> Option<Entry> {
         let text = window().history().ok()?.state().ok()?.as_string()?;
         let (place, opened) = text.split_once('.')?;
@@ -59,17 +60,17 @@ impl Entry {
 #[derive(Default)]
 struct State {
     entry: Entry,
-    /// The last entry that is known to be there.
+    /// Index of the last entry known to exist.
     last: u32,
     /// Entries at which another pattern was opened.
     opened: SortedSet<u32>,
-    /// What the address says, as far as we have read or written it.
+    /// The fragment as it was last read or written.
     known: String,
     pending: Option<(Timeout, String)>,
     gesture: Option<(&'static str, f64)>,
-    /// Whether a finger or a button is down: what is dragged is one gesture, however slowly.
+    /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
     held: bool,
-    /// When a hand was last lifted.
+    /// Time of the last pointer or key release, in ms.
     lifted: f64,
 }
 
@@ -80,7 +81,7 @@ pub struct Address {
 }
 
 impl Address {
-    /// Calls `changed` when somebody else changes the address.
+    /// Calls `changed` when the user or the browser changes the address.
     pub fn new(changed: Callback<()>) -> Address {
         let listener = Closure::new(move || changed.emit(()));
         for event in ["hashchange", "popstate"] {
@@ -90,7 +91,7 @@ impl Address {
         Address { state: Rc::default(), listener }
     }
 
-    /// What the address says now.
+    /// Returns the current fragment and records the current history entry.
     pub fn read(&self) -> String {
         let text = hash();
         let mut state = self.state.borrow_mut();
@@ -101,7 +102,7 @@ impl Address {
         text
     }
 
-    /// Whether one may go back and forward without leaving the pattern.
+    /// Returns whether Back and Forward stay within the current pattern.
     pub fn ways(&self) -> (bool, bool) {
         let state = self.state.borrow();
         let next = state.entry.place + 1;
@@ -109,7 +110,7 @@ impl Address {
         (back, next <= state.last && !state.opened.contains(&next))
     }
 
-    /// Goes so many entries on, or back, once what is looked at is written down.
+    /// Writes any pending update, then moves `by` entries through the history.
     pub fn travel(&self, by: i32) {
         let mut state = self.state.borrow_mut();
         if let Some((_, looked)) = state.pending.take() {
@@ -120,7 +121,7 @@ impl Address {
         }
     }
 
-    /// What the address says, if that is not what we made it say.
+    /// Returns the fragment if it was changed from outside.
     pub fn changed(&self) -> Option<String> {
         let text = hash();
         let mut state = self.state.borrow_mut();
@@ -134,7 +135,7 @@ impl Address {
         Some(text)
     }
 
-    /// Another experiment: a new entry, unless it goes on with the same gesture.
+    /// Pushes a history entry for a new experiment, unless `action` continues the same gesture.
     pub fn push(&self, link: &Link, action: &Action) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
@@ -156,14 +157,14 @@ impl Address {
         write(&mut state, &href(link), true);
     }
 
-    /// A hand is put down, or lifted: then the address is right at once, unless one was lifted a
-    /// moment ago, as by somebody who presses a key again and again.
+    /// Records a press or a release. A release writes the pending update at once, unless it closely
+    /// follows another release, as when a key is pressed repeatedly.
     pub fn held(&self, held: bool) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
         state.held = held;
         if held {
-            // What was changed long before is another gesture.
+            // An old change belongs to another gesture.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
         if held || now - state.lifted < f64::from(PATIENCE_MS) {
@@ -175,8 +176,8 @@ impl Address {
         }
     }
 
-    /// The same experiment, looked at elsewhere: rewrites the entry in a moment, with whatever is
-    /// looked at then. A run that plays on and on has an address that is never much behind.
+    /// Replaces the current entry with the latest link after a short delay. Updates are throttled
+    /// rather than debounced, so the address keeps up while a run plays.
     pub fn replace_soon(&self, link: &Link) {
         let text = href(link);
         if let Some((_, pending)) = &mut self.state.borrow_mut().pending {
@@ -195,12 +196,12 @@ impl Address {
     }
 }
 
-/// Where `link` leads, for an element that one can click and whose address one can copy.
+/// Returns the `href` attribute for `link`.
 pub fn href(link: &Link) -> String {
     format!("#{}", link.address())
 }
 
-/// Takes note of the entry that somebody went to, or of a new one.
+/// Records the history entry that the user navigated to, which may be a new one.
 fn arrive(state: &mut State, text: &str) {
     let catalog = catalog();
     let pattern = |text: &str| catalog.called_by_name(Link::parse(text)).pattern;
@@ -220,7 +221,7 @@ fn arrive(state: &mut State, text: &str) {
     state.opened.insert(opened);
 }
 
-/// A new entry: what came after the one before is gone.
+/// Advances to a new entry, which discards the forward history.
 fn next(state: &mut State) {
     state.entry.place += 1;
     state.last = state.entry.place;
@@ -234,7 +235,7 @@ fn write(state: &mut State, text: &str, new_entry: bool) {
         next(state);
     }
     let entry = state.entry.state();
-    // An empty address would be that of the document itself.
+    // An empty URL would refer to the document itself.
     let text = (!text.is_empty()).then_some(text);
     let written = window().history().and_then(|history| {
         if new_entry {
@@ -246,8 +247,7 @@ fn write(state: &mut State, text: &str, new_entry: bool) {
     if written.is_err() {
         (state.entry, state.last) = before;
     }
-    // A browser that refuses (too often, or in a sandbox) leaves the page without an address,
-    // which is sad and harmless.
+    // If the browser refuses (rate limit or sandbox), the address goes stale, which is harmless.
     if written.is_ok() {
         state.known = hash();
     }

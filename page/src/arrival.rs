@@ -1,5 +1,4 @@
-//! Patterns that have yet to come: a released page loads each when it is opened, works its run out
-//! and shows what it showed until then.
+//! Navigation: loads a link's pattern and computes its run, while the old view stays on screen.
 //!
 //! ```text
 //! link ─▶ is its pattern here? ─ yes ──────────▶ run, slice by slice ─▶ Place::open
@@ -20,18 +19,18 @@ use yew::prelude::*;
 // static/boot.js
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// Whether nothing has to be loaded for the pattern of this name.
+    /// Whether the chunk with this name is loaded.
     fn has(pattern: &str) -> bool;
-    /// Loads it and calls `told` with whether it has come.
+    /// Loads a chunk and calls `told` with whether that succeeded.
     fn bring(pattern: &str, told: &JsValue);
 }
 
-/// Whether the pattern of this name is there.
+/// Whether the chunk with this name, such as a pattern, is loaded.
 pub fn is_here(pattern: &str) -> bool {
     has(pattern)
 }
 
-/// Calls `told` when the pattern of this name is there, or has not come.
+/// Loads a chunk if necessary, then calls `told` with whether it is available.
 pub fn when_there(pattern: &str, told: impl FnOnce(bool) + 'static) {
     match has(pattern) {
         true => told(true),
@@ -39,22 +38,22 @@ pub fn when_there(pattern: &str, told: impl FnOnce(bool) + 'static) {
     }
 }
 
-/// What is shown when its pattern has come.
+/// A link to show once its pattern is loaded and its run is computed.
 pub struct Awaited {
     link: Link,
-    /// Whether it did not come.
+    /// Whether loading failed.
     lost: bool,
 }
 
-/// Calls `there` with the catalog when the run of the address is known; until then, and if its
-/// pattern does not come, the page that is not yet ours says so.
+/// Calls `there` with the catalog once the address's run is computed. Until then, the static HTML
+/// page shows the progress or a loading error.
 pub fn when_here(there: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
     let link = catalog.called_by_name(Link::parse(&crate::address::hash()));
     if has(&link.pattern) {
         let link = catalog.meant(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
-            // What stands there is to be replaced by the page, not by words that it is coming.
+            // Load the lazy chunk first, so that the static page is not replaced by "Loading…".
             return when_there(later::NAME, move |_| there(catalog));
         };
         return derive(run, move |trace| {
@@ -73,7 +72,7 @@ pub fn when_here(there: fn(Catalog)) {
 }
 
 impl App {
-    /// Shows what `link` names, now or when its pattern has come.
+    /// Shows `link`, after loading its pattern if necessary.
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.ahead, self.awaited) = (None, None);
         let link = self.catalog.called_by_name(link);
@@ -94,7 +93,7 @@ impl App {
         self.awaited = Some(Awaited { link, lost: false });
     }
 
-    /// Goes on when it has come, unless somebody has gone elsewhere meanwhile.
+    /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
     pub(super) fn came(&mut self, ctx: &Context<App>, pattern: &str, came: bool) -> bool {
         match self.awaited.take_if(|awaited| awaited.link.pattern == pattern) {
             Some(Awaited { link, .. }) if came => self.open(ctx, link),
@@ -104,7 +103,7 @@ impl App {
         true
     }
 
-    /// Shows the run that has been worked out, unless somebody has gone elsewhere meanwhile.
+    /// Shows the computed run, unless the user has navigated elsewhere.
     pub(super) fn known(&mut self, link: Link, trace: Trace) -> bool {
         if self.awaited.take_if(|awaited| awaited.link == link).is_none() {
             return false;
@@ -114,14 +113,14 @@ impl App {
         true
     }
 
-    /// Asks once more for what did not come.
+    /// Retries loading the pattern.
     pub(super) fn again(&mut self, ctx: &Context<App>) -> bool {
         let Some(awaited) = self.awaited.take() else { return false };
         self.open(ctx, awaited.link);
         true
     }
 
-    /// That something is on its way, or is not.
+    /// The loading indicator, or the error with a retry button.
     pub(super) fn awaited(&self, ctx: &Context<App>) -> Html {
         match &self.awaited {
             None => Html::default(),

@@ -1,5 +1,4 @@
-//! Long runs are derived ahead, a slice a frame: meanwhile the page shows the run before, and a bar
-//! how far the next one is.
+//! Computes long runs in time slices. Meanwhile the page shows the previous run and a progress bar.
 //!
 //! ```text
 //! action ─ leads to another run ─▶ derive ─┬─ done within a slice ─▶ act at once, as ever
@@ -13,26 +12,25 @@ use patternscope::run::{Deriving, Trace};
 use patternscope::session::{Action, Place};
 use yew::prelude::*;
 
-/// So long a page works on a run before it looks up, in milliseconds: half a frame.
+/// Main-thread time slice, in ms: half a frame.
 pub(super) const SLICE_MS: f64 = 8.0;
-/// So often the bar moves, in milliseconds: drawing takes time, too.
+/// Interval between progress bar updates, in ms. Rendering also takes time.
 const BAR_MS: f64 = 100.0;
 
-/// A run that is being derived, and what is done when it is there.
+/// A run being computed, and the action to apply when it is done.
 pub struct Ahead {
     link: Link,
     run: Deriving,
     action: Action,
-    /// Actions that lead to runs after that one.
+    /// Later actions that also need a new run.
     queue: Vec<Action>,
-    /// When the bar was drawn last.
+    /// Time of the last progress bar update.
     drawn: f64,
     timer: Option<Timeout>,
 }
 
 impl App {
-    /// Whether the run that an action leads to is there, or none is needed. If not, the action is
-    /// done when it is.
+    /// Returns whether `action` can be applied now. If not, it is applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let Place::Lesson(session) = &self.place else { return true };
         let Some(link) = session.leads_to(action) else { return true };
@@ -43,7 +41,7 @@ impl App {
                 ahead.queue.push(action.clone());
                 return false;
             }
-            // A slider has gone on: nobody waits for where it was.
+            // The slider has moved on, so the run for its old value is no longer needed.
             queue = std::mem::take(&mut ahead.queue);
         }
         self.ahead = None;
@@ -53,7 +51,7 @@ impl App {
         self.go_on(ctx, ahead).is_some()
     }
 
-    /// One slice more; the action, when that was the last one.
+    /// Computes one slice. Returns the pending action if the run is complete.
     fn go_on(&mut self, ctx: &Context<App>, mut ahead: Ahead) -> Option<Action> {
         let until = js_sys::Date::now() + SLICE_MS;
         if let Some(trace) = ahead.run.advance(|| js_sys::Date::now() < until) {
@@ -69,7 +67,7 @@ impl App {
         None
     }
 
-    /// The next slice of the run that is being derived; at its end what it was derived for.
+    /// Computes the next slice, and applies the pending action after the last one.
     pub(super) fn more(&mut self, ctx: &Context<Self>) -> bool {
         let Some(mut ahead) = self.ahead.take() else { return false };
         let now = js_sys::Date::now();
@@ -86,7 +84,7 @@ impl App {
         }
     }
 
-    /// How far the next run is, while it is being derived.
+    /// The progress bar of the run being computed.
     pub(super) fn coming(&self) -> Html {
         let Some(ahead) = &self.ahead else { return Html::default() };
         html! {
@@ -99,7 +97,7 @@ impl App {
     }
 }
 
-/// Derives a run for a page that shows another one, or none yet, and calls `told` with it.
+/// Computes a run in time slices and calls `told` with the result.
 pub(super) fn derive(mut run: Deriving, told: impl FnOnce(Trace) + 'static) {
     let until = js_sys::Date::now() + SLICE_MS;
     match run.advance(|| js_sys::Date::now() < until) {

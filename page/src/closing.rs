@@ -1,4 +1,4 @@
-//! The end of a story: what was seen in this very run, what to say of it, and what comes next.
+//! The closing page of a story: a recap of this run, interview questions, and next steps.
 
 use crate::Begin;
 use crate::exercise::list::next;
@@ -12,7 +12,7 @@ use patternscope::guide::{pictures, recap};
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
-/// So many things were seen.
+/// Number of story parts in the recap.
 const SEEN: usize = 3;
 
 /// Returns the parts to look back at in a run that is not a chapter, in that run's own words.
@@ -34,7 +34,7 @@ fn seen(session: &Session) -> Vec<Seen> {
     all[all.len().saturating_sub(SEEN)..].to_vec()
 }
 
-/// The end of the story.
+/// The closing page.
 #[component]
 pub fn Closing(panel: &Panel) -> Html {
     let session = &panel.session;

@@ -1,4 +1,4 @@
-//! Where am I, and how do I want to learn; present, share, keys, colours.
+//! The page header: the title, the mode tabs, and the present, share, help and theme buttons.
 
 use crate::address::window;
 use crate::help::Help;
@@ -12,17 +12,17 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// What there is to choose from, in place of the story.
+/// A list that can replace the story column.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Choice {
     Experiments,
     Exercises,
 }
 
-/// What can be done with the page as a whole.
+/// The header's state and callbacks.
 #[derive(Clone, PartialEq)]
 pub struct Modes {
-    /// What is chosen from.
+    /// The list being browsed, if any.
     pub browsing: Option<Choice>,
     pub browse: Callback<Option<Choice>>,
     pub present: Callback<()>,
@@ -49,7 +49,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
     }
 }
 
-/// The ways to use the page.
+/// The mode tabs.
 fn ways(panel: &Panel, modes: &Modes) -> Html {
     let session = &panel.session;
     let (browsing, free) = (modes.browsing, session.story.is_some());
@@ -81,13 +81,12 @@ fn ways(panel: &Panel, modes: &Modes) -> Html {
     }
 }
 
-/// The properties of the button.
 #[derive(Properties, Clone, PartialEq)]
 struct PresentProps {
     present: Callback<()>,
 }
 
-/// Shows the run for a room full of people.
+/// The button that starts presentation mode.
 #[component]
 fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
     let heard = use_callback(present.clone(), |key: String, present| {
@@ -105,8 +104,8 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
     }
 }
 
-/// Moves the focus past the story to the stage. A link to a part of the page would be taken for
-/// the address of an experiment.
+/// Moves the focus past the story to the stage. A fragment link would not work, because it would be
+/// parsed as an experiment's address.
 fn to_stage() {
     let document = window().document();
     let stage = document.and_then(|it| it.query_selector("[data-test=stage]").ok().flatten());
@@ -115,7 +114,7 @@ fn to_stage() {
     }
 }
 
-/// The way home: two lanes, a message there and one back.
+/// The logo, which links to the home page. It shows two lanes, a request and a reply.
 pub fn brand() -> Html {
     html! {
         <a class="brand" href="#/" data-test="brand" aria-label="patternscope: all patterns">

@@ -1,4 +1,4 @@
-//! The map of the keyboard, on `?`.
+//! The dialog of keyboard shortcuts, opened with `?`.
 
 use crate::keys::{MAP, use_keys};
 use crate::later::{Later, Part};
@@ -6,8 +6,8 @@ use crate::widgets::icon::icon;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// The button, and the map that it or `?` opens. The browser keeps the focus inside, closes it on
-/// escape and gives the focus back.
+/// The help button and its dialog. The browser traps the focus, closes the dialog on Escape and
+/// restores the focus.
 #[component]
 pub fn Help() -> Html {
     let dialog = use_node_ref();
@@ -55,7 +55,7 @@ pub fn Help() -> Html {
     }
 }
 
-/// What the keys do.
+/// The table of keyboard shortcuts.
 pub fn map() -> Html {
     let keys = |names: &[&'static str]| {
         let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };

@@ -1,20 +1,20 @@
-//! Undo and redo: the browser's Back and Forward, as far as they stay with this pattern.
+//! Undo and redo, which are the browser's Back and Forward within the current pattern.
 
 use crate::widgets::icon::icon;
 use yew::prelude::*;
 
-/// Where the browser's history leads to from here.
+/// The available history moves.
 #[derive(Clone, PartialEq)]
 pub struct Ways {
-    /// Whether an entry before this one is of this pattern.
+    /// Whether the previous entry belongs to this pattern.
     pub back: bool,
-    /// Whether the entry after this one is.
+    /// Whether the next entry belongs to this pattern.
     pub forward: bool,
-    /// Goes so many entries on, or back.
+    /// Moves through the history by this many entries.
     pub travel: Callback<i32>,
 }
 
-/// Two buttons: what the last change was before, and what it made.
+/// The undo and redo buttons.
 #[component]
 pub fn Undo() -> Html {
     let Some(ways) = use_context::<Ways>() else {

@@ -1,7 +1,7 @@
-//! The home page, and the pages that are read: the guide's markup in the frame of the lab.
+//! The home page and the guide's pages, inside the lab's header.
 //!
-//! A released page has the home page before the engine comes, with pictures of real runs in it.
-//! They are kept for when the reader comes back; where there are none they are drawn one by one.
+//! A release build serves a static home page with pictures of real runs before the engine loads.
+//! The pictures are cached for when the reader returns. Missing ones are drawn one at a time.
 
 use crate::Begin;
 use crate::address::window;
@@ -27,7 +27,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
-    /// The posters by the names of their patterns, and the live scene.
+    /// The posters by pattern name, and the live scene.
     static PICTURES: RefCell<Vec<(&'static str, Rc<str>)>> = const { RefCell::new(Vec::new()) };
     /// Markup of the links to the static documents. Empty in a development build, which has none.
     static DOCUMENTS: RefCell<String> = const { RefCell::new(String::new()) };
@@ -75,7 +75,7 @@ fn drawn(pattern: &str) -> Option<Rc<str>> {
     PICTURES.with_borrow(own)
 }
 
-/// How far the reader has come with `pattern`.
+/// Returns the reader's progress in `pattern`.
 fn standing(pattern: &str) -> Standing {
     let progress = progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
@@ -91,7 +91,7 @@ fn bookmark(pattern: &str) -> Option<Link> {
     progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
 }
 
-/// The frame around everything that is not a pattern.
+/// Wraps a page that is not a pattern in the site header.
 pub fn frame(inner: Html) -> Html {
     let link = |page: Page, words: &'static str| {
         html! { <a href={format!("#/{}", page.name())}>{ words }</a> }
@@ -115,20 +115,19 @@ pub fn frame(inner: Html) -> Html {
     }
 }
 
-/// The properties of a page that is read.
 #[derive(Properties, PartialEq)]
 pub struct Reading {
     pub begin: Begin,
     pub link: Link,
 }
 
-/// The catalog as a way in.
+/// The home page, which lists the catalog.
 #[component]
 pub fn Home(Begin { catalog }: &Begin) -> Html {
     use_effect_with((), |()| practice::leave());
     let count = use_state(|| 0);
     {
-        // One a frame, so that the page is there first.
+        // Draw one picture per frame, so that the page appears first.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
             let missing = picture_names()
@@ -149,14 +148,14 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
     html! { <main class="home">{ raw(markup) }</main> }
 }
 
-/// Markup that was escaped where it was made.
+/// Inserts markup that its producer has already escaped.
 pub fn raw(markup: String) -> Html {
     Html::from_html_unchecked(AttrValue::from(markup))
 }
 
-/// What stands at `#/` and at addresses that are no pattern's.
+/// The view for `#/` and for any address that does not name a pattern.
 pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Html {
-    // Only a name is asked for here: the pages and their texts come later.
+    // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
         Some(Page::Log) => html! { <Later key="log" part={Part::Log(begin.clone())} /> },
         _ => html! { <Later part={Part::Read(begin.clone(), link.clone())} /> },
@@ -173,7 +172,7 @@ pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Htm
     })
 }
 
-/// The page that is read at `link`, or the way in.
+/// The guide page that `link` names, or else the home page.
 #[component]
 pub fn Read(Reading { begin, link }: &Reading) -> Html {
     let page = Page::named(&link.pattern);

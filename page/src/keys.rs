@@ -1,4 +1,4 @@
-//! The keyboard: everything that can be done has a key or a place in the tab order.
+//! Keyboard handling. Every action has a shortcut or a place in the tab order.
 
 use crate::address::window;
 use gloo_timers::callback::Timeout;
@@ -8,10 +8,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, KeyboardEvent};
 use yew::prelude::*;
 
-/// Keys that do the same or the opposite, and what they do.
+/// Related keys and their description.
 type Line = (&'static [&'static str], &'static str);
 
-/// What the keys do, for the map that `?` shows.
+/// The shortcuts that the help dialog lists.
 pub const MAP: [(&str, &[Line]); 3] = [
     (
         "Time",
@@ -52,10 +52,10 @@ pub const MAP: [(&str, &[Line]); 3] = [
     ),
 ];
 
-/// A listener on the window that ends with its value.
+/// A `keydown` listener on the window. Dropping it removes the listener.
 pub struct Listener {
     closure: Closure<dyn FnMut(KeyboardEvent)>,
-    /// Whether it hears before the others.
+    /// Whether it listens in the capture phase.
     first: bool,
 }
 
@@ -79,15 +79,15 @@ impl Drop for Listener {
     }
 }
 
-/// On the root while what has the focus got it from a pointer. Who clicks "Crash" and then presses
-/// the space bar wants to see what comes of it, not to press the button again.
+/// Attribute on the root element while the focus came from a pointer. A user who clicks "Crash" and
+/// then presses Space wants to play the run, not to press the button again.
 const BY_HAND: &str = "data-by-hand";
 
 fn root() -> Option<Element> {
     window().document()?.document_element()
 }
 
-/// Notes whether the focus is moved by a pointer or by the tab key, for as long as the page lives.
+/// Tracks whether the focus was last moved by a pointer or by Tab, for the lifetime of the page.
 pub fn watch_focus() {
     let pointed = Closure::<dyn FnMut(Event)>::new(move |_| {
         let _ = root().map(|root| root.set_attribute(BY_HAND, ""));
@@ -106,30 +106,29 @@ pub fn watch_focus() {
     keyed.forget();
 }
 
-/// Sends what the keys ask for, as long as the value lives.
+/// Translates shortcuts into actions until the listener is dropped.
 pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
     Listener::new(move |event| {
         if let Some(by) = travels(&event) {
             event.prevent_default();
             travel.emit(by);
         } else if event.key() == "Escape" && shows(".lecture") {
-            // It leaves that page, which listens for itself.
+            // Escape leaves presentation mode, which has its own listener.
         } else if shows("main.home, article.guide") {
-            // There is no run: the keys scroll what is read.
+            // No run is shown, so let the keys scroll the page.
         } else if let Some(action) = free(&event).and_then(|key| meaning(&key, event.shift_key())) {
             event.prevent_default();
             let selects = matches!(action, Action::Next(_));
             send.emit(action);
             if selects {
-                // Once it is drawn: what can be done to it is the next thing to reach.
+                // After the next render, move the focus to the selection's menu.
                 Timeout::new(0, focus_selected).forget();
             }
         }
     })
 }
 
-/// Hears what the keys ask for before the run of the address does, which is not shown; `true` means
-/// that it was used.
+/// Intercepts shortcuts before the main session gets them. `heard` returns whether it handled one.
 pub fn listen_first(heard: Callback<Action, bool>) -> Listener {
     let listener = move |event: KeyboardEvent| {
         let action = free(&event).and_then(|key| meaning(&key, event.shift_key()));
@@ -140,14 +139,14 @@ pub fn listen_first(heard: Callback<Action, bool>) -> Listener {
     Listener::placed(listener, true)
 }
 
-/// Whether the page has such a thing.
+/// Whether any element matches the selector.
 fn shows(css: &str) -> bool {
     let document = window().document();
     document.is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
 }
 
 fn focus_selected() {
-    // A key has brought the focus here, so the space bar presses what has it.
+    // The focus now comes from the keyboard, so Space should press the focused button.
     let _ = root().map(|root| root.remove_attribute(BY_HAND));
     let button = window().document().and_then(|it| it.query_selector(".picked button").ok()?);
     if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
@@ -155,7 +154,7 @@ fn focus_selected() {
     }
 }
 
-/// Hears every key that nobody else has a use for; `true` means that it was used.
+/// Passes unclaimed keys to `heard`, which returns whether it handled the key.
 #[hook]
 pub fn use_keys(heard: Callback<String, bool>) {
     use_effect_with(heard, |heard| {
@@ -169,8 +168,7 @@ pub fn use_keys(heard: Callback<String, bool>) {
     });
 }
 
-/// Back (−1) or forward (1) in the history, as the keys for undo and redo ask. A field of text
-/// undoes what was typed.
+/// Returns −1 for the undo shortcut and 1 for redo. Text fields keep their own undo.
 fn travels(event: &KeyboardEvent) -> Option<i32> {
     let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     let taken = event.default_prevented()
@@ -182,7 +180,7 @@ fn travels(event: &KeyboardEvent) -> Option<i32> {
     }
 }
 
-/// The key, unless something else has a use for it: a browser's own, a field, a dialog.
+/// Returns the key, unless it belongs to the browser, a form field or a dialog.
 fn free(event: &KeyboardEvent) -> Option<String> {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
@@ -197,7 +195,7 @@ fn free(event: &KeyboardEvent) -> Option<String> {
     (!presses && !taken).then_some(key)
 }
 
-/// Whether what has the focus is one of these or within one.
+/// Whether the event's target or one of its ancestors matches the selector.
 fn inside(event: &KeyboardEvent, css: &str) -> bool {
     let target = event.target();
     let element = target.and_then(|target| target.dyn_into::<web_sys::Element>().ok());

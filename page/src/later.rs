@@ -1,5 +1,5 @@
-//! What a visit does not begin with. In a released page it is a part of the program of its own
-//! (xtask/split), which comes as soon as the run is there (static/boot.js).
+//! Lazily loaded views. In a release build they form their own wasm chunk (xtask/split), which
+//! static/boot.js loads as soon as the first run is shown.
 //!
 //! ```text
 //! Later ─▶ is it here? ─ yes ────────────────────▶ draw
@@ -35,13 +35,13 @@ use patternscope::view::ring::overlay::Side;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How static/boot.js calls it.
+/// The chunk's name in static/boot.js.
 pub const NAME: &str = "later";
 
-/// Something that may come later.
+/// A lazily loaded view.
 #[derive(Clone, PartialEq)]
 pub enum Part {
-    /// The page that is read at this address, or the way in.
+    /// The guide page at this address, or the home page.
     Read(Begin, Link),
     /// The end of the story.
     Closing(Panel),
@@ -49,48 +49,48 @@ pub enum Part {
     Exercises(Panel),
     /// The exercise that is being solved.
     Solve(Panel),
-    /// Parameters, network, and what is done to the cluster.
+    /// Parameters, network settings and interventions.
     Settings(Panel),
-    /// What must hold.
+    /// The guarantees and their verdicts.
     Guarantees(Panel),
     /// The state of a node.
     State(Panel),
     /// The tree of a run, such as the plan of a query.
     Tree(Panel),
-    /// More than one run.
+    /// Surveys, comparisons and model checks.
     Measure(Panel),
-    /// What can be done to what is selected on the stage.
+    /// The menu for the selection on the stage.
     Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
-    /// What the diagram says of a selected event, or of a cut.
+    /// The analysis of the selected event or the cut.
     Findings(Panel),
-    /// What stands below the story at the last event.
+    /// The section below the story at the last event.
     End(Panel),
     /// The list of experiments.
     Experiments(Panel),
-    /// What comes of the rules that are switched off.
+    /// The effect of switched-off rules.
     Without(Panel),
-    /// What the keys do.
+    /// The keyboard shortcuts.
     Keys,
-    /// Nothing to see: how far the reader has come is kept.
+    /// An invisible component that saves the reader's progress.
     Progress(Rc<Session>),
-    /// What only paper shows.
+    /// Content that is only printed.
     Paper(Panel),
-    /// Links, pictures, and what is prepared for others.
+    /// The share dialog.
     Share(Panel),
-    /// The log of another system: a part of the program of its own (page/src/logs).
+    /// The log viewer, which is a separate chunk (page/src/logs).
     Log(Begin),
-    /// Saving such a log.
+    /// The log viewer's export buttons.
     SaveLog(Logged),
 }
 
 impl Part {
-    /// How static/boot.js calls what has to be there for it.
+    /// Returns the name of the chunk that this view needs.
     fn name(&self) -> &'static str {
         if let Part::Log(_) = self { logs::NAME } else { NAME }
     }
 }
 
-/// The only way there: nothing else leads from here to what is drawn.
+/// Renders a view. Nothing else in the main chunk may call these views, or they would move into it.
 fn inside(part: &Part) -> Html {
     match part {
         Part::Read(begin, link) => html! { <Read begin={begin.clone()} link={link.clone()} /> },
@@ -120,7 +120,6 @@ fn inside(part: &Part) -> Html {
 
 part!("later": fn draw(part: &Part) -> Html = inside);
 
-/// The properties of what may come later.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub part: Part,
@@ -133,7 +132,7 @@ enum Standing {
     Lost,
 }
 
-/// Draws the part as soon as it can be drawn.
+/// Renders a view once its chunk is loaded, and a placeholder until then.
 #[component]
 pub fn Later(Props { part }: &Props) -> Html {
     let name = part.name();
@@ -149,12 +148,12 @@ pub fn Later(Props { part }: &Props) -> Html {
             }
         });
     }
-    // The stage has no room for words, so they float above the page.
+    // The stage has no room for a placeholder, so it floats above the page.
     let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
     match (*standing, part) {
         (Standing::Here, Part::Log(begin)) => logs::draw(begin),
         (Standing::Here, part) => draw(part),
-        // Nobody has asked for these.
+        // The user has not asked for these, so they need no placeholder.
         (_, Part::Paper(_) | Part::Progress(_)) => html! {},
         (_, Part::Share(_)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
@@ -176,7 +175,7 @@ pub fn Later(Props { part }: &Props) -> Html {
     }
 }
 
-/// A part of a pattern's page that may come later.
+/// Renders a lazily loaded view that takes a panel.
 pub fn later(part: fn(Panel) -> Part, panel: &Panel) -> Html {
     html! { <Later part={part(panel.clone())} /> }
 }

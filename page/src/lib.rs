@@ -1,7 +1,10 @@
-//! The page: the only crate that knows yew, web-sys and gloo. Natively it is empty.
+//! The browser front end, and the only crate that uses yew, web-sys and gloo. It is empty on native
+//! targets.
 //!
-//! A folder for every region of the page: `story` on the left, `stage` and `diagram` in the middle,
-//! `algorithm` and `panels` on the right, `present` for a projector; `widgets` are used by all.
+//! `app` owns the session and the address. Each region of the page has a folder: `story` and
+//! `algorithm` on the left, `stage` and `diagram` in the middle, and `panels` on the right.
+//! `widgets` and `browser` are shared and import no region. `lazy` loads the views that a first
+//! visit does not need.
 //!
 //! ```text
 //! address ─▶ App ── Rc<Session> ─▶ panels ── Action ─▶ App ─▶ Session::update ─▶ address
@@ -55,7 +58,7 @@ use patternscope::session::{Action, Place};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Shows the page; a worker has none, and works for that of others.
+/// Mounts the page, or serves background jobs when running in a worker.
 pub fn begin() {
     match web_sys::window() {
         Some(_) => mount(),
@@ -63,7 +66,7 @@ pub fn begin() {
     }
 }
 
-/// Puts the page into the document.
+/// Mounts the page in the document.
 pub fn mount() {
     panic::watch();
     keys::watch_focus();
@@ -74,27 +77,27 @@ pub fn mount() {
     });
 }
 
-/// What reaches the page as a whole.
+/// Messages of the root component.
 pub enum Msg {
-    /// Somebody wants something done.
+    /// Apply an action to the session.
     Do(Action),
-    /// The address has changed under us.
+    /// The address was changed from outside.
     Address,
-    /// A hand is put down, or lifted.
+    /// A pointer was pressed (`true`) or released.
     Hand(bool),
-    /// So many entries of the history on, or back.
+    /// Move through the history by this many entries.
     Travel(i32),
-    /// Time for more of the run that is being derived.
+    /// Compute the next slice of the pending run.
     More,
-    /// The run of this link is worked out.
+    /// The run of this link has been computed.
     Known(Link, Box<Trace>),
-    /// The pattern of this name has come, or has not.
+    /// The pattern with this name has loaded, or failed to load.
     Came(String, bool),
-    /// Once more what has not come.
+    /// Retry loading the pattern.
     Again,
 }
 
-/// What the page begins with: a catalog that knows the run of the address.
+/// The shared catalog, which already has the initial address's run cached.
 #[derive(Clone, Properties)]
 pub struct Begin {
     catalog: Rc<Catalog>,
@@ -106,18 +109,18 @@ impl PartialEq for Begin {
     }
 }
 
-/// The page as a whole.
+/// The root component.
 pub struct App {
     catalog: Rc<Catalog>,
     place: Place,
     address: Address,
     player: Player,
-    /// Made once, so that components with unchanged properties are not drawn again.
+    /// Created once, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
     travel: Callback<i32>,
-    /// The next run, while it is being derived.
+    /// The next run, while it is being computed.
     ahead: Option<background_run::Ahead>,
-    /// What is shown next, while its pattern is on its way.
+    /// The next link, while its pattern is loading.
     awaited: Option<arrival::Awaited>,
     _keys: keys::Listener,
     _hand: widgets::hand::Hand,
@@ -153,7 +156,7 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            // The address is already that of what comes next.
+            // The address already points to the next page.
             Msg::Do(_) if self.awaited.is_some() => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.done(action),
             Msg::More => self.more(ctx),
@@ -207,7 +210,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Where the history leads to. A frame shares that of the page around it, which is not ours.
+    /// Returns the available history moves. An iframe has none, since it shares its host's history.
     fn ways(&self) -> Ways {
         let framed = match &self.place {
             Place::Home(..) => true,
@@ -218,18 +221,18 @@ impl App {
         Ways { back: back && !framed, forward: forward && !framed, travel }
     }
 
-    /// Lets the session take the action; the address follows, unless it is ahead.
+    /// Applies an action to the session and updates the address. Returns whether to re-render.
     fn done(&mut self, action: Action) -> bool {
         let Place::Lesson(session) = &self.place else {
             return false;
         };
         let next = session.update(&self.catalog, action.clone());
-        // The same run is the same experiment; comparing links with many acts is work.
+        // An unchanged trace implies the same experiment, which saves comparing long links.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
         if matches!(action, Action::Open(_)) {
-            // It was the address that said so.
+            // The action came from the address, which is already up to date.
         } else if next.is_closed() != session.is_closed() {
-            // A page of its own: Back leads to the last event.
+            // The closing page gets its own entry, so that Back returns to the last event.
             self.address.push(&next.address(), &action);
         } else if rerun && !next.link.same_experiment(&session.link) {
             self.address.push(&next.address(), &action);
@@ -241,7 +244,7 @@ impl App {
         seen
     }
 
-    /// Goes where the address says: somebody edited it, followed a link, or pressed Back.
+    /// Navigates after the user edited the address, followed a link or pressed Back.
     fn follow_address(&mut self, ctx: &Context<Self>) -> bool {
         let Some(text) = self.address.changed() else {
             return false;

@@ -1,4 +1,4 @@
-//! The program of the page: `page::begin` in a browser, a hint anywhere else.
+//! The entry point. Calls `page::begin` in a browser and prints a hint on native targets.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

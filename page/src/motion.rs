@@ -1,7 +1,7 @@
-//! Everything that moves: one animation frame loop that sets one attribute of each, nothing else.
+//! Animates the drawings from one `requestAnimationFrame` loop that only sets attributes.
 //!
-//! Between two events only simulated time passes. The component tree knows nothing of it: it
-//! draws an event, tells the player which of its groups move, and the player moves them.
+//! Between two events only simulated time passes, and no component re-renders. A drawing renders an
+//! event and registers its moving groups with the player, which moves them.
 
 use crate::address::window;
 use crate::widgets::svg::number;
@@ -15,7 +15,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::Callback;
 
-/// How long a step by hand takes to look at.
+/// Duration of the animation of a manual step.
 const STEP_MS: f64 = 300.0;
 
 /// The drawings whose groups move.
@@ -26,15 +26,15 @@ pub enum Layer {
     Chart,
 }
 
-/// How something moves.
+/// The kind of animation.
 pub enum Moves {
-    /// From a place to another.
+    /// Movement between two points.
     Way(Motion),
-    /// Less and less of an arc is left.
+    /// A shrinking arc.
     Dial(Dial),
 }
 
-/// An element that moves, and the line behind it whose far end stays where it was.
+/// An animated element, and its trail, whose far end stays fixed.
 pub struct Mover {
     pub element: Element,
     pub trail: Option<Element>,
@@ -62,15 +62,15 @@ impl Mover {
     }
 }
 
-/// From one simulated time to another.
+/// An interpolation between two simulated times.
 struct Tween {
     from_us: f64,
     to_us: f64,
     begin_ms: f64,
     length_ms: f64,
-    /// Whether its end is the next event.
+    /// Whether reaching the end advances to the next event.
     ticks: bool,
-    /// Whether nothing is shown moving on the way there.
+    /// Whether the motion is suppressed.
     still: bool,
 }
 
@@ -88,7 +88,7 @@ struct Inner {
     tick: Callback<()>,
 }
 
-/// Moves what moves, and says when the next event is reached.
+/// Animates the registered elements, and reports when playback reaches the next event.
 #[derive(Clone)]
 pub struct Player(Rc<Inner>);
 
@@ -99,7 +99,7 @@ impl PartialEq for Player {
 }
 
 impl Player {
-    /// `tick` is called when, while playing, the next event is reached.
+    /// Creates a player that calls `tick` whenever playback reaches the next event.
     pub fn new(tick: Callback<()>) -> Player {
         Player(Rc::new_cyclic(|me: &Weak<Inner>| {
             let me = me.clone();
@@ -115,19 +115,19 @@ impl Player {
         }))
     }
 
-    /// These groups of `layer` move from now on, and no others of it.
+    /// Replaces the animated elements of `layer`.
     pub fn set_movers(&self, layer: Layer, movers: Vec<Mover>) {
         let mut state = self.0.state.borrow_mut();
         state.movers[layer as usize] = movers;
         state.place();
     }
 
-    /// Nothing is shown that could move.
+    /// Stops all animation.
     pub fn rest(&self) {
         *self.0.state.borrow_mut() = State::default();
     }
 
-    /// What is shown has changed: decides what moves next.
+    /// Starts, continues or stops the animation after the session has changed.
     pub fn show(&self, session: &Session) {
         let mut state = self.0.state.borrow_mut();
         let (trace, cursor) = (&session.trace, session.cursor);
@@ -209,7 +209,7 @@ impl State {
         self.tween = Some(Tween { from_us, to_us, begin_ms: -1.0, length_ms, ticks, still });
     }
 
-    /// Puts everything where it is now.
+    /// Positions every element at the current time.
     fn place(&self) {
         let now = Time(self.now_us as u64);
         for mover in self.movers.iter().flatten() {

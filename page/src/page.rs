@@ -10,7 +10,7 @@
 //! └──────────────────────────────────────────────────────────────────┘
 //! ```
 //!
-//! On small screens the stage and the transport stay, and one of the others is shown between them.
+//! Small screens keep the stage and the transport, and show one other region between them.
 
 use super::algorithm::Listing;
 use super::diagram::Diagram;
@@ -42,7 +42,7 @@ pub fn Page(props: &Props) -> Html {
     let panel = props.panel();
     let is_whole = chosen_code.unwrap_or(session.story.is_some() || session.breaks_a_rule());
     {
-        // Who has chosen an experiment wants to see it.
+        // Close the list once the user has chosen an experiment.
         let browsing = browsing.setter();
         let experiment = session.link.experiment();
         use_effect_with(experiment, move |_| browsing.set(None));
@@ -185,7 +185,7 @@ fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
     }
 }
 
-/// On a phone the line that runs stands below the story, and leads to the whole algorithm.
+/// The running line, shown below the story on a phone. It opens the whole algorithm.
 fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
     let session = &panel.session;
     let Some(line) = session.line_now() else { return html! {} };
@@ -199,12 +199,12 @@ fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
     }
 }
 
-/// The diagram is as high as its lanes need, if there is room.
+/// Returns the CSS variable that sizes the diagram by its number of lanes.
 pub fn lanes(session: &Session) -> String {
     format!("--lanes:{}", session.trace.cast.len())
 }
 
-/// The digits answer the question that waits.
+/// Lets the digit keys answer the open question.
 #[hook]
 fn use_answers(session: &Session, panel: &Panel) {
     let asked = session.question().map(|(part, it)| (part.name, session.option_order(it)));
@@ -219,7 +219,7 @@ fn use_answers(session: &Session, panel: &Panel) {
     super::keys::use_keys(heard);
 }
 
-/// The part of the page that a frame in another page shows.
+/// The layout for embedding in an iframe.
 fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
     let scenic = session.storyboard().map(|_| "has-scene");

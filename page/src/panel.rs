@@ -1,4 +1,4 @@
-//! What every panel is given: the session, and a way to ask for something.
+//! The properties that all panels share: the session and a callback for actions.
 
 use patternscope::session::{Action, Lit, Session};
 use patternscope::view::Target;
@@ -8,22 +8,22 @@ use yew::prelude::*;
 /// The properties of a panel.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Panel {
-    /// What the learner is doing.
+    /// The current session.
     pub session: Rc<Session>,
-    /// Takes what somebody wants done.
+    /// Dispatches an action.
     pub send: Callback<Action>,
 }
 
 impl Panel {
-    /// A click that asks for `action`.
+    /// Returns a click handler that dispatches `action`.
     pub fn on(&self, action: Action) -> Callback<MouseEvent> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(action.clone()))
     }
 }
 
-/// How a part of a panel stands for a thing: pointing at it marks that thing in every view, and
-/// it is marked when the thing is pointed at elsewhere.
+/// Linked highlighting for an element that represents a node, message or event. Hovering over the
+/// element highlights its target in every view, and vice versa.
 pub struct Stands {
     pub enter: Callback<PointerEvent>,
     pub leave: Callback<PointerEvent>,
@@ -31,7 +31,7 @@ pub struct Stands {
 }
 
 impl Panel {
-    /// How a part stands for `target`; for nothing when there is none.
+    /// Returns the highlighting for `target`, which does nothing for `None`.
     pub fn stands_for(&self, target: Option<Target>) -> Stands {
         let lit = target.and_then(|target| self.session.lit(target));
         let send = self.send.clone();
@@ -65,8 +65,7 @@ pub fn go_to(panel: &Panel, event: u32) -> Html {
     }
 }
 
-/// A part of the page that depends on the experiment alone: it is not drawn again while the run is
-/// played.
+/// A view that depends only on the experiment, so it is not re-rendered while the run plays.
 #[derive(Properties, Clone)]
 pub struct Still {
     pub panel: Panel,
@@ -82,7 +81,7 @@ impl PartialEq for Still {
     }
 }
 
-/// Draws such a part.
+/// Renders a view only when the experiment changes.
 #[component]
 pub fn Steady(props: &Still) -> Html {
     (props.part)(&props.panel)

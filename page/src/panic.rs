@@ -1,17 +1,17 @@
-//! When we are wrong: what is said, with the link that shows it. The page behind stays as it was.
+//! Shows panics in a dialog, with the link that reproduces them. The page behind stays unchanged.
 
 use crate::address::{hash, window};
 use wasm_bindgen::JsCast;
 
-/// Shows every panic to the reader.
+/// Installs the panic hook.
 pub fn watch() {
     yew::set_custom_panic_hook(Box::new(|panic| {
-        // A failure to tell of the failure must not hide the first one.
+        // A failure to report must not hide the original panic.
         let _ = show(&panic.to_string());
     }));
 }
 
-/// Plain document calls and a dialog that closes without code: the program may be in pieces.
+/// Uses only plain DOM calls and a dialog that closes without code, since the app may be corrupt.
 fn show(what: &str) -> Option<()> {
     let document = window().document()?;
     if document.query_selector("dialog.breakdown").ok()?.is_some() {

@@ -1,5 +1,5 @@
-//! Practice for an interview: a question, the reader's own answer, the guide's, and how it went.
-//! What went badly comes again.
+//! Interview practice: the reader answers a question, compares with the guide's answer, and rates
+//! the attempt. Poorly answered questions come up again.
 
 pub mod folds;
 
@@ -32,16 +32,16 @@ struct Visit {
 thread_local! {
     /// The latest visit. It lasts until the reader goes home.
     static ASKED: RefCell<Option<Visit>> = const { RefCell::new(None) };
-    /// What the reader wrote, by questions; it lasts as long as the page.
+    /// The reader's answers by question id, kept until the page is reloaded.
     static WRITTEN: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Nothing is practised any more.
+/// Ends the practice visit.
 pub fn leave() {
     ASKED.take();
 }
 
-/// The way back to the question whose run is looked at, if there is one.
+/// A link back to the question whose run is shown, if any.
 pub fn way_back() -> Html {
     let is_asked = ASKED.with_borrow(Option::is_some);
     html! {
@@ -68,20 +68,20 @@ fn write(id: &str, text: String) {
     });
 }
 
-/// A question, by its pattern.
+/// A question and its pattern.
 struct Asked {
     pattern: &'static str,
     section: Section<'static>,
 }
 
 impl Asked {
-    /// Its name where progress is kept.
+    /// Returns the question's key in the saved progress.
     fn id(&self) -> String {
         format!("{}.{}", self.pattern, self.section.id)
     }
 }
 
-/// All questions, those of different patterns mixed, or those of one.
+/// Returns the questions of one pattern, or of all patterns interleaved if `topic` is empty.
 fn questions(topic: &str) -> Vec<Asked> {
     let of = |pattern: &'static str| {
         let all = closing(pattern).into_iter().filter(|section| section.kind == "ask");
@@ -100,15 +100,14 @@ fn questions(topic: &str) -> Vec<Asked> {
     }
 }
 
-/// The properties of the page.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub begin: Begin,
-    /// The pattern that is practised; nothing for all of them.
+    /// The pattern to practice, or empty for all.
     pub topic: String,
 }
 
-/// One question after the other.
+/// The practice page, which shows one question at a time.
 #[component]
 pub fn Practice(Props { begin: Begin { catalog }, topic: address }: &Props) -> Html {
     // An address that asks for another topic starts afresh.

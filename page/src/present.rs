@@ -19,7 +19,7 @@ use patternscope::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How large the words are, as a share of their usual size: the first at which all are seen.
+/// Text scale factors. The first at which the text fits is used.
 const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
 /// The smallest text of the scene, in CSS pixels.
@@ -28,12 +28,11 @@ const SCENE_TEXT_PX: f64 = 20.0;
 const VIEWS: [(&str, &str); 3] =
     [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
 
-/// The properties of the page.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// What is shown.
+    /// The run to present.
     pub run: Run,
-    /// Goes back to the page.
+    /// Leaves presentation mode.
     pub leave: Callback<()>,
 }
 
@@ -61,7 +60,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
-    // In free play the end leads nowhere.
+    // In free play, nothing follows the last event.
     let leads_on = session.follows() || !is_over;
     use_space(leads_on, &run.send);
     use_clicker(session.before_chapter(), &run.send);

@@ -1,4 +1,4 @@
-//! How far the reader has come, kept in the browser.
+//! Saves the reader's progress in local storage.
 
 use crate::address::window;
 use patternscope::session::Session;
@@ -6,20 +6,20 @@ use patternscope::session::progress::Progress;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where it is kept; `static/boot.js` looks whether there is any.
+/// The storage key. `static/boot.js` also checks it.
 const KEY: &str = "patternscope-progress";
 
-/// What is kept; nothing where storage is forbidden.
+/// Returns the saved progress, which is empty if storage is blocked.
 pub fn progress() -> Progress {
     kept().and_then(|text| Progress::read(&text)).unwrap_or_default()
 }
 
-/// What is kept, as a text.
+/// Returns the saved progress as text.
 pub fn kept() -> Option<String> {
     window().local_storage().ok()??.get_item(KEY).ok()?
 }
 
-/// Keeps what `change` makes of it, unless a newer version has left something there.
+/// Updates the saved progress, unless a newer version of the page wrote it.
 pub fn change(change: impl FnOnce(&mut Progress)) {
     let kept = kept();
     let Some(mut progress) = kept.as_deref().map_or(Some(Progress::default()), Progress::read)
@@ -33,7 +33,7 @@ pub fn change(change: impl FnOnce(&mut Progress)) {
     }
 }
 
-/// Keeps this in place of what there was.
+/// Overwrites the saved progress.
 pub fn replace(progress: &Progress) {
     let text = progress.text();
     if let Ok(Some(storage)) = window().local_storage() {
@@ -41,13 +41,12 @@ pub fn replace(progress: &Progress) {
     }
 }
 
-/// What is being read.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Remembers how far the reader has come with the story as it is.
+/// An invisible component that saves how far the reader has read the unmodified story.
 #[component]
 pub fn Came(Props { session }: &Props) -> Html {
     let place = (session.link.experiment(), session.page().number, session.is_closed());

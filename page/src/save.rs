@@ -1,4 +1,4 @@
-//! What leaves the page: text on the clipboard, and files.
+//! Downloads files and copies text to the clipboard.
 
 use crate::address::window;
 use gloo_timers::callback::Timeout;
@@ -23,19 +23,19 @@ use web_sys::{
 };
 use yew::Callback;
 
-/// So much of a saved diagram's width is for an event…
+/// Width per event in a saved diagram.
 const EVENT_WIDTH: f64 = 26.0;
-/// …within reason.
+/// Minimum and maximum width of a saved diagram.
 const WIDTHS: (f64, f64) = (800.0, 3_200.0);
-/// How long a browser may take to begin a download.
+/// Time after which a download's object URL is revoked.
 const PATIENCE_MS: u32 = 30_000;
 
-/// What can be saved.
+/// An export format.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum File {
-    /// A drawing, to any size.
+    /// A drawing as vector graphics.
     Svg(Sheet),
-    /// A drawing, in pixels.
+    /// A drawing as a bitmap.
     Png(Sheet),
     /// The run as a document.
     Json,
@@ -57,7 +57,7 @@ impl File {
         }
     }
 
-    /// What it does, in words.
+    /// Returns the accessible label of the format's button.
     pub fn words(self) -> String {
         match self {
             File::Svg(sheet) | File::Png(sheet) => {
@@ -67,7 +67,7 @@ impl File {
         }
     }
 
-    /// How its name ends.
+    /// Returns the suffix of the file name.
     pub fn ending(self) -> String {
         match self {
             File::Svg(sheet) => format!("{}.svg", sheet.word()),
@@ -79,7 +79,7 @@ impl File {
     }
 }
 
-/// Saves what `file` asks for of what `session` shows; then tells what came of it.
+/// Exports the session in the given format, and calls `told` with a status message.
 pub fn save(session: &Session, file: File, told: Callback<String>) {
     let name = format!("{}.{}", session.link.pattern, file.ending());
     let (link, trace) = (&session.link, &session.trace);
@@ -92,7 +92,7 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
             return save_drawing(name, &scene(session, sheet), sheet, told);
         }
         File::Json => {
-            // The document is the same as on the command line, which tells no chapters.
+            // Match the command line's document, which has no chapters.
             let plain = session.chapter().and_then(|_| catalog().run(link));
             let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
@@ -104,7 +104,7 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
     told.emit(outcome(&name, saved.is_ok()));
 }
 
-/// Saves a drawing in the format that its name tells; then tells what came of it.
+/// Saves a drawing as SVG or PNG, depending on `name`, and calls `told` with a status message.
 pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, told: Callback<String>) {
     save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), told);
 }
@@ -118,24 +118,24 @@ fn save_svg(name: String, text: String, (width, height): (f64, f64), told: Callb
     }
 }
 
-/// The diagram of a whole run, as wide as its events ask for.
+/// Returns the options for a diagram of the whole run, sized by its number of events.
 pub fn whole(trace: &Trace) -> SpacetimeOptions {
     let width = trace.records.len() as f64 * EVENT_WIDTH;
     SpacetimeOptions { width: width.clamp(WIDTHS.0, WIDTHS.1), ..SpacetimeOptions::default() }
 }
 
-/// What to know before anything of this run is saved.
+/// Returns a warning about exporting this run, if there is one.
 pub fn caution(session: &Session) -> Option<String> {
     mermaid::caution(&mermaid(&session.link, &session.trace))
 }
 
-/// Saves a text as a file; what came of it.
+/// Saves text as a file and returns a status message.
 pub fn save_text(name: &str, kind: &str, text: &str) -> String {
     let saved = blob(kind, text).and_then(|blob| download(name, &blob));
     outcome(name, saved.is_ok())
 }
 
-/// What came of saving a file.
+/// Returns the status message for a download.
 pub fn outcome(name: &str, saved: bool) -> String {
     match saved {
         true => format!("Saved as {name}."),
@@ -143,7 +143,7 @@ pub fn outcome(name: &str, saved: bool) -> String {
     }
 }
 
-/// The stage as it is now, or the diagram of the whole run as at its end, with its charts.
+/// Returns the current stage, or the diagram of the finished run with its charts.
 fn scene(session: &Session, sheet: Sheet) -> Scene {
     let (trace, selected) = (&session.trace, session.selected);
     match sheet {
@@ -180,19 +180,19 @@ pub fn drawing_css() -> String {
     css
 }
 
-/// A text as a file.
+/// Creates a blob from text.
 pub fn blob(kind: &str, text: &str) -> Result<Blob, JsValue> {
     blob_of(kind, &Array::of1(&text.into()))
 }
 
-/// A file of these parts.
+/// Concatenates blob parts.
 pub fn blob_of(kind: &str, parts: &Array) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
     Blob::new_with_blob_sequence_and_options(parts, &options)
 }
 
-/// Lets the browser save a file.
+/// Starts a download.
 pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let document = window().document().ok_or(JsValue::NULL)?;
     let url = Url::create_object_url_with_blob(blob)?;
@@ -204,7 +204,7 @@ pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// Lets the browser draw the SVG onto a canvas.
+/// Rasterizes an SVG on a canvas and saves it as a PNG.
 fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
     let failed = (name.clone(), told.clone());
     let drawn = move |image: &HtmlImageElement| -> Result<(), JsValue> {
@@ -252,7 +252,7 @@ fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
     loading.set_src(&source);
 }
 
-/// Writes to the clipboard and tells whether it did. Outside secure contexts browsers have none.
+/// Copies text and reports whether that succeeded. The clipboard only exists in secure contexts.
 pub fn copy(text: &str, told: Callback<bool>) {
     let navigator = window().navigator();
     let there = Reflect::get(&navigator, &JsValue::from_str("clipboard"));

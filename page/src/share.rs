@@ -1,7 +1,7 @@
-//! Share: links, an embed, pictures and texts of what is seen, in a dialog of the header.
+//! The share dialog: links, embed code and exports.
 //!
-//! The browser's own modal dialog moves the focus in, keeps it there, and gives it back when
-//! Escape or a click beside it closes the dialog. What is shared is what was seen on opening.
+//! It is a native modal dialog, so the browser traps the focus and restores it when Escape or a
+//! click outside closes the dialog. It shares the session as it was when it opened.
 
 use crate::address::window;
 use crate::exercise::make::{Draft, Make};
@@ -19,20 +19,20 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The dialog while it is open.
+/// The state of the open dialog.
 #[derive(Clone, PartialEq)]
 struct Open {
-    /// What was seen on opening it.
+    /// The session at the time the dialog was opened.
     session: Rc<Session>,
-    /// Which link is shown.
+    /// The kind of link that is shown.
     link: What,
-    /// What a frame shows beside the stage.
+    /// The view that an embed shows beside the stage.
     part: Embed,
-    /// What came of the last click.
+    /// The status message of the last action.
     news: String,
 }
 
-/// What can be copied.
+/// A text that can be copied.
 #[derive(Copy, Clone, PartialEq)]
 enum What {
     Moment,
@@ -59,7 +59,7 @@ impl What {
     }
 }
 
-/// What a button does, and its name in tests.
+/// A button's action and its test id.
 type Deed = (Does, &'static str);
 
 #[derive(Copy, Clone, PartialEq)]
@@ -100,7 +100,7 @@ const FILES: &[(&str, &[Deed])] = &[
 #[component]
 pub fn Share(panel: &Panel) -> Html {
     let open = use_state(|| None::<Open>);
-    // What is prepared for others outlives the dialog: between two notes one goes elsewhere.
+    // The draft outlives the dialog, because the user closes it to move between notes.
     let (making, draft) = (use_state(|| false), use_state(Draft::default));
     let dialog = use_node_ref();
     use_own_keys(open.is_some());
@@ -124,7 +124,7 @@ pub fn Share(panel: &Panel) -> Html {
         let open = open.clone();
         move |_: Event| open.set(None)
     };
-    // The dialog itself is clicked beside what it holds, and on the button that closes it.
+    // Close on a click on the backdrop or on the close button.
     let close = {
         let dialog = dialog.clone();
         move |event: MouseEvent| {
@@ -137,7 +137,7 @@ pub fn Share(panel: &Panel) -> Html {
             }
         }
     };
-    // Keys mean something else while the dialog is open; what the browser makes of them stays.
+    // Disable the page's shortcuts in the dialog, but keep the browser's default handling.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <div class="share">
@@ -160,8 +160,8 @@ pub fn Share(panel: &Panel) -> Html {
     }
 }
 
-/// While the dialog is open all keys are its own, also when nothing in it has the focus: a button
-/// that is gone has taken it along. Otherwise the page would use escape, and the dialog stay open.
+/// Blocks the page's shortcuts while the dialog is open, even if the focus was lost with a removed
+/// button. Otherwise the page would consume Escape and the dialog would stay open.
 #[hook]
 fn use_own_keys(is_open: bool) {
     use_effect_with(is_open, |is_open| {
@@ -230,7 +230,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
     }
 }
 
-/// A text to be copied, by hand too: it is selected whenever it has the focus.
+/// A read-only field that selects its text on focus, for copying by hand.
 fn field(id: &'static str, test: &'static str, what: What, open: &Open) -> Html {
     let label = match what {
         What::Embed => "Embed code, for another page",
@@ -247,7 +247,7 @@ fn field(id: &'static str, test: &'static str, what: What, open: &Open) -> Html 
     }
 }
 
-/// What a frame shows beside the stage.
+/// The selector for the view that an embed shows beside the stage.
 fn parts(state: &UseStateHandle<Option<Open>>, open: &Open) -> Html {
     let trace = &open.session.trace;
     let offered = [
@@ -331,7 +331,8 @@ fn act(does: Does, state: &UseStateHandle<Option<Open>>, open: &Open) {
     );
 }
 
-/// Selects what the browser refused to copy. The page shows it in a moment; it is needed now.
+/// Selects text that the browser refused to copy. Sets the value directly, ahead of the next
+/// render.
 fn select(what: What, text: &str) {
     let id = if what == What::Embed { "share-embed" } else { "share-link" };
     let element = window().document().and_then(|document| document.get_element_by_id(id));
@@ -349,15 +350,15 @@ fn select_all(event: FocusEvent) {
     }
 }
 
-/// The whole address with another fragment.
+/// Returns the page's URL with `link` as its fragment.
 fn address(link: &str) -> String {
     let href = window().location().href().unwrap_or_default();
     let page = href.split('#').next().unwrap_or_default();
     format!("{page}#{link}")
 }
 
-/// A frame for another page that shows the run and one thing beside it. Nothing there would say
-/// whether the run is reproduced, so its link carries no digest.
+/// Returns the iframe code for embedding the run. The link has no digest, because an embed does not
+/// report whether the run was reproduced.
 fn embed(session: &Session, link: Link, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..link };
     let address = address(&link.address());

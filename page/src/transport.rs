@@ -1,4 +1,4 @@
-//! The transport: play, pause, step forward and back, scrub, speed.
+//! The playback controls: play, pause, step, scrub and speed.
 
 use crate::address::href;
 use crate::history::Undo;
@@ -13,12 +13,12 @@ use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// With more events than this, only those that mean something get a mark.
+/// Maximum run length at which every event gets a mark.
 const MARK_ALL: u32 = 80;
-/// More marks than this would be a smear.
+/// Maximum number of marks that stay legible.
 const MARKS_MAX: usize = 240;
 
-/// The bottom of a pattern's page.
+/// The playback bar at the bottom of a pattern's page.
 pub fn transport(panel: &Panel) -> Html {
     let session = &panel.session;
     let (cursor, last) = (session.cursor, session.trace.last());
@@ -53,14 +53,14 @@ pub fn transport(panel: &Panel) -> Html {
                 <a class="button small" href={whole(session)} target="_blank" rel="noopener"
                     data-test="whole-page">{ "Open in patternscope" }</a>
             } else if session.exercise.is_none() {
-                // On a phone the story's own button may be in another room.
+                // On a phone, the story's own button may be in another tab.
                 { onward(panel, "next-part") }
             }
         </footer>
     }
 }
 
-/// The whole page at this moment.
+/// Returns the link to the full page at the current moment.
 fn whole(session: &Session) -> String {
     href(&Link { embed: None, ..session.link.clone() })
 }
@@ -125,14 +125,14 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
     html! { <div class="marks" aria-hidden="true">{ for all.iter().map(mark) }</div> }
 }
 
-/// Marks under the scrubber: breaks, faults, beats, and every event of a short run.
+/// Returns the scrubber's marks: violations, faults, story parts, and every event of a short run.
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
     let known = session.until().unwrap_or(trace.last());
     let beats: Vec<u32> = trace.beats.iter().filter_map(|told| told.at).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
-        // What breaks later is not told before it is seen.
+        // Do not reveal violations that the reader has not reached.
         if at > known {
             beats.contains(&at).then_some("beat")
         } else if !record.breaks.is_empty() {

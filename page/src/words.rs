@@ -1,4 +1,4 @@
-//! How the page says things that every panel says.
+//! Text and time formatting that all panels share.
 
 use crate::address::window;
 pub use patternscope::lesson::text::capital;
@@ -18,12 +18,12 @@ pub fn prose(text: &str) -> Html {
     split_vectors(text).into_iter().map(piece).collect()
 }
 
-/// A time with its unit apart: `20.6 ms`.
+/// Formats a time with a space before its unit: `20.6 ms`.
 pub fn time(time: Time) -> String {
     if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
 }
 
-/// A node's own time, to the microsecond: two clocks are compared by it.
+/// Formats a node's local time to the microsecond, so that clocks can be compared.
 pub fn local_time(time: LocalTime) -> String {
     let sign = if time.0 < 0 { "−" } else { "" };
     let text = Time(time.0.unsigned_abs()).exact().to_string();
@@ -36,7 +36,7 @@ pub fn local_time(time: LocalTime) -> String {
     format!("{sign}{number}\u{a0}{unit}")
 }
 
-/// The title of the browser's tab.
+/// Sets the title of the browser tab.
 pub fn set_title(title: &str) {
     let document = window().document();
     if let Some(document) = document.filter(|document| document.title() != title) {

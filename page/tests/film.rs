@@ -1,4 +1,4 @@
-//! What is pure of a film, tried without a browser: when it shows what, and how it becomes a file.
+//! Native tests of the browser-independent film code: the timeline, word wrapping and GIF encoding.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../src/film/encoder.rs"]

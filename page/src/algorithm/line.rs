@@ -75,7 +75,7 @@ pub struct Props {
     /// The index of the line's row.
     pub row: usize,
     pub look: Look,
-    /// Whether its purpose is being explained.
+    /// Whether the line's purpose is being explained.
     pub is_asked: bool,
     /// Whether optional rules are shown.
     pub shows_optional: bool,
@@ -92,7 +92,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A line: whether it has run, its number, its code, and its switch.
+/// A line of the listing, with its state, number, code and switch.
 #[component]
 pub fn Listed(props: &Props) -> Html {
     let (panel, session) = (&props.panel, &props.panel.session);
@@ -156,13 +156,13 @@ fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
     Callback::from(move |_| send.emit(Action::Switch(line, on)))
 }
 
-/// A parameter in its line, to be changed there.
+/// An inline editor for a parameter.
 fn value(panel: &Panel, name: &str) -> Html {
     let declared = &panel.session.declared;
     let Some(param) = declared.params.get(name) else { return html! {} };
     let text = param.text(declared.values.get(param.name));
     let (least, most) = param.range_for(&declared.values);
-    // A field for numbers would show nothing of "10%" or "off".
+    // A number input cannot display "10%" or "off".
     let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let onchange = Callback::from(move |event: Event| {

@@ -1,6 +1,6 @@
-//! The algorithm beside the run: the lines that have run and the one that runs, the parameters in
-//! them, and a switch for every rule. Below them stands what a line is for and, when one is off,
-//! what that changes.
+//! The algorithm listing, with the executed lines, inline parameters and a switch for each rule.
+//!
+//! A remark below the listing explains a line, or the effect of switching a rule off.
 
 mod line;
 pub mod tree;
@@ -17,11 +17,10 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The properties of the listing.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    /// Whether it can be seen: what is hidden cannot be scrolled.
+    /// Whether the listing is visible. A hidden element cannot be scrolled.
     pub shown: bool,
     /// Whether the whole algorithm is shown, or only the running handler.
     #[prop_or(true)]
@@ -38,27 +37,25 @@ pub fn Listing(props: &Props) -> Html {
     html! { <Code panel={Panel { session, ..props.panel.clone() }} ..props.clone() /> }
 }
 
-/// What happens to the panel.
 enum Msg {
-    /// Tell what this line is for, or no longer.
+    /// Toggle the explanation of this line.
     Explain(&'static str),
-    /// Show the rules that are not switched on as well, or hide them.
+    /// Toggle the display of optional rules.
     Optional,
-    /// The frame is laid out, so that the line that runs can be brought into sight.
+    /// Layout is done, so the running line can be scrolled into view.
     Sight,
     /// Scroll to the role whose heading is this row.
     Role(usize),
 }
 
-/// The panel.
 #[derive(Default)]
 struct Code {
     list: NodeRef,
-    /// The number of the line that was brought into sight last.
+    /// Number of the line that was last scrolled into view.
     in_sight: Option<String>,
     /// Set until the list is laid out.
     sight: Option<Timeout>,
-    /// The line that somebody asks about.
+    /// The line whose explanation the user has opened.
     asked: Option<&'static str>,
     /// Whether rules that are not switched on are shown.
     optional: bool,
@@ -89,11 +86,11 @@ impl Component for Code {
         true
     }
 
-    /// The line that runs is brought into sight once, so that who scrolls away from it may.
+    /// Scrolls to the running line only once, so that the user can scroll away from it.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let now = ctx.props().panel.session.line_now().map(|line| &line.number);
         if now != self.in_sight.as_ref() && self.sight.is_none() {
-            // After the frame is laid out: asking now for a place would lay it out twice.
+            // Wait for layout: reading a position now would force a second reflow.
             let told = ctx.link().callback(|()| Msg::Sight);
             self.sight = Some(Timeout::new(0, move || told.emit(())));
         }
@@ -213,7 +210,7 @@ impl Code {
         }
     }
 
-    /// Scrolls to the line that runs, unless it is seen or everything is hidden.
+    /// Scrolls to the running line, unless it is already in view or the list is hidden.
     fn bring_into_sight(&mut self, now: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
@@ -229,28 +226,28 @@ impl Code {
     }
 }
 
-/// The rules that somebody has switched off; what is off by default is none of them.
+/// Returns the rules that are switched off, except those that are off by default.
 pub fn off(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
 }
 
-/// Whether a line is off unless it is switched on, and nobody has switched it off.
+/// Whether a line is off by default and not explicitly switched off.
 fn is_optional(session: &Session, line: &Line) -> bool {
     line.rule.is_some_and(|rule| rule.on.is_some()) && !is_named(session, line)
 }
 
-/// Whether the link switches a line off by its name.
+/// Whether the link's `off` parameter names the line.
 fn is_named(session: &Session, line: &Line) -> bool {
     session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
 }
 
-/// Whether a line is an optional rule that nobody has switched on.
+/// Whether a line is an optional rule that is not switched on.
 fn is_hidden(session: &Session, line: &Line) -> bool {
     !session.is_on(line) && is_optional(session, line)
 }
 
-/// What the line is for that somebody asks about, else the one that runs.
+/// Explains the line that the user clicked, or else the running line.
 fn remark(panel: &Panel, asked: Option<&'static str>) -> Html {
     let algorithm = &panel.session.trace.algorithm;
     let now = asked.and_then(|id| algorithm.line(id)).or(panel.session.line_now());

@@ -1,5 +1,5 @@
-//! The tree beside the stage: a row for every operator, what is to be read of the selected one, and
-//! what other trees would cost on the same luck.
+//! The operator tree, such as a query plan: a row per operator, details of the selected one, and
+//! the cost of alternative trees with the same seed.
 
 use crate::address::href;
 use crate::panel::{Panel, Stands};
@@ -18,34 +18,33 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
-/// What is read of an operator takes so much of the panel's end.
+/// Height that the operator details cover at the bottom of the panel.
 const READ_PX: f64 = 170.0;
 
-/// What happens to the panel.
 pub enum Msg {
-    /// Read the operator at this place, or no longer.
+    /// Toggle the details of the operator at this index.
     Read(usize),
     /// Measure the alternatives.
     Measure,
-    /// What the run with these parameters costs.
+    /// The measured costs of the run with these parameters.
     Costs(String, Vec<String>),
-    /// Show the tree in a window of its own.
+    /// Show the tree in a dialog.
     Enlarge,
-    /// That window is closed.
+    /// The dialog was closed.
     Closed,
 }
 
-/// The panel.
+/// The tree panel.
 pub struct TreeOfRun {
     /// The experiment that was measured.
     link: Link,
-    /// The operator that is read.
+    /// The operator whose details are shown.
     chosen: Option<usize>,
-    /// Whether that is to be scrolled into sight.
+    /// Whether the chosen operator still has to be scrolled into view.
     shows: bool,
-    /// What alternatives measured, by their parameters.
+    /// Measured costs of the alternatives, keyed by their parameters.
     measured: SortedMap<String, Vec<String>>,
-    /// The runs of those that are being measured.
+    /// Measurements in progress.
     running: Vec<Job>,
     large: bool,
     dialog: NodeRef,
@@ -67,7 +66,7 @@ impl Component for TreeOfRun {
         }
     }
 
-    /// Of another experiment nothing is measured yet, and nobody has asked to read of it.
+    /// Resets the measurements and the selection when the experiment changes.
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
         let link = ctx.props().session.link.experiment();
         if link != self.link {
@@ -77,7 +76,7 @@ impl Component for TreeOfRun {
         true
     }
 
-    /// What is read lies over the end of a long tree, and not over the operator that it is of.
+    /// The details overlay the bottom of a long tree, so scroll the chosen operator clear of them.
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         if std::mem::take(&mut self.shows) {
             show(".tree > ul > .operator.chosen", (0.0, READ_PX));
@@ -155,7 +154,7 @@ impl TreeOfRun {
         }
     }
 
-    /// Has the alternatives run.
+    /// Starts a run for each unmeasured alternative.
     fn measure(&mut self, ctx: &Context<Self>) {
         let job = |one: Alternative| {
             let order = Order::Cost(alternatives::experiment(&self.link, &one));
@@ -207,7 +206,7 @@ impl TreeOfRun {
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
                 </ul>
             }
-            // What a run costs as a whole would give an answer away.
+            // The total cost of a run would give away the answer to an open question.
             if !it.alternatives.is_empty() && !session.asked() {
                 { self.alternatives(ctx, it) }
             }
@@ -215,7 +214,7 @@ impl TreeOfRun {
         }
     }
 
-    /// What came of it leads to its rows, which are those of the root.
+    /// The result line, with a button that shows the root operator's rows.
     fn result(&self, ctx: &Context<Self>, result: &str) -> Html {
         let shown = self.chosen == Some(0);
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::Read(0));
@@ -273,7 +272,7 @@ impl TreeOfRun {
         }
     }
 
-    /// What the other trees were estimated to cost, and what they do cost.
+    /// A table of the estimated and measured costs of the alternative trees.
     fn alternatives(&self, ctx: &Context<Self>, it: &Tree) -> Html {
         let trace = &ctx.props().session.trace;
         let names = alternatives::names(trace);
@@ -337,7 +336,7 @@ fn reading(it: Option<&Reading>) -> Html {
     html! { <span class={classes!("reading", tone(it.tone))}>{ &it.text }</span> }
 }
 
-/// What is to be read of an operator.
+/// The details of an operator.
 fn read(it: &Operator, detail: &Detail) -> Html {
     let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
     html! {
@@ -374,7 +373,7 @@ fn table(it: &Table) -> Html {
     }
 }
 
-/// Up and down the rows; to the sides the keys are those of time.
+/// Moves the focus with the up and down arrows. Left and right still step through the run.
 fn moved(event: KeyboardEvent) {
     let Some(here) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(here)) = here.closest("[role=treeitem]") else { return };

@@ -1,5 +1,5 @@
-//! What comes of the rules that are switched off: the guarantee that breaks, the figures beside
-//! those of the whole algorithm, and the shortest run that needs a rule.
+//! The effect of switched-off rules: the broken guarantee, metrics with and without the rules, and
+//! the shortest run that needs a rule.
 
 use super::{is_named, off};
 use crate::address::href;
@@ -17,16 +17,15 @@ use patternscope::session::jobs::{News, Order};
 use patternscope::session::variants::{Cell, Line as Told, Outcome, Variants};
 use yew::prelude::*;
 
-/// Figures that a missing line changes are told up to so many.
+/// Maximum number of changed metrics to show.
 const FIGURES: usize = 4;
 
-/// What happens to the remark.
 pub enum Msg {
     /// Look for the shortest run that breaks the guarantee of this rule.
     Find(&'static Rule),
-    /// How far the search for this rule is, and whether that is all.
+    /// Progress of the search for this rule, and whether it has finished.
     Told(&'static Rule, News, bool),
-    /// The run at this place of the comparison says this.
+    /// The comparison run with this index has this outcome.
     Made(usize, Outcome),
     /// The run with this index, in which rules are on again, has this outcome.
     Tried(usize, Outcome),
@@ -38,17 +37,17 @@ pub struct Without {
     link: Link,
     /// The experiment with and without the lines that are off.
     compared: Option<Variants>,
-    /// The experiment with each of those lines on again.
+    /// The experiment with each of those lines switched back on.
     blame: Blame,
-    /// The runs for both.
+    /// The jobs for `compared` and `blame`.
     jobs: Vec<Job>,
     /// The search for the shortest run, while there is one.
     search: Option<Job>,
-    /// Of which rule it is, and how far it has come.
+    /// The rule being searched, and the search's progress.
     found: Option<(&'static Rule, Checked)>,
-    /// Whether what it found has yet to be brought into sight.
+    /// Whether the search result still has to be scrolled into view.
     is_news: bool,
-    /// Whether more is said than when it was drawn last.
+    /// Whether the remark has grown since the last render.
     has_grown: bool,
 }
 
@@ -98,7 +97,7 @@ impl Component for Without {
         if std::mem::take(&mut self.is_news) {
             show(".remark .shortest", (8.0, 8.0));
         }
-        // The remark takes its room from the listing, perhaps that of the switch just used.
+        // A growing remark shrinks the listing and could hide the switch that was just used.
         if std::mem::take(&mut self.has_grown) {
             show(".listing .line:has(.switch:focus)", (4.0, 4.0));
         }
@@ -106,7 +105,7 @@ impl Component for Without {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = ctx.props();
-        // What somebody has switched off comes before what settings leave out.
+        // List explicitly switched-off rules before those that the settings disable.
         let lines = off(&panel.session).into_iter();
         let (named, others): (Vec<_>, Vec<_>) = lines.partition(|it| is_named(&panel.session, it));
         html! {
@@ -120,7 +119,7 @@ impl Component for Without {
 }
 
 impl Without {
-    /// Begins anew when the experiment is another one.
+    /// Restarts the comparisons when the experiment changes.
     fn follow(&mut self, ctx: &Context<Self>) {
         let link = ctx.props().session.link.experiment();
         if link == self.link {
@@ -140,7 +139,7 @@ impl Without {
         self.jobs.extend(workers::outcomes(self.blame.open(), &tried));
     }
 
-    /// What comes of a line that is off.
+    /// Describes the effect of switching `line` off.
     fn without(&self, ctx: &Context<Self>, line: &Line) -> Html {
         let Some(rule) = line.rule else { return html! {} };
         let panel = ctx.props();
@@ -154,7 +153,7 @@ impl Without {
         let example =
             Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
         let is_example = example.same_experiment(&session.link.experiment());
-        // Whoever solves an exercise looks for such a run.
+        // In an exercise, finding such a run is the task.
         let solves = session.exercise.is_some();
         let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
         html! {
@@ -190,7 +189,7 @@ impl Without {
         }
     }
 
-    /// The figures that the missing lines change, beside those of the whole algorithm.
+    /// A table of the metrics that differ with and without the switched-off rules.
     fn figures(&self, panel: &Panel) -> Html {
         let ready = |it: &&Variants| it.all.len() == 2 && it.done() == 2;
         let Some(variants) = self.compared.as_ref().filter(ready) else { return html! {} };
@@ -242,7 +241,7 @@ fn nothing_broken(panel: &Panel) -> Html {
     }
 }
 
-/// What the search for the shortest run has found.
+/// The result of the search for the shortest run.
 fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
     let lesson = catalog().get(pattern);
     let title = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));

@@ -1,5 +1,5 @@
-//! Charts under the diagram, over the same stretch of time: levels that can be dragged, what every
-//! line says at the playhead or under the pointer, and how that is distributed.
+//! Charts below the diagram, on the same time axis: draggable thresholds, the values at the
+//! playhead or under the pointer, and their distribution.
 
 use crate::motion::Layer;
 use crate::panel::Panel;
@@ -20,28 +20,27 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-/// At most so many lines are told under the pointer.
+/// Maximum number of series in the tooltip.
 const TOLD: usize = 6;
-/// The room between the axis and the window; see the view.
+/// Padding between the axis and the plotted range. Must match `view`.
 const PAD: f64 = 12.0;
 const GAPS: (f64, f64) = (184.0, 104.0);
 
-/// The properties of a chart.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub drawing: stage::Props,
-    /// Which one of the run's.
+    /// Index into the run's charts.
     pub chart: usize,
-    /// How the diagram above is drawn.
+    /// The options of the diagram above.
     pub options: SpacetimeOptions,
-    /// What the diagram does when it is clicked, dragged and pinched.
+    /// The diagram's click, drag and pinch callbacks.
     pub wishes: Wishes,
-    /// Where they are drawn, and how high that is.
+    /// The chart's container and its height.
     pub room: NodeRef,
     pub height: f64,
 }
 
-/// What the curves of a rendering were sampled for.
+/// Memoization key of the sampled curves.
 #[derive(PartialEq)]
 struct Sampled(*const Trace, usize, Axis, [f64; 4]);
 
@@ -75,11 +74,11 @@ pub fn ChartOfRun(props: &Props) -> Html {
     }
 }
 
-/// What the parts of one rendering know.
+/// The state shared by the helpers of one render.
 struct Desk<'p> {
     props: &'p Props,
     view: &'p ChartOptions,
-    /// The upper end of the vertical, while a level is dragged.
+    /// Pins the top of the y-axis while a threshold is dragged.
     held: UseStateSetter<Option<f64>>,
 }
 
@@ -96,7 +95,7 @@ impl Desk<'_> {
         Rise::new(self.trace(), self.view)
     }
 
-    /// What drags a level and moves it by keys, if it is a parameter.
+    /// A slider handle for a threshold, if the threshold is a parameter.
     fn handle(&self, level: &Level) -> Html {
         let declared = &self.props.drawing.session.declared;
         let Some(param) = level.param.and_then(|name| declared.params.get(name)) else {
@@ -175,7 +174,7 @@ impl Desk<'_> {
         })
     }
 
-    /// What the lines say under the pointer: the chosen one, and then the highest.
+    /// The tooltip with the values under the pointer: the chosen series first, then the highest.
     fn told(&self, x: f64) -> Html {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
         let (left, right) = sides(self.trace(), options);
@@ -208,17 +207,16 @@ impl Desk<'_> {
     }
 }
 
-/// The properties of what is beside a chart.
 #[derive(Properties, Clone, PartialEq)]
 pub struct BesideProps {
     pub panel: Panel,
-    /// Which chart.
+    /// Index into the run's charts.
     pub chart: usize,
-    /// Shows another one.
+    /// Switches to another chart.
     pub show: Callback<usize>,
 }
 
-/// Every line with its value at the playhead, and how the chosen one is distributed.
+/// The chart's legend with the values at the playhead, and a histogram of the chosen series.
 #[component]
 pub fn Beside(props: &BesideProps) -> Html {
     let BesideProps { panel, chart: number, show } = props;
@@ -276,7 +274,7 @@ fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
     }
 }
 
-/// The line about the node that is pointed at, or else selected.
+/// Returns the series of the hovered node, or else of the selected one.
 fn chosen(session: &Session, of: &Chart) -> Option<usize> {
     chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
 }
@@ -289,8 +287,7 @@ fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
     }
 }
 
-/// Of the lines that have reached a level the highest: what there is to look at, when nobody has
-/// chosen anything.
+/// Returns the highest series that has reached a threshold. Used when nothing is selected.
 fn highest(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     let least = chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
     let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));
@@ -298,7 +295,7 @@ fn highest(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     over.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)
 }
 
-/// A short piece of line `at`.
+/// The legend swatch of series `at`.
 fn sample(at: usize) -> Html {
     html! {
         <svg class={format!("drawing {}", chart::line_class(at))} width="18" height="8"

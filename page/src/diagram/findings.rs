@@ -1,4 +1,4 @@
-//! What the diagram has to say: how two events are related, and what the cut means.
+//! Analysis of the selection: how two events are related, and whether the cut is consistent.
 
 use crate::panel::{Panel, go_to};
 use crate::panels::cells::columns;
@@ -8,7 +8,7 @@ use patternscope::view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// At most so many steps of a chain are listed.
+/// Maximum number of listed steps of a causal chain.
 const STEPS: usize = 5;
 
 /// The findings, beside the tools of the diagram.
@@ -16,7 +16,7 @@ pub fn findings(panel: &Panel) -> Html {
     html! { <>{ selected_event(panel) }{ cut(panel) }</> }
 }
 
-/// Could the cluster have been so?
+/// Says whether the cut is consistent.
 fn cut(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(cut) = &session.cut else {
@@ -81,7 +81,7 @@ fn event(at: u32) -> String {
     format!("event {at}")
 }
 
-/// What the clocks of two events say, and what the run's record says to that.
+/// The relation that two events' clocks imply, and whether the trace agrees.
 fn clocks(said: &Clocks) -> Html {
     let (class, sign) = match said.accord {
         Accord::Agrees => ("good", Some("check")),
@@ -127,7 +127,7 @@ fn alone(panel: &Panel, event: u32) -> Html {
     }
 }
 
-/// Where in this event its node may crash.
+/// A menu of the crash points within an event.
 fn crash_here(panel: &Panel, event: u32) -> Html {
     let session = &panel.session;
     let points = session.crash_points(event);

@@ -1,11 +1,11 @@
-//! What the signs mean with which a run is drawn: a line below the diagram, where there are some.
+//! The diagram's legend.
 
 use crate::panel::Panel;
 use yew::prelude::*;
 
 const LOG_STRIP: &str = "1 1 2";
 
-/// The key of the signs of this run.
+/// The legend of this run's symbols, if it has any.
 pub fn signs(panel: &Panel) -> Html {
     let mut all = panel.session.trace.legend();
     // A scene spells its logs out, so the sign for the strips on cards does not apply.

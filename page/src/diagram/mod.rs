@@ -1,4 +1,4 @@
-//! The space-time diagram and its window: zoomed, panned, and handles to be dragged.
+//! The space-time diagram, with zooming, panning and draggable handles.
 
 mod chart;
 pub mod findings;
@@ -31,20 +31,20 @@ use patternscope::view::{
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A drag that begins above this height, on the axis, moves the playhead.
+/// Height of the axis. A drag that starts on it moves the playhead.
 const AXIS: f64 = 26.0;
 
-/// Of a large cast, lanes are at least so far apart while others are folded.
+/// Minimum lane height when a large cluster is partly folded.
 const LANE: f64 = 24.0;
 
-/// What the handlers of one rendering know.
+/// The state shared by the event handlers of one render.
 #[derive(Clone)]
 struct Desk {
     props: Props,
     options: SpacetimeOptions,
     pane: Pane,
     show: Callback<Pane>,
-    /// The message whose arrow's head is being dragged, and until when.
+    /// The message whose arrowhead is being dragged, and its new arrival time.
     held: UseStateHandle<Option<(u32, Time)>>,
 }
 
@@ -61,7 +61,7 @@ fn Lanes(props: &Props) -> Html {
     let (width, height) = use_size(&room);
     let below = use_node_ref();
     let chart = use_size(&below);
-    // On a small screen one of the two is shown.
+    // A small screen shows either the diagram or the chart.
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
@@ -157,7 +157,8 @@ fn Lanes(props: &Props) -> Html {
     }
 }
 
-/// A log is searched and not played, so the event at its playhead needs a lane: that of the last.
+/// Gives the node at the playhead a lane, in place of the last one. An imported log is searched
+/// rather than played, so the playhead can jump to any node.
 fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_recorded());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
@@ -184,7 +185,7 @@ impl Desk {
 
     fn pick(&self, Pick { target, at, more }: Pick) {
         let send = &self.props.send;
-        // The window must not move under the pointer.
+        // Pin the viewport so that it does not move under the pointer.
         self.show.emit(self.pane);
         match target {
             Some(Target::Event(event)) if more => send.emit(Action::Compare(Some(event))),
@@ -202,7 +203,7 @@ impl Desk {
     fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
         let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
         self.show.emit(self.pane);
-        // An arrival is as good as the head of the arrow that leads to it.
+        // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
                 trace.record(event).message.map(Grip::Head)
@@ -210,7 +211,7 @@ impl Desk {
             _ => None,
         };
         match grip.or(arrival) {
-            // What has happened elsewhere cannot be made to happen later.
+            // Messages in an imported log cannot be delayed.
             Some(Grip::Head(_)) if trace.is_recorded() => self.pan(last.x - to.x),
             Some(Grip::Head(letter)) => {
                 let time = time_at(trace, options, to.x);
@@ -238,7 +239,7 @@ impl Desk {
         self.show.emit(self.pane.panned(self.share_of(by)));
     }
 
-    /// The share of the axis that so many units of the drawing are.
+    /// Converts drawing units to a fraction of the axis.
     fn share_of(&self, units: f64) -> f64 {
         let (left, right) = sides(self.trace(), &self.options);
         units * (self.pane.to - self.pane.from) / (right - left).max(1.0)
@@ -281,13 +282,13 @@ impl Desk {
         })
     }
 
-    /// Zoomed around the playhead.
+    /// Returns the viewport zoomed around the playhead.
     fn closer(&self, factor: f64) -> Pane {
         let here = self.pane.share(&self.props.session);
         self.pane.zoomed(self.trace(), factor, here)
     }
 
-    /// `everybody` says whether all lanes are shown, where some of them can be folded.
+    /// The toolbar. `everybody` is the state of "All lanes", if any lanes can be folded.
     fn tools(&self, everybody: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Pane, test: &'static str| {

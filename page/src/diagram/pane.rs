@@ -1,20 +1,20 @@
-//! What part of the diagram's axis is shown: it follows the playhead until the reader looks away.
+//! The diagram's viewport. It follows the playhead until the user pans or zooms.
 
 use patternscope::run::Trace;
 use patternscope::session::Session;
 use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
 use std::rc::Rc;
 
-/// A page shows about so many events before zooming.
+/// Approximate number of events that are visible at the default zoom.
 const PAGE_EVENTS: u32 = 40;
 
-/// What part of the axis is shown, as shares of the whole.
+/// The visible range of the axis, as fractions of its length.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Pane {
     pub axis: Axis,
     pub from: f64,
     pub to: f64,
-    /// The event and the run at which the reader last chose or followed.
+    /// The cursor and the run at the last update.
     cursor: u32,
     run: *const Trace,
     /// The events of the story's part, while the window is fitted to it.
@@ -24,9 +24,9 @@ pub struct Pane {
 }
 
 impl Pane {
-    /// The first page.
+    /// Returns the initial viewport.
     pub fn first(session: &Session) -> Pane {
-        // In logs much happens at once, and then nothing for long.
+        // Logs are bursty, so space their events evenly.
         let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
@@ -34,7 +34,7 @@ impl Pane {
         Pane { axis, from: 0.0, to, cursor, run, part, is_held: false }.near(session)
     }
 
-    /// The same, moved as little as shows the playhead, if that has moved.
+    /// Returns the viewport moved just enough to show the playhead, if the playhead has moved.
     pub fn following(self, session: &Session) -> Pane {
         let run = Rc::as_ptr(&session.trace);
         let same = (self.cursor, self.run) == (session.cursor, run);
@@ -50,7 +50,7 @@ impl Pane {
             next.part = None;
         }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
-            // A page of a short run may hold thousands of events of a long one.
+            // The same fraction of a longer run could hold thousands of events.
             next.to = next.from + page(&session.trace, next.axis);
         }
         next.near(session)
@@ -88,12 +88,12 @@ impl Pane {
         self.part
     }
 
-    /// The share of the axis at which the playhead is.
+    /// Returns the playhead's position as a fraction of the axis.
     pub fn share(&self, session: &Session) -> f64 {
         share_of(&session.trace, self.axis, session.cursor)
     }
 
-    /// So many times as wide, with `around` staying where it is.
+    /// Scales the width by `factor`, keeping `around` fixed.
     pub fn zoomed(self, trace: &Trace, factor: f64, around: f64) -> Pane {
         let least = least_width(trace, self.axis);
         let factor = factor.max(least / (self.to - self.from).max(1e-9));
@@ -101,18 +101,18 @@ impl Pane {
         Pane { from, to, ..self }
     }
 
-    /// Moved by this share of the axis.
+    /// Pans by a fraction of the axis.
     pub fn panned(self, by: f64) -> Pane {
         let (from, to) = panned((self.from, self.to), by);
         Pane { from, to, ..self }
     }
 
-    /// The whole run.
+    /// Zooms out to the whole run.
     pub fn whole(self) -> Pane {
         Pane { from: 0.0, to: 1.0, part: None, ..self }
     }
 
-    /// The other axis, with the playhead in the middle.
+    /// Switches between the time axis and the step axis, centering the playhead.
     pub fn turned(self, session: &Session) -> Pane {
         let axis = match self.axis {
             Axis::Time => Axis::Steps,
@@ -134,7 +134,7 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     session.part_range()
 }
 
-/// How wide a page is.
+/// Returns the default viewport width as a fraction of the axis.
 fn page(trace: &Trace, axis: Axis) -> f64 {
     match trace.last() {
         last if last <= PAGE_EVENTS + PAGE_EVENTS / 2 => 1.0,

@@ -1,4 +1,4 @@
-//! "Can it be done with fewer?": every order of events with one intervention less, here and now.
+//! "Can it be done with fewer?": model-checks an exercise with one intervention fewer.
 
 use crate::workers::{self, Job};
 use patternscope::exercise::proof;
@@ -7,26 +7,23 @@ use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order};
 use yew::prelude::*;
 
-/// The properties of the question.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The exercise.
     pub link: Link,
-    /// So many interventions are fewer.
+    /// The smaller number of interventions to check.
     pub count: u32,
 }
 
-/// What happens.
 pub enum Msg {
-    /// Begin.
     Begin,
-    /// How far the search is.
+    /// Progress of the search.
     Told(News),
 }
 
-/// The question, and its answer.
+/// The button that starts the check, and its result.
 pub struct Fewer {
-    /// Whether orders can say anything of it.
+    /// Whether the model checker can handle this exercise.
     is_asked: bool,
     job: Option<Job>,
     checked: Option<Checked>,

@@ -1,4 +1,4 @@
-//! Exercises to choose from, those of a pattern and all there are; and how far the reader has come.
+//! The lists of exercises, per pattern and overall, with the reader's progress.
 
 use crate::address::href;
 use crate::panel::Panel;
@@ -15,7 +15,7 @@ use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The exercises of the pattern, in the column of the story.
+/// The pattern's exercises, shown in the story column.
 pub fn of_pattern(panel: &Panel) -> Html {
     let catalog = catalog_with_exercises();
     let pattern = panel.session.trace.pattern;
@@ -39,7 +39,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
     }
 }
 
-/// Where hand-ins of the exercise that is open are marked.
+/// Returns the link to the grading page for the current exercise.
 fn marking(panel: &Panel) -> Link {
     let exercise = panel.session.exercise.as_ref().map(|_| {
         let link = Link { acts: Vec::new(), ..panel.session.hand_in() };
@@ -48,7 +48,7 @@ fn marking(panel: &Panel) -> Link {
     Link::of(Page::Mark.name()).with_param("of", exercise.as_deref())
 }
 
-/// The exercise of the pattern that comes next: the first that is not solved.
+/// A card for the pattern's first unsolved exercise.
 pub fn next(pattern: &str) -> Html {
     let (catalog, known) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
@@ -89,11 +89,11 @@ fn items(listed: &Listed, now: Option<&str>) -> Html {
     }
 }
 
-/// Every exercise there is.
+/// The page that lists all exercises.
 #[component]
 pub fn All() -> Html {
     let catalog = catalog_with_exercises();
-    // What is read from a file changes everything that is shown.
+    // Importing progress from a file has to re-render the whole page.
     let seen = use_state(|| 0);
     let read = {
         let seen = seen.clone();
@@ -133,13 +133,12 @@ fn counted(catalog: &Catalog) -> (usize, usize) {
     (names.iter().filter(|name| known.exercise(name).is_some()).count(), names.len())
 }
 
-/// The properties of what is kept.
 #[derive(Properties, PartialEq)]
 struct KeptProps {
     read: Callback<()>,
 }
 
-/// Progress as a file: for another browser, or for after a cleared one.
+/// Exports and imports progress, to move it to another browser or to back it up.
 #[component]
 fn Kept(KeptProps { read }: &KeptProps) -> Html {
     let news = use_state(String::new);

@@ -1,5 +1,5 @@
-//! "Prepare this run for others": an exercise with a task, a goal and a budget, notes at moments of
-//! the run, and a link that holds all of it.
+//! The exercise editor ("Prepare this run for others"). It builds a link with a task, a goal, a
+//! budget and notes on events.
 
 use super::seek::Seek;
 use crate::address::window;
@@ -18,26 +18,27 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Longer links are cut by some programs.
+/// Link length above which some programs truncate links.
 const LONG: usize = 2_000;
-/// So often one thing may be allowed at most.
+/// Maximum budget for one kind of intervention.
 const MOST: u32 = 9;
-/// What may be allowed in every pattern.
+/// Faults that are available in every pattern.
 const FAULTS: &[&str] = &["crash", "pause", "split", "cut", "drop", "clock"];
 
-/// An exercise that is being made.
+/// An exercise being edited.
 #[derive(Clone, Default, PartialEq)]
 pub struct Draft {
     task: String,
-    /// As a link says it; empty for notes alone.
+    /// The goal in link syntax. Empty if the link only carries notes.
     goal: String,
-    /// How often each thing may be done.
+    /// The budget for each kind of intervention.
     may: Vec<(&'static str, u32)>,
     /// Whether messages may be delayed.
     delay: bool,
     /// The settings that may be changed.
     settings: Vec<&'static str>,
-    /// Whether what was done by hand is the start of the exercise, and not its solution.
+    /// Whether the author's interventions are the exercise's starting state rather than its
+    /// solution.
     keep: bool,
 }
 
@@ -55,7 +56,7 @@ impl Draft {
         next
     }
 
-    /// What the link says that may be done. Of a setting it says what it was.
+    /// Returns the budget in link syntax, with the starting value of each changeable setting.
     fn budget(&self, session: &Session) -> String {
         let declared = &session.declared;
         let mut all: Vec<String> =
@@ -74,7 +75,7 @@ impl Draft {
         all.join("~")
     }
 
-    /// The link for others: without a goal it is the run with its notes.
+    /// Returns the link to share. Without a goal, it is just the run with its notes.
     fn link(&self, session: &Session) -> Link {
         let link = session.link.clone();
         let notes = link.notes.clone();
@@ -97,17 +98,16 @@ impl Draft {
     }
 }
 
-/// The properties of the dialog's page.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub panel: Panel,
     pub draft: Draft,
     pub drafted: Callback<Draft>,
-    /// Goes back to what else can be shared.
+    /// Returns to the share menu.
     pub back: Callback<()>,
 }
 
-/// The dialog's page.
+/// The editor, shown inside the share dialog.
 #[component]
 pub fn Make(props: &Props) -> Html {
     let Props { panel, draft, back, .. } = props;
@@ -197,7 +197,7 @@ fn exercise(props: &Props) -> Html {
             }
         };
         let all = session.trace.verdicts.iter();
-        // What is only reached at some time cannot break.
+        // A "sometimes" property cannot be violated.
         all.filter(move |it| kind == "keep" || it.when != "sometimes").map(of).collect::<Html>()
     };
     let commands = session.declared.commands.iter().map(|spec| spec.verb);
@@ -279,22 +279,21 @@ fn exercise(props: &Props) -> Html {
     }
 }
 
-/// The properties of the check.
 #[derive(Properties, Clone, PartialEq)]
 struct CheckProps {
     link: Link,
-    /// What was done by hand.
+    /// The author's own interventions.
     own: Vec<String>,
     keep: bool,
 }
 
-/// Whether the exercise can be solved, and is not solved already.
+/// Checks that the exercise is solvable and not already solved.
 #[component]
 fn Check(CheckProps { link, own, keep }: &CheckProps) -> Html {
     let sought = use_state(|| None::<Sought>);
     let begun = use_state(|| false);
     let catalog = use_memo((), |()| patternscope::patterns::catalog());
-    // Who has solved it by hand knows that it can be solved.
+    // The author's own solution proves that it is solvable.
     let solution = Link { acts: own.clone(), ..link.clone() };
     let by_hand = use_memo((solution, *keep), |(link, keep)| {
         let session =
@@ -341,7 +340,7 @@ fn Check(CheckProps { link, own, keep }: &CheckProps) -> Html {
     }
 }
 
-/// Notes at moments of the run; the one for the moment that is looked at is written here.
+/// Lists the notes and adds one at the current event.
 #[component]
 fn Notes(panel: &Panel) -> Html {
     let session = &panel.session;

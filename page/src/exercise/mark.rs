@@ -1,4 +1,4 @@
-//! Marking hand-ins: paste them, see the table, open any of them, save it. Nothing is sent away.
+//! The grading page: turns pasted hand-ins into a table that can be saved. Nothing is uploaded.
 
 use crate::Begin;
 use crate::address::href;
@@ -16,42 +16,40 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// So many hand-ins are marked before the page looks up.
+/// Number of hand-ins to grade before yielding to the browser.
 const AT_ONCE: usize = 20;
 
-/// The properties of the page.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub begin: Begin,
-    /// The exercise from which somebody has come, as a link.
+    /// The link of the exercise that the user came from.
     pub exercise: String,
 }
 
-/// What happens on the page.
 pub enum Msg {
-    /// The exercise was typed.
+    /// The exercise's link was edited.
     Exercise(String),
     /// The list was typed, or read from a file.
     List(String),
-    /// Mark them.
+    /// Start grading.
     Mark,
-    /// The pattern is there, or is not.
+    /// The pattern has loaded, or failed to load.
     There(bool),
-    /// Some more.
+    /// Grade the next batch, starting at this index.
     Slice(usize),
     /// Save the table.
     Save,
 }
 
-/// The page.
+/// The grading page.
 pub struct Mark {
     catalog: Rc<Catalog>,
     exercise: String,
     list: String,
-    /// The marker, and the list as it was when marking began.
+    /// The grader, and the hand-ins as they were when grading began.
     marker: Option<(Marker, Vec<HandIn>)>,
     rows: Vec<Row>,
-    /// What is wrong, or what was done.
+    /// The status or error message.
     news: String,
     timer: Option<Timeout>,
 }
@@ -153,7 +151,7 @@ impl Mark {
         }
     }
 
-    /// Marks a few hand-ins, starting at index `from`.
+    /// Grades one batch of hand-ins, starting at index `from`.
     fn slice(&mut self, ctx: &Context<Self>, from: usize) {
         let Some((marker, hand_ins)) = &mut self.marker else { return };
         for hand_in in hand_ins.iter().take(LINES_MAX).skip(from).take(AT_ONCE) {

@@ -1,5 +1,4 @@
-//! Exercises: solving one beside the run, the lists to choose from, making one, and marking
-//! hand-ins.
+//! Exercises: listing, solving, authoring and grading them.
 
 mod fewer;
 pub mod list;
@@ -14,8 +13,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlInputElement;
 
-/// Reads the file that somebody has chosen, and forgets the choice, so that the same can be chosen
-/// again.
+/// Reads the chosen file and clears the input, so that the same file can be chosen again.
 fn file(field: &HtmlInputElement, told: impl FnOnce(Vec<u8>) + 'static) {
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     field.set_value("");

@@ -1,5 +1,4 @@
-//! "Another one like this": the next variant of an exercise that can be solved, with the fewest
-//! interventions that the engine has found.
+//! "Another one like this": finds the next solvable variant of an exercise, and its par.
 
 use super::seek::Seek;
 use crate::address::{href, window};
@@ -8,32 +7,30 @@ use patternscope::session::jobs::Sought;
 use std::cell::RefCell;
 use yew::prelude::*;
 
-/// So many variants are looked at before one gives up.
+/// Number of variants to try before giving up.
 const VARIANTS_MAX: u32 = 12;
 
 thread_local! {
-    /// How few interventions were found to be enough, by the names of variants.
+    /// The fewest interventions found so far, by variant id.
     static FEWEST: RefCell<Vec<(String, u32)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// How few interventions were found to be enough for this variant.
+/// Returns the fewest interventions found for this variant.
 pub fn fewest(id: &str) -> Option<u32> {
     FEWEST.with_borrow(|all| all.iter().find(|(name, _)| name == id).map(|(_, count)| *count))
 }
 
-/// The properties of the button.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The pattern.
     pub pattern: &'static str,
     /// The exercise that was solved.
     pub id: String,
 }
 
-/// The button.
+/// The button that searches for a variant and opens it.
 #[component]
 pub fn Another(Props { pattern, id }: &Props) -> Html {
-    // The variant that is looked at.
+    // The number of the variant being tried.
     let looked = use_state(|| None::<u32>);
     let (name, now) = id.split_once('.').unwrap_or((id, ""));
     let now: u32 = now.parse().unwrap_or(0);

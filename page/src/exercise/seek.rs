@@ -1,4 +1,4 @@
-//! Looks for a solution of an exercise while the page goes on.
+//! Searches for a solution to an exercise in the background.
 
 use crate::widgets::underway::Underway;
 use crate::workers::{self, Job};
@@ -6,16 +6,15 @@ use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order, Sought};
 use yew::prelude::*;
 
-/// The properties of a search.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// The exercise; another one begins another search.
+    /// The exercise. Changing it restarts the search.
     pub link: Link,
-    /// Takes what was found.
+    /// Receives the result.
     pub told: Callback<Sought>,
 }
 
-/// A search that is under way as long as it is shown.
+/// A progress bar whose search runs for as long as it is mounted.
 pub struct Seek {
     share: f64,
     _job: Job,

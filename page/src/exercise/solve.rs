@@ -1,5 +1,5 @@
-//! The column of the story while an exercise is solved: the task, what may be done and what was,
-//! whether it is solved and why not, and the way to hand it in.
+//! The story column during an exercise: the task, the budget, the learner's interventions, the
+//! verdict and the hand-in button.
 
 use super::fewer::Fewer;
 use crate::address::{href, window};
@@ -102,7 +102,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
     }
 }
 
-/// An intervention by hand, and its place in the link.
+/// Returns a learner's own intervention with its index in the link.
 fn own(act: &Planned) -> Option<(u32, &Planned)> {
     match act.source {
         Source::Link(place) => Some((place, act)),
@@ -136,7 +136,7 @@ fn item(panel: &Panel, place: u32, act: &Planned) -> Html {
     }
 }
 
-/// What may be done, and how much of it is left.
+/// The allowed interventions and the remaining budget.
 fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
     let commands = &panel.session.declared.commands;
     let name = |code: &String| {
@@ -188,7 +188,7 @@ fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
     }
 }
 
-/// The settings that may be changed, where they are read.
+/// Inline editors for the settings that the exercise lets the learner change.
 fn settings(panel: &Panel, exercise: &Exercise) -> Html {
     let names: Vec<&str> =
         exercise.may.iter().flat_map(Allowed::settings).map(|(name, _)| name).collect();
@@ -281,7 +281,7 @@ fn broken(panel: &Panel) -> Html {
     html! { <>{ for found.map(item) }</> }
 }
 
-/// What the pattern declares.
+/// Returns the source text of the pattern's exercises.
 fn declared_by(pattern: &str) -> &'static str {
     patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.exercises())
 }
@@ -291,12 +291,12 @@ fn siblings(pattern: &str) -> Vec<Exercise> {
     exercise::declared(pattern, declared_by(pattern))
 }
 
-/// The name of the exercise that this one is like.
+/// Returns the exercise's id without its variant number.
 fn base(exercise: &Exercise) -> &str {
     exercise.id.split('.').next().unwrap_or_default()
 }
 
-/// The next exercise of the pattern, and more like this one.
+/// Buttons for the next exercise and for another variant.
 fn onward(panel: &Panel, solved: &Exercise) -> Html {
     let pattern = panel.session.trace.pattern;
     let (all, name) = (siblings(pattern), base(solved));
@@ -316,13 +316,13 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
     }
 }
 
-/// How few interventions are known to be enough; of a variant what the engine has found.
+/// Returns the par: the declared one, or for a variant the one that the search found.
 fn fewest(exercise: &Exercise) -> Option<Least> {
     let found = || super::more::fewest(&exercise.id).map(|count| Least { count, proved: false });
     exercise.least.or_else(found)
 }
 
-/// The same as a sentence, unless the task is to find that number.
+/// States the par, unless the task is to find it.
 fn least(exercise: &Exercise) -> Html {
     let shown = fewest(exercise).filter(|_| !exercise.asks_for_fewest());
     let Some(Least { count, proved }) = shown else { return html! {} };
@@ -337,13 +337,12 @@ fn least(exercise: &Exercise) -> Html {
     }
 }
 
-/// The properties of the hints.
 #[derive(Properties, PartialEq)]
 struct HintsProps {
     hints: Vec<String>,
 }
 
-/// Hints, one after the other.
+/// Reveals the hints one at a time.
 #[component]
 fn Hints(HintsProps { hints }: &HintsProps) -> Html {
     let shown = use_state(|| 0);
@@ -362,14 +361,13 @@ fn Hints(HintsProps { hints }: &HintsProps) -> Html {
     }
 }
 
-/// The properties of the button that hands in.
 #[derive(Properties, Clone, PartialEq)]
 struct HandInProps {
     panel: Panel,
     solved: bool,
 }
 
-/// Copies the hand-in: the exercise and what was done, and nothing else.
+/// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     let news = use_state(|| None::<(Rc<str>, bool)>);

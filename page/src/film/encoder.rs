@@ -1,4 +1,4 @@
-//! The making of a GIF in steps that are plain bytes, so that a worker can take them.
+//! A GIF encoder driven by byte-encoded commands, so that it can run in a worker.
 //!
 //! ```text
 //! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: the same colours, a new file
@@ -6,21 +6,21 @@
 
 use super::reel::{Colours, Palette, Reel};
 
-/// What an [`Encoder`] is to do. Pictures are red, green, blue and opacity of every pixel.
+/// A command for an [`Encoder`]. Frames are RGBA pixels.
 #[derive(Copy, Clone, Debug)]
 pub enum Step<'p> {
-    /// Count the colours of this picture for the palette.
+    /// Count this frame's colors for the palette.
     Count(&'p [u8]),
     /// Begin a file of this width and height.
     Begin(u16, u16),
-    /// Add a picture that stands so many milliseconds. The answer is for [`length`].
+    /// Add a frame with this delay in ms. Decode the reply with [`length`].
     Add(&'p [u8], u32),
-    /// End the file, which is the answer.
+    /// Finish the file and reply with its bytes.
     End,
 }
 
 impl Step<'_> {
-    /// As it is sent: a letter, a number of four bytes, a picture.
+    /// Serializes the command as a tag byte, a `u32` and the pixels.
     pub fn bytes(self) -> Vec<u8> {
         let (letter, number, picture): (u8, u32, &[u8]) = match self {
             Step::Count(picture) => (b'C', 0, picture),
@@ -45,12 +45,12 @@ impl Step<'_> {
     }
 }
 
-/// How many bytes the file has so far, by the answer to [`Step::Add`].
+/// Decodes the file size so far from the reply to [`Step::Add`].
 pub fn length(answer: &[u8]) -> usize {
     answer.try_into().map_or(0, usize::from_le_bytes)
 }
 
-/// What is kept from one step to the next.
+/// The encoder's state between commands.
 #[derive(Default)]
 pub struct Encoder {
     colours: Option<Colours>,
@@ -59,7 +59,7 @@ pub struct Encoder {
 }
 
 impl Encoder {
-    /// Takes a step as it was sent, and answers it; `None` when it fails or is out of turn.
+    /// Executes a serialized command. Returns its reply, or `None` if it fails or is out of order.
     pub fn take(&mut self, step: &[u8]) -> Option<Vec<u8>> {
         match Step::read(step)? {
             Step::Count(picture) => {

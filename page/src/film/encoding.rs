@@ -1,5 +1,6 @@
-//! Where a GIF is encoded: in a worker of its own, or in the page where a browser has none.
-//! Its pictures are always drawn by the page, because a worker cannot draw an SVG.
+//! Runs the GIF encoder in its own worker, or on the main thread if workers are unavailable.
+//!
+//! The page always renders the frames, because a worker cannot draw an SVG.
 
 use super::encoder::{Encoder, Step};
 use super::make::pause;
@@ -10,14 +11,14 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-/// An [`Encoder`], wherever it is.
+/// An [`Encoder`] in a worker or on the main thread.
 pub enum Encoding {
     Beside(Worker),
     Here(Box<Encoder>),
 }
 
 impl Encoding {
-    /// In a worker, if one answers.
+    /// Starts a worker, and falls back to the main thread if it does not reply.
     pub async fn begin() -> Encoding {
         match Worker::hire() {
             Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => Encoding::Beside(worker),
@@ -25,7 +26,7 @@ impl Encoding {
         }
     }
 
-    /// The answer to a step.
+    /// Executes a command and returns its reply.
     pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
         let answer = match self {
             Encoding::Beside(worker) => worker.ask(step).await,
@@ -38,10 +39,10 @@ impl Encoding {
     }
 }
 
-/// A worker that is asked one thing at a time. Dropped, it ends.
+/// A worker that handles one request at a time. Dropping it terminates the worker.
 pub struct Worker {
     send: Function,
-    /// Takes the next answer.
+    /// Resolves the promise of the pending request.
     waiting: Rc<Cell<Option<Function>>>,
 }
 
@@ -54,7 +55,7 @@ impl Worker {
                 let _ = asker.call1(&JsValue::NULL, &answer);
             }
         });
-        // A worker that is lost answers with nothing.
+        // A failed worker resolves the request without a value.
         let heard = heard.into_js_value();
         Ok(Worker { send: hire(&heard, &heard)?, waiting })
     }

@@ -1,6 +1,6 @@
-//! A text in lines: an SVG has none of its own.
+//! Word wrapping, which SVG text lacks.
 
-/// `text` in lines of at most this width, and at most so many of them: a longer text ends with "…".
+/// Wraps `text` to `width` in at most `most` lines. Truncated text ends with "…".
 pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64) -> Vec<String> {
     let (mut all, mut line) = (Vec::new(), String::new());
     for word in terms(text) {
@@ -12,7 +12,7 @@ pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64
         if !line.is_empty() {
             all.push(std::mem::take(&mut line));
         }
-        // What people write may have words of any length.
+        // User text can contain words longer than a line.
         for letter in word.chars() {
             line.push(letter);
             if measured(&line) > width && line.chars().count() > 1 {
@@ -33,7 +33,7 @@ pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64
     all
 }
 
-/// The words of a text; `Clinic A` and `W = 3` are one each.
+/// Splits text into unbreakable words. `Clinic A` and `W = 3` each count as one.
 fn terms(text: &str) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     for word in text.split(' ').filter(|word| !word.is_empty()) {

@@ -1,4 +1,4 @@
-//! A film is made a picture at a time, and the page goes on between them.
+//! Exports a film frame by frame, yielding to the browser between frames.
 //!
 //! ```text
 //! order ─▶ plan ─▶ some pictures ─▶ palette, about how many bytes
@@ -21,11 +21,10 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// At so many events of a film, and so often between events, a picture and the next one are looked
-/// at beforehand.
+/// Number of frame pairs to sample at events, and again between events.
 const SAMPLES: usize = 5;
 
-/// What a film is saved as.
+/// The file format of a film.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Format {
     Gif,
@@ -42,7 +41,7 @@ impl Format {
     }
 }
 
-/// The film that somebody wants.
+/// The settings of a film to export.
 #[derive(Clone, PartialEq)]
 pub struct Order {
     pub session: Rc<Session>,
@@ -53,26 +52,26 @@ pub struct Order {
 }
 
 impl Order {
-    /// What it shows.
+    /// Returns the film's frames and captions.
     pub fn plan(&self) -> Plan {
         plan::plan(&self.session, self.from, self.to)
     }
 }
 
-/// What is told while a film is made.
+/// A progress report of an export.
 pub enum News {
-    /// It will have about so many bytes.
+    /// The estimated file size, in bytes.
     About(usize),
-    /// This share of it is made.
+    /// The fraction that is done.
     Made(f64),
-    /// What came of it.
+    /// The final status message.
     Over(String),
 }
 
-/// Whether it is to stop.
+/// A cancellation flag.
 pub type Stopped = Rc<Cell<bool>>;
 
-/// A film that is being made. Dropped, it is given up.
+/// An export in progress. Dropping it cancels the export.
 pub struct Making(Stopped);
 
 impl Drop for Making {
@@ -81,7 +80,7 @@ impl Drop for Making {
     }
 }
 
-/// Works out how large a GIF will be.
+/// Estimates the size of a GIF.
 pub fn weigh(order: Order, told: Callback<News>) -> Making {
     let stopped = Stopped::default();
     let making = Making(stopped.clone());
@@ -93,7 +92,7 @@ pub fn weigh(order: Order, told: Callback<News>) -> Making {
     making
 }
 
-/// Makes the film and saves it.
+/// Renders the film and saves it.
 pub fn make(order: Order, told: Callback<News>) -> Making {
     let stopped = Stopped::default();
     let making = Making(stopped.clone());
@@ -127,7 +126,8 @@ pub fn still(session: &Rc<Session>, told: Callback<String>) {
     spawn_local(async move {
         let drawn = async {
             let (event, trace) = (session.cursor, &session.trace);
-            // Of a long run the diagram shows a part, and always the event that is looked at.
+            // The diagram shows only part of a long run, and that part must include the current
+            // event.
             let (from, to) = plan::part(&session);
             let (from, to) = (from.min(event), to.max(event));
             let studio = Studio::new(&session, Size::Slide, from, to)?.like_page();
@@ -156,7 +156,7 @@ pub fn still(session: &Rc<Session>, told: Callback<String>) {
     });
 }
 
-/// A size in words.
+/// Formats a byte count as kB or MB.
 pub fn bytes(count: f64) -> String {
     match count < 950_000.0 {
         true => format!("{:.0}\u{a0}kB", (count / 1e3).max(1.0)),
@@ -164,15 +164,15 @@ pub fn bytes(count: f64) -> String {
     }
 }
 
-/// An empty GIF in the colours of some pictures, and about how many bytes all of them will take;
-/// `None` when it is stopped.
+/// Samples some frames. Returns an empty GIF with their palette and the estimated final size, or
+/// `None` if canceled.
 async fn sample(
     order: &Order,
     plan: &Plan,
     stopped: &Stopped,
 ) -> Result<Option<(Encoding, usize)>, JsValue> {
     let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
-    // From one event to the next more changes than on the way there.
+    // More pixels change at an event than between events.
     let turns = |at: &usize| {
         let (one, next) = (plan.shots[*at], plan.shots[at + 1]);
         (one.event, one.caption) != (next.event, next.caption)
@@ -204,7 +204,7 @@ async fn sample(
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
             let before = length(&encoding.take(Step::Add(&pair[0], 0)).await?);
-            // The first picture is there as a whole.
+            // The first frame is stored in full.
             sum = if sum == 0 { before } else { sum };
             changed += length(&encoding.take(Step::Add(&pair[1], 0)).await?) - before;
         }
@@ -234,12 +234,13 @@ async fn gif(
     blob_of("image/gif", &Array::of1(&Uint8Array::from(&file[..]))).map(Some)
 }
 
-/// Whether somebody sees the page.
+/// Whether the tab is visible.
 pub fn visible() -> bool {
     window().document().is_some_and(|document| !document.hidden())
 }
 
-/// Lets the page do other things for so long. A hidden page has none, and its timers sleep.
+/// Yields to the browser for `ms`. A zero pause is skipped in a hidden tab, whose timers are
+/// throttled and which has nothing else to do.
 pub async fn pause(ms: f64) {
     if ms == 0.0 && !visible() {
         return;

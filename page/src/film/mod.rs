@@ -1,4 +1,4 @@
-//! Moving pictures: a stretch of the run as a GIF or a video, and a picture for a slide.
+//! Exports part of a run as a GIF or a video, or one moment as a PNG for a slide.
 
 pub mod encoder;
 mod encoding;
@@ -20,45 +20,43 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The properties of the form.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// What was seen when the dialog was opened.
+    /// The session at the time the dialog was opened.
     pub session: Rc<Session>,
 }
 
-/// What reaches the form.
 pub enum Msg {
-    /// It is opened, or closed.
+    /// Open or close the form.
     Toggle,
-    /// Another film is wanted.
+    /// The settings were changed.
     Choose(Order),
-    /// The film is to be made.
+    /// Start the export.
     Make,
-    /// Or not.
+    /// Cancel the export.
     Stop,
-    /// A picture is to be saved.
+    /// Save a still image.
     Still,
-    /// How far the film is.
+    /// Progress of the export.
     Heard(News),
 }
 
-/// The rows of the dialog for what moves, with a form of its own.
+/// The share dialog's rows for films and stills, with the film's form.
 pub struct Film {
     is_open: bool,
-    /// Whether it was opened just now, perhaps below the edge of the dialog.
+    /// Whether the form was just opened and may need scrolling into view.
     opens: bool,
     order: Order,
-    /// How long the film plays.
+    /// The film's duration.
     ms: u32,
-    /// About how many bytes it will have.
+    /// The estimated file size, in bytes.
     about: Option<usize>,
-    /// Whether that is being found out; making the film ends it.
+    /// Whether the size is being estimated. Starting the export cancels the estimate.
     is_weighed: bool,
-    /// Which share of it is made.
+    /// The fraction of the export that is done.
     share: Option<f64>,
     news: String,
-    /// The film that is looked at, or made.
+    /// The running estimate or export.
     making: Option<Making>,
 }
 
@@ -145,7 +143,7 @@ impl Component for Film {
 }
 
 impl Film {
-    /// Looks at the film that is wanted now; what was being made is given up.
+    /// Cancels any running work and estimates the film with the current settings.
     fn look(&mut self, ctx: &Context<Film>) {
         (self.making, self.share, self.about) = (None, None, None);
         self.news.clear();
@@ -217,7 +215,7 @@ impl Film {
         }
     }
 
-    /// Why this film cannot be made.
+    /// Returns the reason why this film cannot be made, if any.
     fn refused(&self) -> Option<String> {
         let (order, last) = (&self.order, self.order.session.trace.last());
         if order.from >= order.to || order.to > last {
@@ -235,7 +233,7 @@ impl Film {
         }
     }
 
-    /// How long and how large the film will be, and the button that makes it; or why it cannot be.
+    /// The film's duration, size and export button, or the reason why it cannot be made.
     fn what_comes(&self, ctx: &Context<Film>) -> Html {
         if let Some(refused) = self.refused() {
             return html! { <p class="hint" data-test="film-refused">{ refused }</p> };
@@ -262,7 +260,7 @@ impl Film {
             <>
                 <p class="hint" data-test="film-about">
                     { format!("It plays for about {seconds}\u{a0}s. {about}") }</p>
-                // One button for both: one that went away would take the focus with it.
+                // One button starts and stops, because removing a button would lose the focus.
                 <div class="row">
                     if let Some(share) = self.share {
                         <Underway label="Making the film" {share} />

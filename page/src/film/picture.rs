@@ -1,4 +1,4 @@
-//! One picture of a film: what is said, the stage and the diagram, as one SVG for the browser.
+//! Renders one frame of a film: the caption, the stage and the diagram, as a single SVG.
 //!
 //! ```text
 //! chat   caption          slide   caption │ stage
@@ -27,33 +27,33 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
-/// Cards on the stage are at most so many times as large as usual.
+/// Maximum zoom of the cards on the stage.
 const LARGEST: f64 = 1.6;
-/// A few have large cards on a stage that is wider than this.
+/// With at most `FEW` nodes, cards are enlarged on a stage wider than `USUAL`.
 const FEW: usize = 8;
 const USUAL: f64 = 700.0;
-/// The diagram is so many times as large as usual, unless it has more lanes than these.
+/// Zoom of a diagram that has at most `LANES` lanes.
 const CLOSER: f64 = 1.2;
 const LANES: usize = 6;
-/// More events than these are too many for one diagram: those that are shown are around the film.
+/// Maximum number of events for showing the whole run. Longer runs show only the film's range.
 const WHOLE: u32 = 60;
-/// What is left free at the ends of a part of the run.
+/// Margin at each end of that range, as a fraction of its length.
 const MARGIN: f64 = 0.04;
 
-/// For what a picture is made.
+/// The frame size, by intended use.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// A narrow column of messages.
+    /// For a narrow chat column.
     Chat,
-    /// A projector.
+    /// For a projector.
     Slide,
 }
 
-/// Where things are in a picture.
+/// The layout of a frame.
 struct Layout {
-    /// What is said: its left end, its top, its width and its foot.
+    /// The caption's left, top, width and bottom.
     words: [f64; 4],
-    /// The sizes of its letters: a title's and a text's.
+    /// Font sizes of the title and the text.
     letters: [f64; 2],
     /// Left, top, width and height.
     stage: [f64; 4],
@@ -61,7 +61,7 @@ struct Layout {
 }
 
 impl Size {
-    /// Its width and its height.
+    /// Returns the width and the height.
     pub fn pixels(self) -> (u32, u32) {
         match self {
             Size::Chat => (640, 640),
@@ -87,32 +87,32 @@ impl Size {
     }
 }
 
-/// Makes pictures of one run.
+/// Renders frames of one run.
 pub struct Studio {
     session: Rc<Session>,
     size: Size,
     css: String,
-    /// Of that only what is needed for words.
+    /// The CSS for the caption only.
     words: String,
-    /// The fonts of all that is written.
+    /// The font family.
     fonts: String,
-    /// How many times as large as usual the stage is.
+    /// The stage's zoom factor.
     zoom: f64,
     diagram: SpacetimeOptions,
-    /// On which everything is drawn.
+    /// The canvas that frames are drawn on.
     pub canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
 }
 
 impl Studio {
-    /// For pictures of the events `from` to `to`.
+    /// Creates a renderer for the events `from` to `to`.
     pub fn new(session: &Rc<Session>, size: Size, from: u32, to: u32) -> Result<Studio, JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;
         let canvas = document.create_element("canvas")?.unchecked_into::<HtmlCanvasElement>();
         let (width, height) = size.pixels();
         canvas.set_width(width);
         canvas.set_height(height);
-        // Every picture is read again.
+        // Every frame is read back.
         let options = Object::new();
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
         let context = canvas.get_context_with_context_options("2d", &options)?;
@@ -148,7 +148,7 @@ impl Studio {
         })
     }
 
-    /// What was selected and compared on the page is so in the pictures, too.
+    /// Applies the page's selection, comparison and cut to the frames.
     pub fn like_page(mut self) -> Studio {
         let session = &self.session;
         self.diagram = SpacetimeOptions {
@@ -164,7 +164,7 @@ impl Studio {
         self
     }
 
-    /// Draws a picture onto the canvas, a part at a time.
+    /// Draws a frame on the canvas, yielding between its parts.
     pub async fn draw(&self, shot: Shot, caption: &Caption) -> Result<(), JsValue> {
         let stage = self.scene(shot, caption).unwrap_or_else(|| self.stage(shot));
         pause(0.0).await;
@@ -176,12 +176,13 @@ impl Studio {
         self.context.draw_image_with_html_image_element(&image, 0.0, 0.0)
     }
 
-    /// Draws the same once more: a recorder hears only of what is drawn.
+    /// Redraws the current frame, because a recorder only captures when something is drawn.
     pub fn again(&self) -> Result<(), JsValue> {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
 
-    /// Pixels in every colour that drawings have: some of them are rare, and come late.
+    /// Returns pixels in every theme color, since samples can miss colors that are rare or come
+    /// late.
     pub fn inks(&self) -> Vec<u8> {
         const OFTEN: usize = 1_000;
         let colours = self.words.split('#').skip(1).filter_map(|rest| rest.get(..6));
@@ -189,7 +190,7 @@ impl Studio {
         colours.flat_map(|colour| (colour << 8).to_be_bytes().repeat(OFTEN)).collect()
     }
 
-    /// What is on the canvas: red, green, blue and opacity of every pixel.
+    /// Returns the canvas's RGBA pixels.
     pub fn pixels(&self) -> Result<Vec<u8>, JsValue> {
         let (width, height) = self.size.pixels();
         let data = self.context.get_image_data(0.0, 0.0, width.into(), height.into())?;
@@ -234,7 +235,7 @@ impl Studio {
 
     fn diagram(&self, shot: Shot) -> String {
         let [left, top, _, high] = self.size.layout().diagram;
-        // What is still to come would give answers away.
+        // Later events would give answers away.
         let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
         let scene = spacetime(&self.session.trace, shot.event, &options);
@@ -242,14 +243,14 @@ impl Studio {
         self.placed(scene, shot, Sheet::Diagram, [left, top, closer])
     }
 
-    /// A drawing at its place in the picture, so many times as large.
+    /// Returns a drawing as SVG, translated and scaled by `place`.
     fn placed(&self, mut scene: Scene, shot: Shot, sheet: Sheet, place: [f64; 3]) -> String {
         move_to(&mut scene.shapes, shot.time);
         let ([left, top, times], drawn) = (place, svg(&scene, sheet, &self.css));
         format!("<g transform=\"translate({left} {top}) scale({times:.3})\">{drawn}</g>")
     }
 
-    /// Paper with what is said on it.
+    /// Returns the background with the caption on it.
     fn words(&self, caption: &Caption) -> Scene {
         let layout = self.size.layout();
         let ([left, top, wide, foot], [title, text]) = (layout.words, layout.letters);
@@ -278,7 +279,7 @@ impl Studio {
     }
 }
 
-/// How the diagram is drawn: the whole run, or the part of a long one that the film is about.
+/// Returns the diagram's options: the whole run, or the film's range if the run is long.
 fn diagram(
     session: &Session,
     [_, _, wide, high]: [f64; 4],
@@ -310,12 +311,12 @@ fn diagram(
     }
 }
 
-/// How many times as large as usual the diagram is.
+/// Returns the diagram's zoom factor.
 fn closer(session: &Session) -> f64 {
     if session.trace.cast.len() <= LANES { CLOSER } else { 1.0 }
 }
 
-/// Puts everything that moves where it is at this moment.
+/// Positions every moving shape at time `now`.
 fn move_to(shapes: &mut [Shape], now: Time) {
     for shape in shapes {
         match shape {
@@ -339,7 +340,7 @@ fn move_to(shapes: &mut [Shape], now: Time) {
     }
 }
 
-/// Lets the browser read an SVG.
+/// Decodes an SVG into an image element.
 async fn load(text: &str) -> Result<HtmlImageElement, JsValue> {
     let url = Url::create_object_url_with_blob(&blob("image/svg+xml", text)?)?;
     let image = HtmlImageElement::new()?;

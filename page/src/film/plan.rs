@@ -1,4 +1,4 @@
-//! What a film shows when: its moments, how long each stands, and what is said there.
+//! The timeline of a film: its frames, their durations and their captions.
 //!
 //! ```text
 //! event 2 ── stands until its caption is read ── a few pictures on the way ── event 3 ── …
@@ -9,73 +9,73 @@ use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, RecordKind};
 use patternscope::session::{Session, Time};
 
-/// Longer films are not made: nobody watches them in a chat.
+/// Maximum duration of a film. Longer ones go unwatched in a chat.
 pub const LONGEST_MS: u32 = 90_000;
-/// From one picture to the next while something moves.
+/// Frame interval while something moves.
 const PICTURE_MS: u32 = 100;
-/// How long a message is on its way, where it takes the usual time and nothing else happens.
+/// Film time for a message of median latency when nothing else happens.
 const FLIGHT_MS: u32 = 1_600;
-/// From an event to the next where no message is sent, if the gap is the usual one.
+/// Film time for the median gap between events when no message is sent.
 const ALONE_MS: u32 = 600;
-/// The least from an event to the next, so that each is seen, and the most while something moves.
+/// Minimum time between events, so that each is visible, and maximum while something moves.
 const GAP_MS: (u32, u32) = (400, 1_500);
-/// All that moves takes at most so long, as far as every event is seen.
+/// Limit on the total time of motion, as long as every event stays visible.
 const MOVING_MS: u32 = 40_000;
-/// The same limit for a chapter, whose texts are read while nothing moves.
+/// The limit on motion for a chapter, whose texts are read while nothing moves.
 const CHAPTER_MOVING_MS: u32 = 28_000;
-/// A caption stands at least so long before something moves, and is read within the most.
+/// Minimum time that a caption is shown before motion resumes, and maximum reading time.
 const READING_MS: (u32, u32) = (1_200, 8_000);
-/// One word of 240 in a minute.
+/// Reading time per word, at 240 words per minute.
 const WORD_MS: u32 = 250;
-/// A film that is longer is read faster, by at most this share: it begins again by itself.
+/// Above this duration, reading times shrink, down to the fraction `HURRY`. The film loops anyway.
 const PATIENCE_MS: u32 = 75_000;
 const HURRY: f64 = 0.65;
-/// How long the last picture stands, on top of what is read.
+/// Duration of the last frame, in addition to its reading time.
 const END_MS: u32 = 1_000;
 
-/// What is said at an event, until something else is.
+/// The text shown from one event until the next caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
-    /// The event.
+    /// The event at which the caption appears.
     pub at: u32,
     /// The id of the story's part, or `""`.
     pub part: &'static str,
     /// The title of a part of the story.
     pub title: String,
-    /// The rest.
+    /// The body text.
     pub text: String,
-    /// What happened just now; only a picture that stands alone says it, too.
+    /// A description of the current event. Only still images show it.
     pub below: String,
 }
 
-/// One picture.
+/// One frame.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Shot {
-    /// The event that is looked at.
+    /// The current event.
     pub event: u32,
-    /// The moment: at that event, or on the way to the next.
+    /// The simulated time, at the event or between it and the next.
     pub time: Time,
-    /// How far the picture is on the way to the next event, in percent.
+    /// Progress toward the next event, in percent.
     pub percent: u32,
-    /// The number of the caption.
+    /// Index of the caption.
     pub caption: usize,
-    /// How long it stands.
+    /// The frame's duration.
     pub ms: u32,
 }
 
 impl Shot {
-    /// Whether it is one of many in which something moves, and no time to read.
+    /// Whether this is a motion frame rather than a pause for reading.
     pub fn passes(&self) -> bool {
         self.ms < READING_MS.0
     }
 }
 
-/// A film.
+/// The timeline of a film.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// What is said in it, and before.
+    /// All captions up to the film's end, including those before its start.
     pub captions: Vec<Caption>,
-    /// What is shown.
+    /// The frames.
     pub shots: Vec<Shot>,
     /// Whether it shows a chapter, whose texts each describe one moment.
     is_chapter: bool,
@@ -94,15 +94,15 @@ impl Plan {
         }
     }
 
-    /// How long it plays.
+    /// Returns the film's duration.
     pub fn ms(&self) -> u32 {
         self.shots.iter().map(|shot| shot.ms).sum()
     }
 }
 
-/// The part of the run that is told now: what has happened since the stop before, as "Next part"
-/// plays it. Where no message came by then, it tells of what begins, and that follows. Without
-/// a story it is the whole run.
+/// Returns the event range of the current story part: from the previous stop to this one, as "Next
+/// part" plays it. If that range involves no message, the part introduces what follows, so the next
+/// range is used. Without a story, returns the whole run.
 pub fn part(session: &Session) -> (u32, u32) {
     let (first, last) = whole(session);
     if !session.follows() {
@@ -120,7 +120,7 @@ pub fn part(session: &Session) -> (u32, u32) {
     both().find(moves).or(both().next()).unwrap_or((first, last))
 }
 
-/// The run from where the page opens it to its end, or a chapter up to its last part.
+/// Returns the range from the run's opening event to its end, or to a chapter's last part.
 pub fn whole(session: &Session) -> (u32, u32) {
     let chapter = session.part().and(session.chapter());
     if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
@@ -129,7 +129,7 @@ pub fn whole(session: &Session) -> (u32, u32) {
     (session.trace.opening, session.trace.last())
 }
 
-/// The film from one event to another.
+/// Plans the film for the events `from` to `to`.
 pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     let trace = &session.trace;
     let to = to.min(trace.last());
@@ -144,11 +144,11 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         let here = captions.iter().enumerate().filter(|(_, one)| one.at == at);
         let mut here: Vec<usize> = here.map(|(number, _)| number).collect();
         if at == from && (here.is_empty() || from > trace.opening) {
-            // That tells of what was before the film: what was said last is said once more.
+            // These captions describe earlier events, so show only the latest one.
             here = vec![caption];
         }
         let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
-        // The last caption goes on standing while things move, and is read to its end then.
+        // The last caption stays up during motion, which counts toward its reading time.
         let later: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
         for (place, number) in (1..).zip(&here) {
             let later = if place == here.len() && !is_chapter { later } else { 0 };
@@ -173,7 +173,7 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     Plan { captions, shots, is_chapter }
 }
 
-/// Leaves less time to read in a long film.
+/// Shortens the reading times of a long film.
 fn hurry(shots: &mut [Shot]) {
     let reads = |shot: &&mut Shot| !shot.passes();
     let whole: u32 = shots.iter().map(|shot| shot.ms).sum();
@@ -185,15 +185,15 @@ fn hurry(shots: &mut [Shot]) {
     }
 }
 
-/// How long it takes to read a caption, within reason.
+/// Returns a caption's reading time, clamped to `READING_MS`.
 fn reading_ms(caption: &Caption) -> u32 {
     let words = caption.title.split_whitespace().chain(caption.text.split_whitespace());
-    // Signs such as "=" are seen and not read.
+    // Symbols such as "=" take no reading time.
     let words = words.filter(|word| word.contains(char::is_alphanumeric)).count() as u32;
     (words.min(100) * WORD_MS).clamp(READING_MS.0, READING_MS.1)
 }
 
-/// From each event to the next, in milliseconds of the film: slowly enough to follow a message.
+/// Returns the film time between consecutive events, in ms, slow enough to follow a message.
 fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     let passed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
     let flights = trace.letters.iter().filter_map(|letter| match letter.ending {
@@ -208,7 +208,7 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     };
     let (least, most) = GAP_MS;
     let gap = |at: u32| {
-        // Nobody waits for what is not on its way.
+        // Keep the gap short when no message is in flight.
         let most = if trace.in_flight(at).next().is_some() { most } else { ALONE_MS };
         let gap = passed(at, at + 1).saturating_mul(u64::from(takes)) / usual;
         gap.clamp(u64::from(least), u64::from(most)) as u32
@@ -219,20 +219,20 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
         true => (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32,
         false => gap,
     };
-    // A GIF counts in hundredths of a second, and its viewers have their own ideas below 0.05 s.
+    // GIF delays are in hundredths of a second, and viewers disagree on those below 0.05 s.
     gaps.into_iter().map(|gap| (hurried(gap) / 10 * 10).max(PICTURE_MS / 2)).collect()
 }
 
-/// The one in the middle of those that are not 0.
+/// Returns the median of the nonzero values.
 fn median(all: impl Iterator<Item = u64>) -> Option<u64> {
     let mut known: Vec<u64> = all.filter(|one| *one > 0).collect();
     sort_by_key(&mut known, |one| *one);
     known.get(known.len() / 2).copied()
 }
 
-/// All that is said until event `to`: the story, notes that came with the link, and what was done
-/// to the run. Where no story is followed, it is what the events announce. Nobody can answer a
-/// film, so it asks nothing.
+/// Returns all captions up to event `to`: the story, the link's notes and the interventions.
+/// Without a story, the events' announcements are used. Questions are omitted, since a film cannot
+/// be answered.
 pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
     let trace = &session.trace;
     let stops = if session.follows() { session.stops() } else { Vec::new() };
@@ -261,7 +261,7 @@ fn said(at: u32, title: &str, text: &str) -> Caption {
     Caption { at, title: title.to_string(), text: text.to_string(), ..Caption::default() }
 }
 
-/// What happened at an event, and what it broke.
+/// Describes an event and the guarantee that it broke, if any.
 pub fn happened(trace: &Trace, at: u32) -> String {
     let record = trace.record(at);
     let mut text = record.text.clone();
@@ -345,7 +345,7 @@ mod tests {
         }
     }
 
-    /// Each message can be followed, and a film is not mostly still for it.
+    /// Each message is slow enough to follow, without making the film mostly static.
     #[test]
     fn a_message_takes_a_moment() {
         let session = open("quorum?seed=1");
@@ -368,7 +368,7 @@ mod tests {
         assert!((15_000..28_000).contains(&film.ms()), "{}", film.ms());
     }
 
-    /// A part is told with its text, also where the page asks a question about it.
+    /// A part's caption is its text, even where the page asks a question.
     #[test]
     fn a_film_asks_nothing() {
         let session = open("quorum");
@@ -384,7 +384,7 @@ mod tests {
         }
     }
 
-    /// What a part tells of has happened when the story stops there.
+    /// A part describes the events that lead up to its stop.
     #[test]
     fn a_part_leads_to_its_stop() {
         for (link, stretch) in [
@@ -415,7 +415,7 @@ mod tests {
         assert!(read >= reading_ms(last), "{read}: there is time to read what came of it");
     }
 
-    /// In free play nothing is told but what happens.
+    /// In free play, captions only describe events.
     #[test]
     fn without_a_story_events_speak() {
         let free = open("quorum").update(&catalog(), Action::Explore);

@@ -1,30 +1,30 @@
-//! Pictures become a GIF: one palette for all of them, and of each only the rectangle that is not
-//! as in the one before, with all that stays in it left transparent.
+//! Writes an animated GIF with one global palette. Each frame stores only the rectangle that
+//! changed, with its unchanged pixels transparent.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 
-/// So many colours, and one number more for what stays as it is.
+/// Number of palette colors, not counting the transparent index.
 const COLOURS: usize = 63;
-/// That number.
+/// The transparent index, which marks an unchanged pixel.
 const SAME: u8 = 0;
-/// Two colours are the same when so many bits of their red, green and blue are.
+/// Bits per channel to which colors are quantized.
 const BITS: u32 = 6;
 
-/// The colours of some pictures, and how often each is there.
+/// A color histogram.
 pub struct Colours(Vec<(u64, [u8; 3])>);
 
-/// Where such a colour is kept.
+/// Returns a color's histogram bucket.
 fn place([red, green, blue]: [u8; 3]) -> usize {
     let part = |part: u8| usize::from(part >> (8 - BITS));
     (part(red) << (2 * BITS)) | (part(green) << BITS) | part(blue)
 }
 
-/// How different two colours are.
+/// Returns the squared RGB distance between two colors.
 fn distance(one: [u8; 3], other: [u8; 3]) -> u64 {
     one.iter().zip(other).map(|(one, other)| u64::from(one.abs_diff(other)).pow(2)).sum()
 }
 
-/// The colours of a picture that is given as red, green, blue and opacity.
+/// Returns the RGB values of RGBA pixels.
 fn colours(rgba: &[u8]) -> impl Iterator<Item = [u8; 3]> {
     rgba.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]])
 }
@@ -36,7 +36,7 @@ impl Default for Colours {
 }
 
 impl Colours {
-    /// Counts those of a picture.
+    /// Counts the colors of a frame.
     pub fn add(&mut self, rgba: &[u8]) {
         for colour in colours(rgba) {
             let known = &mut self.0[place(colour)];
@@ -47,7 +47,8 @@ impl Colours {
         }
     }
 
-    /// Those that matter most: one after the other, the one that is missed most.
+    /// Builds a palette greedily, always adding the color with the largest frequency-weighted
+    /// error.
     pub fn palette(self) -> Palette {
         let mut all: Vec<(u64, [u8; 3], u64)> = Vec::new();
         all.extend(
@@ -68,12 +69,12 @@ impl Colours {
     }
 }
 
-/// The colours of a film.
+/// The palette of a film.
 #[derive(Clone)]
 pub struct Palette {
-    /// Their numbers count from 1.
+    /// The colors. Their indices start at 1.
     colours: Vec<[u8; 3]>,
-    /// The number of every colour that was asked for.
+    /// Memoized palette index of each histogram bucket.
     known: Vec<u8>,
 }
 
@@ -89,19 +90,19 @@ impl Palette {
     }
 }
 
-/// A GIF that is being made.
+/// A GIF being written.
 pub struct Reel {
     encoder: Encoder<Vec<u8>>,
     palette: Palette,
     width: usize,
-    /// The last picture, by numbers of colours.
+    /// The previous frame, as palette indices.
     before: Vec<u8>,
-    /// What it changed, and how long it stands.
+    /// The frame that is not yet written, and its duration.
     waiting: Option<(Frame<'static>, u32)>,
 }
 
 impl Reel {
-    /// A GIF of this size that begins again and again.
+    /// Starts a looping GIF of this size.
     pub fn new(palette: Palette, (width, height): (u16, u16)) -> Result<Reel, EncodingError> {
         let colours = [[0; 3]].iter().chain(&palette.colours).flatten().copied();
         let mut encoder = Encoder::new(Vec::new(), width, height, &colours.collect::<Vec<u8>>())?;
@@ -109,7 +110,7 @@ impl Reel {
         Ok(Reel { encoder, palette, width: width.into(), before: Vec::new(), waiting: None })
     }
 
-    /// Adds a picture that stands so long. One that is the same as before lets that stand longer.
+    /// Adds a frame that lasts `ms`. An unchanged frame extends the previous one instead.
     pub fn add(&mut self, rgba: &[u8], ms: u32) -> Result<(), EncodingError> {
         let now: Vec<u8> = colours(rgba).map(|colour| self.palette.number(colour)).collect();
         if self.before.is_empty() {
@@ -127,13 +128,13 @@ impl Reel {
         Ok(())
     }
 
-    /// How many bytes it has until now.
+    /// Returns the file size so far.
     pub fn bytes(&self) -> usize {
         let waiting = self.waiting.as_ref().map_or(0, |(frame, _)| frame.buffer.len());
         self.encoder.get_ref().len() + waiting
     }
 
-    /// The file.
+    /// Finishes the file and returns its bytes.
     pub fn end(mut self) -> Result<Vec<u8>, EncodingError> {
         self.write()?;
         self.encoder.into_inner()
@@ -146,7 +147,7 @@ impl Reel {
     }
 }
 
-/// What has changed between two pictures of this width; `None` when nothing has.
+/// Returns the delta frame between two images, or `None` if they are equal.
 fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
     let rows = || before.chunks_exact(width).zip(now.chunks_exact(width));
     let differ = |(one, other): (&u8, &u8)| one != other;
@@ -158,8 +159,7 @@ fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
     let mut last = SAME;
     for (one, other) in rows().take(bottom + 1).skip(top) {
         for (one, other) in one[left..=right].iter().zip(&other[left..=right]) {
-            // Long runs of one number are short in the file, so that what stays may also be said
-            // again.
+            // Runs of one index compress well, so an unchanged pixel may continue the current run.
             last = if one == other && *other != last { SAME } else { *other };
             buffer.push(last);
         }
@@ -185,7 +185,7 @@ mod tests {
 
     const SIZE: (u16, u16) = (40, 30);
 
-    /// Paper with a square on it, whose edge is soft.
+    /// A background with a square that has one antialiased edge.
     fn picture(at: usize) -> Vec<u8> {
         let pixel = |place: usize| {
             let (x, y) = (place % 40, place / 40);

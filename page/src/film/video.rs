@@ -1,4 +1,4 @@
-//! A film as a video: the browser records the canvas while the film plays on it.
+//! Exports a film as a video by recording the canvas while the film plays on it.
 
 use super::make::{Order, Stopped, pause, visible};
 use super::picture::Studio;
@@ -8,22 +8,22 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};
 
-/// What presentations open comes first.
+/// MIME types, with those that presentation software can open first.
 const KINDS: [&str; 4] =
     ["video/mp4;codecs=avc1.42E01F", "video/webm;codecs=vp9", "video/webm", "video/mp4"];
-/// A video has at most about so many bits in a second for each pixel of a picture.
+/// Approximate maximum bit rate per pixel, in bits per second.
 const BITS: f64 = 1.0;
-/// So often a picture that stands is drawn again, in ms: recorders leave out the last one.
+/// Interval for redrawing a static frame, in ms, because recorders drop the last frame.
 const AGAIN_MS: f64 = 250.0;
 
-/// What the browser can record; `None` when it cannot.
+/// Returns the first MIME type that the browser can record, if any.
 pub fn kind() -> Option<&'static str> {
     let there = js_sys::Reflect::has(&js_sys::global(), &"MediaRecorder".into());
     let records = |kind: &&&str| MediaRecorder::is_type_supported(kind);
     KINDS.iter().filter(|_| there == Ok(true)).find(records).copied()
 }
 
-/// How its name ends.
+/// Returns the file extension for a MIME type.
 pub fn ending(kind: &str) -> &'static str {
     if kind.starts_with("video/mp4") { "mp4" } else { "webm" }
 }
@@ -33,7 +33,7 @@ fn bits(order: &Order) -> f64 {
     f64::from(width * height) * BITS
 }
 
-/// At most about so many bytes.
+/// Returns the approximate maximum file size, in bytes.
 pub fn most(order: &Order, ms: u32) -> usize {
     (bits(order) / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
@@ -60,7 +60,7 @@ pub async fn record(
     let mut due = 0.0;
     let mut shots = plan.shots.iter().peekable();
     while let Some(shot) = shots.next() {
-        // A browser that draws slowly leaves out pictures: the film takes as long as announced.
+        // Drop frames if the browser draws slowly, so that the film keeps its announced duration.
         let is_late = played > 0.0 && due + f64::from(shot.ms) < Date::now();
         if is_late && shot.passes() && shots.peek().is_some() {
             due += f64::from(shot.ms);
@@ -77,7 +77,7 @@ pub async fn record(
             recording.check()?;
             let left = due - Date::now();
             if !visible() {
-                // Browsers let hidden pages sleep: the film waits.
+                // Browsers throttle hidden tabs, so pause the recording.
                 recorder.pause()?;
                 while !visible() && !stopped.get() {
                     pause(AGAIN_MS).await;

@@ -1,4 +1,4 @@
-//! What is taken from which column of the log that is shown, and the choice of another.
+//! The column mapping of the current log, with controls to change it.
 
 use super::{Msg, YourLog};
 use patternscope::logs::{Columns, Meaning};
@@ -6,7 +6,7 @@ use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// What a column can be chosen for, and the word for it in tests.
+/// Each column role with its label and its test id.
 const MEANINGS: [(Meaning, &str, &str); 7] = [
     (Meaning::Host, "Host", "host"),
     (Meaning::Event, "Event", "event"),
@@ -17,10 +17,10 @@ const MEANINGS: [(Meaning, &str, &str); 7] = [
     (Meaning::Receiver, "Sent to", "receiver"),
 ];
 
-/// No log does without these.
+/// The roles that every log needs.
 const NEEDED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
 
-/// A sentence that says how the log is read, and behind it the choices.
+/// A summary of the column mapping that expands into its controls.
 pub fn columns(link: &Scope<YourLog>, columns: &Columns) -> Html {
     let taken = columns.all().filter_map(|(name, meaning)| {
         let (_, _, word) = MEANINGS.iter().find(|(it, ..)| *it == meaning)?;

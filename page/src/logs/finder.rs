@@ -1,5 +1,5 @@
-//! Searches by the browser's own expressions, in a worker (static/expressions.js): an expression
-//! can take for ever, and then it is ended.
+//! Runs a regular expression search in a worker (static/expressions.js), so that it can be
+//! terminated if it takes too long.
 
 use gloo_timers::callback::Timeout;
 use patternscope::logs::{Answer, Found, Search};
@@ -8,10 +8,10 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Event, MessageEvent, Worker};
 use yew::Callback;
 
-/// A search may take so long.
+/// Timeout of a search.
 const PATIENCE_MS: u32 = 10_000;
 
-/// A search on its way. Dropped, it is given up.
+/// A running search. Dropping it terminates the worker.
 pub struct Finder {
     worker: Worker,
     _heard: Closure<dyn FnMut(MessageEvent)>,
@@ -26,7 +26,7 @@ impl Drop for Finder {
 }
 
 impl Finder {
-    /// Begins a search. `told` gets what was found, or a sentence.
+    /// Starts a search. `told` receives the matches or an error message.
     pub fn begin(search: &Search, told: &Callback<Result<Found, String>>) -> Option<Finder> {
         let worker = Worker::new("./expressions.js").ok()?;
         let heard = {

@@ -1,4 +1,4 @@
-//! The form that takes a log: a file, a text, and how to read it where it does not say so itself.
+//! The form for opening a log: a file or pasted text, and optional expressions to parse it.
 
 use super::{Msg, YourLog};
 use crate::address::window;
@@ -9,14 +9,14 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Which expression is typed.
+/// The expression field being edited.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Typed {
     Event,
     Between,
 }
 
-/// A log to begin with: two orders for one bicycle, and the clock of the bank is behind.
+/// An example log: two orders for one bicycle, with the bank's clock running behind.
 const EXAMPLE: &str = "time,host,event,message
 09:00:00.000,shop,sends order 7 to the stock,order-7
 09:00:00.012,stock,receives order 7,order-7
@@ -33,10 +33,9 @@ const EXAMPLE: &str = "time,host,event,message
 09:00:00.058,shop,receives “paid”,paid-7
 ";
 
-/// Takes files that are dropped anywhere on the page, as long as the value lives.
+/// Accepts files dropped anywhere on the page, until this value is dropped.
 pub struct Drops([(&'static str, Heard); 2]);
 
-/// What hears of something that is dragged.
 type Heard = Closure<dyn FnMut(DragEvent)>;
 
 impl Drops {
@@ -66,18 +65,18 @@ impl Drop for Drops {
     }
 }
 
-/// The form.
+/// The form for opening a log.
 pub fn intake(link: &Scope<YourLog>, typed: &Expressions, has_text: bool) -> Html {
     let chosen = link.callback(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let files = field.files();
         let files = files.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at)));
         let files = files.collect();
-        // The same file can be chosen again.
+        // Clear the input, so that the same file can be chosen again.
         field.set_value("");
         Msg::Files(files)
     });
-    // The text stays in its field: a log is too long to be drawn again with every letter.
+    // The field is uncontrolled, because a log is too long to re-render on every keystroke.
     let pasted = link.batch_callback(|event: MouseEvent| {
         let button: web_sys::Element = event.target_unchecked_into();
         let form = button.closest(".taking").ok()??;

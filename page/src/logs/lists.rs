@@ -1,4 +1,4 @@
-//! Lists of events: what only one of two executions has, and what an event has to do with.
+//! Event lists: the differences between two executions, and an event's causal past and future.
 
 use super::{Msg, YourLog};
 use patternscope::lesson::many;
@@ -7,14 +7,14 @@ use patternscope::run::trace::Relation;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// So many events are in a list at most.
+/// Maximum number of events in a list.
 const LISTED: usize = 100;
 
 /// Two executions that are compared.
 pub struct Compared<'c> {
-    /// How many events both have.
+    /// Number of events that both have.
     pub shared: usize,
-    /// The name of each, and the events that only it has.
+    /// Each execution with its name and the events that only it has.
     pub only: [(String, &'c Execution, &'c Vec<u32>); 2],
 }
 
@@ -39,7 +39,7 @@ pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
     }
 }
 
-/// The past and the future of an event on this side, each with the nearest first.
+/// The causal past and future of an event, each with the nearest event first.
 pub fn influences(link: &Scope<YourLog>, side: usize, execution: &Execution, event: u32) -> Html {
     let relations = execution.trace.relations(event);
     let is = |relation: Relation, at: u32| relations[at as usize] == relation;
@@ -64,7 +64,7 @@ fn events(count: usize) -> String {
     many(count as u64, "event")
 }
 
-/// Each leads to its place in the diagram of this side.
+/// A list of events, each linking to its place in the diagram on `side`.
 fn list(link: &Scope<YourLog>, side: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {

@@ -1,5 +1,5 @@
-//! The log of somebody's own system in the diagram of the lab. In a released page this is a part of
-//! the program of its own, which comes when its page is opened.
+//! The log viewer, which shows the user's own logs in the space-time diagram. In a release build it
+//! is a separate wasm chunk, loaded when its page is opened.
 //!
 //! ```text
 //! file, drop, paste ─▶ text ─▶ Input ─┬─────────────────────────▶ Log ─▶ Side: diagram, search
@@ -36,7 +36,7 @@ use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
-/// How static/boot.js calls it, and how links do.
+/// The name of the chunk in static/boot.js, and of the page in links.
 pub const NAME: &str = patternscope::run::imported::NAME;
 
 fn inside(begin: &Begin) -> Html {
@@ -45,7 +45,7 @@ fn inside(begin: &Begin) -> Html {
 
 part!("your_log": pub fn draw(begin: &Begin) -> Html = inside);
 
-/// So many logs can be chosen again.
+/// Number of opened logs that are kept.
 const LOGS_MAX: usize = 8;
 
 const GUESSED: &str = "The names in this log do not say what is the host and what the event, so \
@@ -55,41 +55,41 @@ const GUESSED: &str = "The names in this log do not say what is the host and wha
 struct Opened {
     name: String,
     executions: Vec<Rc<Execution>>,
-    /// What is taken from which column, and the text, to read it again by others.
+    /// The column mapping, and the text for parsing it again with another mapping.
     table: Option<(Columns, Rc<str>)>,
 }
 
-/// What happens on the page. Numbers say which side.
+/// Messages of the log viewer. A leading `usize` is the index of a side.
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// One of them is read.
+    /// A file has been read.
     Read(String, Vec<u8>),
     /// A text was pasted and is to be shown.
     Pasted(String),
-    /// An expression was typed.
+    /// An expression was edited.
     Typed(Typed, String),
-    /// The last text once more, by other expressions.
+    /// Parse the last text again with the current expressions.
     Again,
-    /// This is to be taken from another column of the log that is shown, or from none.
+    /// Assign this role to another column of the current log, or to none.
     Column(Meaning, Option<usize>),
-    /// What the expression finds.
+    /// The result of the regular expression search.
     Found(Result<Found, String>),
-    /// Another execution on this side, or none.
+    /// Show another execution on this side, or close the side.
     Show(usize, Option<(usize, usize)>),
-    /// Something is done in a diagram.
+    /// An action in a diagram.
     Do(usize, Action),
-    /// An event is chosen from a list, and the diagram may be out of sight.
+    /// An event was chosen from a list, so its diagram may need scrolling into view.
     Look(usize, u32),
     Seek(usize, String),
     Next(usize, bool),
     Toggle(usize, NodeId),
     Choose(usize, String),
-    /// Keys ask for it, on the side that was used last.
+    /// A keyboard action for the side that was used last.
     Key(Action),
 }
 
-/// The page.
+/// The log viewer.
 pub struct YourLog {
     catalog: Rc<Catalog>,
     typed: Expressions,
@@ -157,7 +157,8 @@ impl Component for YourLog {
             Msg::Look(side, event) => {
                 self.act(side, Action::Go(event));
                 self.act(side, Action::Select(Some(Target::Event(event))));
-                // When the lists below it are drawn, so that the page is long enough.
+                // Wait until the lists below are rendered, so that the page is long enough to
+                // scroll.
                 Timeout::new(0, move || side::bring_up(side)).forget();
             }
             Msg::Seek(side, words) => {
@@ -217,7 +218,7 @@ impl Component for YourLog {
 }
 
 impl YourLog {
-    /// Reads files that are not too large; their size is known before they are read.
+    /// Reads the files, rejecting oversized ones before reading them.
     fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
         self.news = String::new();
         for file in files {
@@ -261,7 +262,7 @@ impl YourLog {
         self.news = format!("“{name}” is not shown. {why}");
     }
 
-    /// Shows a log that was read, in place of what was there; a comparison is asked for.
+    /// Shows a parsed log in place of the current ones. It does not start a comparison.
     fn show(&mut self, name: String, log: Result<Log, String>) {
         match log {
             Ok(Log { executions, columns }) => {
@@ -280,7 +281,7 @@ impl YourLog {
         }
     }
 
-    /// Reads the log that is shown again, with this meaning for another column.
+    /// Parses the current log again with `meaning` assigned to another column.
     fn read_by(&mut self, meaning: Meaning, column: Option<usize>) {
         let Some(place) = self.sides.first().map(|side| side.place) else { return };
         let Opened { name, executions, table: Some((columns, text)) } = &mut self.logs[place.0]
@@ -298,7 +299,7 @@ impl YourLog {
         }
     }
 
-    /// The name, with a number when another log has it: who looks at a file twice has changed it.
+    /// Returns `name`, numbered if it is taken. A file that is opened twice has probably changed.
     fn unused(&self, name: String) -> String {
         let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
         let numbered = (2..).map(|number| format!("{name} ({number})"));
@@ -317,7 +318,7 @@ impl YourLog {
         }
     }
 
-    /// Puts an execution on a side, or takes the side away, and compares what is there then.
+    /// Shows an execution on a side or closes the side, then updates the comparison.
     fn place(&mut self, side: usize, place: Option<(usize, usize)>) {
         let shown = place.and_then(|place| Some(Side::new(place, self.execution(place)?)));
         match (shown, side < self.sides.len()) {
@@ -348,13 +349,13 @@ impl YourLog {
             };
             side.session = Rc::new(Session::of_log(trace));
         }
-        // Both are shown where the first difference is.
+        // Move both sides to their first difference.
         for (side, event) in first.into_iter().flatten().enumerate() {
             event.map(|event| self.act(side, Action::Go(event)));
         }
     }
 
-    /// What each side has alone, with its name.
+    /// Returns the events that only one side has, with each side's name.
     fn compared(&self) -> Option<Compared<'_>> {
         let Difference { first, second, shared } = self.difference.as_ref()?;
         let [one, other] = self.sides.as_slice() else { return None };
@@ -376,7 +377,7 @@ impl YourLog {
         is_seen
     }
 
-    /// Which execution is shown, and which beside it.
+    /// The selectors for the shown execution and the one to compare it with.
     fn choices(&self, ctx: &Context<Self>) -> Html {
         let places = || {
             let logs = self.logs.iter().enumerate();
@@ -386,9 +387,9 @@ impl YourLog {
             let chosen = self.sides.get(side).map(|side| side.place);
             let beside = self.sides.first().map(|side| side.place).filter(|_| side > 0);
             let all: Vec<(usize, usize)> = places().collect();
-            // A browser keeps what was chosen by hand: another list is another field.
+            // Browsers keep a user's selection, so a new list needs a new element.
             let key = format!("{chosen:?} {}", self.logs.len());
-            // Nothing is compared with itself.
+            // An execution cannot be compared with itself.
             let options = all.clone().into_iter().enumerate();
             let options = options.filter(|(_, place)| Some(*place) != beside);
             let onchange = ctx.link().callback(move |event: Event| {

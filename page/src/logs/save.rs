@@ -1,4 +1,4 @@
-//! Saves a log for other programs: it comes with what else is saved, and not with the log's page.
+//! Exports a log. This code is in the lazy chunk with the other exports, not in the viewer's chunk.
 
 use crate::save::{save_drawing, save_text, whole};
 use patternscope::logs::{Execution, write};
@@ -7,13 +7,13 @@ use patternscope::view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Ta
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// An execution, and how its files are called.
+/// An execution to export, and the base name of its files.
 #[derive(Clone, Properties)]
 pub struct Logged {
     pub execution: Rc<Execution>,
-    /// What is looked at in it.
+    /// The cursor and the selection.
     pub session: Rc<Session>,
-    /// The hosts that are shown; `None`: all.
+    /// The visible hosts, or `None` for all.
     pub lanes: Option<Rc<[NodeId]>>,
     pub name: AttrValue,
 }
@@ -35,9 +35,9 @@ enum Format {
     Table,
 }
 
-/// So far apart are lanes in a picture.
+/// Lane height in an exported picture.
 const LANE: f64 = 48.0;
-/// So high is a line of its caption, and so wide a letter at most, on average.
+/// The caption's line height, and an upper bound on its average character width.
 const LINE: f64 = 22.0;
 const LETTER: f64 = 8.0;
 
@@ -73,7 +73,7 @@ fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
         Format::Svg => return drawing(log, format!("{name}.svg"), news),
         Format::Png => return drawing(log, format!("{name}.png"), news),
         Format::Shiviz => ("text/plain", "shiviz.log", write::shiviz(execution)),
-        // Not the name of a table that somebody has opened.
+        // Avoid the name of the CSV file that the user opened.
         Format::Table => ("text/csv", "events.csv", write::table(execution)),
         Format::Json => ("application/json", "json", write::json(execution)),
     };
@@ -92,7 +92,7 @@ fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
     });
 }
 
-/// Saves the diagram of the hosts that are shown, with what is selected in it.
+/// Saves the diagram of the visible hosts, including the selection.
 fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
     let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
@@ -116,7 +116,7 @@ fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
     save_drawing(name, &scene, Sheet::Diagram, told(news));
 }
 
-/// What the playhead stands at, and what is pale: who gets the picture has no page around it.
+/// Describes the current event and the faded ones, since the picture is seen without the page.
 fn caption(session: &Session) -> Vec<String> {
     let (at, record) = (session.cursor, session.trace.record(session.cursor));
     let host = record.node.map_or_else(String::new, |it| format!(" at {}", session.trace.name(it)));

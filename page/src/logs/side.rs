@@ -1,4 +1,4 @@
-//! One execution on the page: its diagram, and everything that can be asked of it.
+//! One side of the log viewer: an execution's diagram, with search and host filters.
 
 use super::Msg;
 use super::lists::influences;
@@ -19,9 +19,9 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// So many hosts have a button each; of more, some are chosen by a part of their names.
+/// Maximum number of hosts that get a button each. Larger logs are filtered by name.
 const BUTTONS_MAX: usize = 24;
-/// So many notes are shown at once.
+/// Number of notes shown before the rest are folded.
 const NOTES: usize = 4;
 
 const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
@@ -30,17 +30,17 @@ const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only o
 
 /// An execution that is shown.
 pub struct Side {
-    /// Which one: the log, and the execution in it.
+    /// Indices of the log and of the execution within it.
     pub place: (usize, usize),
     pub execution: Rc<Execution>,
     pub session: Rc<Session>,
     player: Player,
-    /// What is searched for, and every event that says it.
+    /// The search text, and the events that match it.
     pub words: String,
     found: Vec<u32>,
-    /// The hosts that are shown; `None`: as many as have room.
+    /// The visible hosts, or `None` for as many as fit.
     lanes: Option<Rc<[NodeId]>>,
-    /// How many hosts have a name that is asked for, if any is.
+    /// Number of hosts that match the name filter, if one is set.
     named: Option<usize>,
 }
 
@@ -60,7 +60,7 @@ impl Side {
         }
     }
 
-    /// Searches for `words`, and goes to the first event from here on that says them.
+    /// Searches for `words`. Returns the first match from the cursor on, wrapping around.
     pub fn seek(&mut self, words: String) -> Option<u32> {
         self.found = found(&self.execution, &words);
         self.words = words;
@@ -68,12 +68,12 @@ impl Side {
         self.found.iter().find(|at| **at >= here).or(self.found.first()).copied()
     }
 
-    /// The next event that was found, or the one before.
+    /// Returns the next or the previous match.
     pub fn next(&self, is_back: bool) -> Option<u32> {
         next(&self.found, self.session.cursor, is_back)
     }
 
-    /// Shows a host, or no longer; the last one stays.
+    /// Toggles a host's lane. The last visible lane cannot be hidden.
     pub fn toggle(&mut self, node: NodeId) {
         let all = (0..).map(NodeId).take(self.execution.trace.cast.len());
         let is_shown = |it: &NodeId| self.lanes.as_ref().is_none_or(|lanes| lanes.contains(it));
@@ -84,7 +84,7 @@ impl Side {
         }
     }
 
-    /// Shows the hosts whose names have one of these parts in them.
+    /// Shows the hosts whose names contain any of the comma-separated `parts`.
     pub fn choose(&mut self, parts: &str) {
         let parts: Vec<String> = parts.split(',').map(|part| part.trim().to_lowercase()).collect();
         let fits = |node: &NodeId| {
@@ -98,7 +98,7 @@ impl Side {
         self.lanes = (!lanes.is_empty()).then(|| lanes.into());
     }
 
-    /// What is shown of it; `at` says which side it is.
+    /// Renders the side with index `at`.
     pub fn view(&self, link: &Scope<super::YourLog>, at: usize, name: &str) -> Html {
         let trace = &self.execution.trace;
         let props = Props {
@@ -140,7 +140,7 @@ impl Side {
         }
     }
 
-    /// Where the log contradicts itself, and what could not be used.
+    /// Lists the log's contradictions and the lines that could not be used.
     fn notes(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
         let notes = &self.execution.notes;
         let told = &self.execution.told;
@@ -219,7 +219,7 @@ impl Side {
         }
     }
 
-    /// Whose lanes are shown.
+    /// The host filter.
     fn hosts(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
         let trace = &self.execution.trace;
         if trace.cast.len() > BUTTONS_MAX {
@@ -256,7 +256,7 @@ impl Side {
         }
     }
 
-    /// Everything that the log says of the event that is looked at.
+    /// The details of the current event.
     fn event(&self, link: &Scope<super::YourLog>, side: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
         let (record, told) = (trace.record(at), &self.execution.told[at as usize]);
@@ -281,14 +281,14 @@ impl Side {
     }
 }
 
-/// Shows the diagram of a side that may be out of sight.
+/// Scrolls a side's diagram into view.
 pub fn bring_up(side: usize) {
     let diagram = format!("[data-test=side-{side}] .frame");
     let diagram = window().document().and_then(|it| it.query_selector(&diagram).ok().flatten());
     diagram.into_iter().for_each(|it| it.scroll_into_view_with_bool(true));
 }
 
-/// A file's name without its end.
+/// Returns a sanitized file name without its extension.
 fn stem(name: &str) -> String {
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     let is_plain = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.');

@@ -1,5 +1,5 @@
-//! A row of cells: small boxes with a label and a value, what this step changed marked, and posts
-//! between them that say how far who has come; and two rows, entry by entry.
+//! The inspector's rows of cells, such as a log or a vector clock, with changes highlighted and
+//! position markers between cells. Also compares two rows entry by entry.
 
 use crate::widgets::size::use_size;
 use crate::words::prose;
@@ -11,25 +11,23 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// From so many cells on a row may scroll, and is then reached by keyboard.
+/// Number of cells from which a row may scroll and is therefore focusable.
 const MANY: usize = 24;
 
-/// The properties of a row of cells.
 #[derive(Properties)]
 pub struct Props {
-    /// Whose it is.
+    /// The node that owns the row.
     pub node: NodeId,
-    /// What the row is called, and what it says as a whole.
+    /// The row's accessible name, including its value.
     pub label: String,
-    /// The row.
     pub row: Row,
-    /// The row before this step, when it was there.
+    /// The row before this step, if it existed.
     pub old: Option<Row>,
-    /// Takes the label of a cell that is asked where it comes from.
+    /// Receives the label of a clicked cell, to look up where its value came from.
     pub asked: Callback<String>,
 }
 
-/// As long as they are the same, nothing is drawn again; a callback is new every time.
+/// Ignores the callback, which is new on every render.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let own = |props: &Props| (props.node, props.label.clone());
@@ -42,11 +40,11 @@ impl PartialEq for Props {
 pub fn Cells(props: &Props) -> Html {
     let list = use_node_ref();
     let row = &props.row;
-    // At the start, and in a row that was not there, nothing is compared.
+    // There is nothing to compare at the start, or for a new row.
     let old = props.old.as_ref().unwrap_or(row);
     let all = beside(&old.cells, &row.cells);
     let first = all.iter().position(Beside::changed);
-    // A row in a room that is not shown has no size yet.
+    // A row in a hidden tab has no size yet.
     let seen = use_size(&list).0 > 0.0;
     {
         let (list, log) = (list.clone(), grouped(&row.cells));
@@ -74,7 +72,7 @@ pub fn Cells(props: &Props) -> Html {
     }
 }
 
-/// Who has come to cell `at` of a row: marks of one name together, "match B C".
+/// The markers at cell `at`, grouped by name, as in "match B C".
 fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
@@ -99,7 +97,7 @@ fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     })
 }
 
-/// Scrolls a long row to the first cell that changed; a `log` else to its end.
+/// Scrolls a long row to its first changed cell. A `log` without changes scrolls to its end.
 fn show_changed(list: &NodeRef, log: bool) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     if list.scroll_height() <= list.client_height() {
@@ -157,7 +155,7 @@ fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
     }
 }
 
-/// The class of a tone.
+/// Returns the CSS class of a tone.
 pub fn tone(tone: Tone) -> Option<&'static str> {
     match tone {
         Tone::Plain => None,
@@ -168,7 +166,7 @@ pub fn tone(tone: Tone) -> Option<&'static str> {
     }
 }
 
-/// Two rows entry by entry; `first` and `second` say whose they are.
+/// Compares two rows entry by entry. `first` and `second` are their labels.
 pub fn columns(all: &[Column], first: &str, second: &str) -> Html {
     let line = |name: &str, value: fn(&Column) -> String| {
         html! {

@@ -1,4 +1,4 @@
-//! Same luck, other choices: this very run under every value of one parameter, side by side.
+//! "Compare settings": the current run with the same seed under every value of one parameter.
 
 use crate::address::href;
 use crate::panel::Panel;
@@ -16,40 +16,39 @@ use yew::prelude::*;
 /// Number of findings that stay in view above the table, which has all of them.
 const FINDINGS_SHOWN: usize = 2;
 
-/// What happens to the panel.
 pub enum Msg {
     /// Open the comparison, or close it.
     Toggle,
-    /// The run at this place is made, and says this.
+    /// The run with this index has this outcome.
     Made(usize, Outcome),
     /// Compare the values of this parameter.
     Choose(String),
-    /// Show what is the same everywhere, or hide it.
+    /// Toggle the rows that are equal in all runs.
     Same,
-    /// Show the table in a window of its own.
+    /// Show the table in a dialog.
     Enlarge,
-    /// That window is closed.
+    /// The dialog was closed.
     Closed,
 }
 
-/// The panel.
+/// The comparison panel.
 pub struct Compare {
     catalog: Catalog,
     link: Link,
-    /// The parameter that is asked for; none, as long as it is the pattern's own.
+    /// The chosen parameter, or `None` for the pattern's default.
     chosen: Option<String>,
     open: bool,
-    /// Whether lines that are the same everywhere are shown.
+    /// Whether rows that are equal in all runs are shown.
     same: bool,
-    /// What is shown, finished unless it is the first.
+    /// The displayed comparison. Only the first one is shown before it is complete.
     shown: Option<Variants>,
-    /// What is being made to take its place.
+    /// The comparison being computed to replace `shown`.
     making: Option<Variants>,
-    /// The runs for it.
+    /// The jobs for `making`.
     jobs: Vec<Job>,
-    /// Whether what is shown has been seen: then no open question hides it any more.
+    /// Whether the user has seen the result, after which an open question no longer hides it.
     seen: bool,
-    /// Whether the table is shown in a window of its own.
+    /// Whether the dialog is open.
     large: bool,
     dialog: NodeRef,
 }
@@ -74,7 +73,7 @@ impl Component for Compare {
         }
     }
 
-    /// Of another experiment nothing is known, but for the columns that are the same runs.
+    /// Recomputes when the experiment changes, reusing the columns whose runs are unchanged.
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
         let link = ctx.props().session.link.experiment();
         if link != self.link {
@@ -153,7 +152,7 @@ impl Component for Compare {
 }
 
 impl Compare {
-    /// The table in a window of its own, as wide as the page.
+    /// The table in a full-width dialog.
     fn window(&self, ctx: &Context<Self>, shown: Option<&Variants>) -> Html {
         let onclose = ctx.link().callback(|_: Event| Msg::Closed);
         let dialog = self.dialog.clone();
@@ -179,7 +178,7 @@ impl Compare {
         }
     }
 
-    /// The result in plain words, once every run is made.
+    /// The result in plain words, once all runs have finished.
     fn verdict(&self, variants: &Variants) -> Html {
         let lesson = self.catalog.get(&self.link.pattern);
         let Some(lesson) = lesson.filter(|_| variants.done() == variants.all.len()) else {
@@ -211,7 +210,7 @@ impl Compare {
         chosen.or(Variants::first(params, values, declared.study.compare))
     }
 
-    /// Begins to make what is to be shown, when somebody wants to see it.
+    /// Starts computing the comparison if the panel is open.
     fn begin(&mut self, ctx: &Context<Self>) {
         (self.making, self.jobs) = (None, Vec::new());
         let Some(lesson) = self.catalog.get(&self.link.pattern).filter(|_| self.open) else {
@@ -301,13 +300,13 @@ impl Compare {
     }
 }
 
-/// The head of a column: a click makes its choice.
+/// A column header. Clicking it applies the column's value.
 fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
     let send = panel.send.clone();
     let typed = variant.link.param(variants.name).map(str::to_string);
     let action = Action::SetParam(variants.name, typed);
     let onclick = Callback::from(move |event: MouseEvent| {
-        // A click for a new tab or window is the browser's.
+        // Leave clicks that open a new tab or window to the browser.
         if event.button() == 0 && !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
             send.emit(action.clone());
@@ -345,7 +344,7 @@ fn row(variants: &Variants, line: &Line) -> Html {
     }
 }
 
-/// What a cell says; what is broken leads to the event.
+/// A cell's content. A violation links to its event.
 fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
     match cell {
         Some(Cell { text, tone: Tone::Bad, event: Some(event) }) => {
@@ -379,7 +378,7 @@ fn tone(cell: &Cell) -> Option<&'static str> {
     }
 }
 
-/// What of parameters, script and interventions is not the same under another value.
+/// Lists the parameters, script lines and interventions that differ under another value.
 fn remarks(variants: &Variants) -> Html {
     let line = |variant: &Variant| {
         let all = variants.remarks(variant);

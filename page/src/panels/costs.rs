@@ -1,4 +1,4 @@
-//! What the whole run cost, and what is measured in it.
+//! The costs and metrics of the whole run.
 
 use crate::panel::Panel;
 use patternscope::lesson::figure;

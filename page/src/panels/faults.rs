@@ -1,4 +1,4 @@
-//! Faults, thrown by hand at the moment that is looked at.
+//! Controls for injecting faults and commands at the current moment.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Acts;

@@ -1,4 +1,4 @@
-//! One parameter: a slider, a list, a switch or a text, and the way back to its default.
+//! The editor of one parameter: a slider, list, switch or text field, with a reset button.
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -7,7 +7,7 @@ use patternscope::session::{Action, Session};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// A slider with more stops than this cannot be set with a finger.
+/// Maximum number of slider steps that can still be set by touch.
 pub const STOPS_MAX: i64 = 1_000;
 
 /// A parameter and what is needed to change it.
@@ -26,13 +26,13 @@ impl Editor {
         self.panel.send.emit(Action::SetParam(self.param.name, text));
     }
 
-    /// Sets the parameter; its default is set by saying nothing.
+    /// Sets the parameter. A default value is omitted from the link.
     fn set(&self, value: Value) {
         let default = self.param.default_for(self.values());
         self.send((value != default).then(|| self.param.text(value)));
     }
 
-    /// Sets the parameter to what was typed, be it right or wrong.
+    /// Sets the parameter to typed text, even if the text is invalid.
     pub fn say(&self, text: String) {
         match self.param.parse(&text, self.values()) {
             Ok(value) => self.set(value),
@@ -41,8 +41,8 @@ impl Editor {
     }
 }
 
-/// The field of one parameter, with a key: which fields there are depends on the values, and none
-/// must take over what was typed into another one.
+/// The field of one parameter. It is keyed, because the set of fields depends on the values and a
+/// field must not inherit text typed into another.
 pub fn field(panel: &Panel, param: &Param) -> Html {
     let declared = &panel.session.declared;
     let editor = Editor { panel: panel.clone(), param: param.clone() };
@@ -96,7 +96,7 @@ fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
     session.link.param(param.name).map(|_| (format!("default {default}"), None))
 }
 
-/// A letter that stands for the parameter in the literature is set in full ink: **N** replicas.
+/// Renders a label with its leading symbol in bold, as in "**N** replicas".
 fn label(text: &'static str) -> Html {
     match text.split_once(' ') {
         Some((letter, rest)) if letter.len() == 1 => {
@@ -150,7 +150,7 @@ pub fn choice(
     }
 }
 
-/// A number or a length of time, perhaps switched off.
+/// The editor of a number or a duration, with a switch if it can be off.
 fn amount(editor: &Editor, value: Value, id: &str) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
@@ -230,7 +230,7 @@ pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     }
 }
 
-/// A button to the next rounder value, down or up; for a seed, to the next seed.
+/// A button that steps a duration to the next round value, or a number such as a seed by one.
 fn nudge(editor: &Editor, value: Value, up: bool) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());

@@ -1,4 +1,4 @@
-//! Guarantees: what holds so far, what is broken and where, what is not promised and why.
+//! The guarantees panel: which hold so far, which are broken and where, and which do not apply.
 
 use crate::panel::{Panel, Stands, go_to};
 use crate::widgets::icon::icon;
@@ -8,7 +8,7 @@ use patternscope::session::verdict::Sign;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// Every property and how it stands at this event.
+/// Lists every guarantee with its status at the current event.
 pub fn guarantees(panel: &Panel) -> Html {
     html! {
         <section class="block" aria-labelledby="guarantees-title" data-test="guarantees">
@@ -64,7 +64,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
     }
 }
 
-/// The words with a full stop.
+/// Appends a period if there is none.
 fn ended(words: String) -> String {
     if words.ends_with('.') { words } else { format!("{words}.") }
 }

@@ -128,7 +128,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     }
 }
 
-/// Another node's row of cells beside this one's, when they count the same things.
+/// Compares this node's row of cells with another node's, if the rows are comparable.
 fn beside(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
     let others = session.comparable(node);

@@ -1,5 +1,4 @@
-//! Everything that is done to the cluster, by the script and by hand: each at its time, to be
-//! changed or taken back.
+//! The list of scripted and manual interventions, with buttons to edit or remove them.
 
 use crate::panel::{Panel, Stands};
 use crate::widgets::icon::icon;
@@ -12,7 +11,7 @@ use patternscope::view::Target;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The list of acts, in order of time; what is left out comes last.
+/// The interventions in time order, with skipped ones last.
 #[component]
 pub fn Acts(panel: &Panel) -> Html {
     let session = &panel.session;
@@ -113,12 +112,12 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
 #[derive(Properties, Clone, PartialEq)]
 struct EditorProps {
     panel: Panel,
-    /// The place of the intervention in the link.
+    /// Index of the intervention in the link.
     place: u32,
     close: Callback<()>,
 }
 
-/// The form of one intervention: when, and what, as links say it.
+/// The form that edits an intervention's time and text, in link syntax.
 #[component]
 fn Editor(props: &EditorProps) -> Html {
     let (time, what) = (use_node_ref(), use_node_ref());

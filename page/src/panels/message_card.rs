@@ -1,4 +1,4 @@
-//! One message: where it comes from and goes, and what can be done about it.
+//! The details of one message, with the faults that can be applied to it.
 
 use crate::panel::{Panel, Stands, go_to};
 use crate::stage::toolbar::letter_buttons;

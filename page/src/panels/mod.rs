@@ -26,25 +26,25 @@ use patternscope::session::Session;
 use patternscope::session::verdict::Sign;
 use yew::prelude::*;
 
-/// What can be opened.
+/// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Which {
     /// The algorithm, where it has no column of its own.
     Algorithm,
-    /// Parameters, network, seed, and what is done to the cluster.
+    /// Parameters, network settings, the seed and interventions.
     Settings,
-    /// What must hold, and how it stands.
+    /// The guarantees and their verdicts.
     Guarantees,
     /// A tree, such as the plan of a query, by its name.
     Tree(&'static str),
     /// The state of a node.
     Inspect,
-    /// Other settings, other seeds, every order.
+    /// Comparisons, surveys and model checks.
     Measure,
 }
 
 impl Which {
-    /// Its word on the page and in tests.
+    /// Returns the panel's label and its test id.
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Which::Algorithm => ("Algorithm", "algorithm"),
@@ -57,7 +57,7 @@ impl Which {
     }
 }
 
-/// What stands in the column when nothing is opened.
+/// The column's content when no panel is open.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Base {
     /// The lines of the algorithm.
@@ -67,12 +67,12 @@ pub enum Base {
 }
 
 impl Base {
-    /// The best that this run has.
+    /// Returns the listing if the run has one, or else the node state.
     pub fn of(session: &Session) -> Base {
         if session.trace.algorithm.rows.is_empty() { Base::State } else { Base::Listing }
     }
 
-    /// What it is called in a row of words.
+    /// Returns the label in the tool menu.
     pub fn word(self) -> &'static str {
         match self {
             Base::Listing => "Algorithm",
@@ -81,13 +81,12 @@ impl Base {
     }
 }
 
-/// The properties of the column.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    /// What is opened.
+    /// The open panel.
     pub open: Option<Which>,
-    /// Opens something, or closes it.
+    /// Opens a panel, or closes it with `None`.
     pub show: Callback<Option<Which>>,
 }
 
@@ -96,7 +95,7 @@ pub struct Props {
 pub fn Panels(props: &Props) -> Html {
     let Props { panel, open, show } = props;
     let session = &panel.session;
-    // What is measured is not forgotten when it is closed.
+    // Keep the Measure panel mounted once opened, so that its results survive closing it.
     let measured = use_mut_ref(|| false);
     *measured.borrow_mut() |= *open == Some(Which::Measure);
     let base = Base::of(session);
@@ -138,7 +137,7 @@ pub fn Panels(props: &Props) -> Html {
     }
 }
 
-/// The words.
+/// The tool menu.
 fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
     let tree = panel.session.trace.tree.map(Which::Tree);
     let all = [Which::Algorithm, Which::Settings, Which::Guarantees].into_iter().chain(tree);
@@ -161,7 +160,7 @@ fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
     html! { <nav class="menu" aria-label="Tools">{ for all.map(word) }</nav> }
 }
 
-/// Whether all that is promised holds so far.
+/// An icon that shows whether any guarantee is broken so far.
 fn standing(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.stands(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);

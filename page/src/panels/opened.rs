@@ -1,4 +1,4 @@
-//! What is in the panels that slide over the algorithm.
+//! The contents of the Settings, Inspect and Measure panels.
 
 use super::compare::Compare;
 use super::costs::costs;
@@ -10,7 +10,7 @@ use super::survey::Many;
 use crate::panel::{Panel, Steady};
 use yew::prelude::*;
 
-/// Parameters, network, and what is done to the cluster.
+/// The Settings panel: parameters, network settings and interventions.
 pub fn set(panel: &Panel) -> Html {
     html! {
         <>
@@ -20,7 +20,7 @@ pub fn set(panel: &Panel) -> Html {
     }
 }
 
-/// The state of a node, and what the whole run cost.
+/// The Inspect panel: a node's state and the run's costs.
 pub fn state(panel: &Panel) -> Html {
     html! {
         <>
@@ -33,7 +33,7 @@ pub fn state(panel: &Panel) -> Html {
     }
 }
 
-/// More than one run: other seeds, other settings, every order.
+/// The Measure panel: surveys, comparisons and model checks.
 #[component]
 pub fn Measured(panel: &Panel) -> Html {
     let session = &panel.session;

@@ -1,4 +1,4 @@
-//! Every order: what is proved of the pattern by trying all stories within bounds, here and now.
+//! "All orderings": runs the pattern's bounded model checks and shows their results.
 
 use crate::address::href;
 use crate::widgets::underway::Underway;
@@ -14,24 +14,22 @@ use patternscope::session::jobs::{News, Order};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of the panel.
 #[derive(Properties, Clone)]
 pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Nothing here depends on more than the pattern.
+/// The panel depends only on the pattern.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.session.trace.pattern == other.session.trace.pattern
     }
 }
 
-/// What happens to the panel.
 pub enum Msg {
     /// Begin this check, or stop it.
     Toggle(usize),
-    /// How far this check is, and whether that is all.
+    /// Progress of this check, and whether it has finished.
     Told(usize, News, bool),
 }
 
@@ -67,7 +65,7 @@ fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
     }
 }
 
-/// The panel.
+/// The panel of model checks.
 pub struct Checks {
     /// Every check, with its two possible verdicts and its bounds in words.
     all: Vec<(&'static Check, Headlines, AttrValue)>,
@@ -147,7 +145,7 @@ impl Checks {
                     <button class="button small" data-test="check-run" {onclick}
                         aria-label={format!("{word}: {}", check.title)}>{ word }</button>
                 </div>
-                // How many states come before something breaks is not known.
+                // Progress is unknown for a check that is expected to find a violation.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
                     <Underway label="States tried" share={f64::from(states) / f64::from(all)} />
                 }
@@ -165,7 +163,7 @@ impl Checks {
     }
 }
 
-/// "Clinic A: write “penicillin” · Clinic B: read the record; up to 1 message lost"
+/// Describes a check's bounds, such as "Clinic B: read the record; up to 1 message lost".
 fn bounds(check: &Check, asked: &[String]) -> String {
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
     let some = [
@@ -200,7 +198,7 @@ fn bounds(check: &Check, asked: &[String]) -> String {
     all.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
-/// Counted time in words.
+/// Describes the bounds of a check with discrete time.
 fn counted(pace: &Pace) -> Vec<String> {
     let Pace { tick, ticks, longest, rates, failing, pauses } = pace;
     let mut words = vec![format!("{ticks} ticks of {tick}")];

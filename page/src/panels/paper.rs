@@ -1,5 +1,5 @@
-//! What a sheet of paper shows besides the run: everything that was told, the guarantees and a
-//! node's state. On the screen each is a click away; nobody can click on paper.
+//! Extra content for printing: the story so far, the guarantees and a node's state. On screen, each
+//! of these is behind a click.
 
 use super::guarantees::guarantees;
 use super::inspector::inspector;
@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-/// Whether the page is laid out for paper, now and whenever that changes.
+/// Returns whether the page is laid out for print, and re-renders when that changes.
 #[hook]
 fn use_paper() -> bool {
     let paper = use_state(|| false);
@@ -31,7 +31,7 @@ fn use_paper() -> bool {
     *paper
 }
 
-/// What is printed below the run.
+/// The section printed below the run.
 #[component]
 pub fn Paper(panel: &Panel) -> Html {
     let printing = use_paper();

@@ -1,4 +1,4 @@
-//! Splitting the network: choose who is on one side; everybody else is on the other.
+//! The form for partitioning the network. The user picks one side, and the rest form the other.
 
 use crate::panel::Panel;
 use crate::widgets::forms::{many, node_field, nodes};
@@ -6,7 +6,7 @@ use patternscope::lesson::SortedSet;
 use patternscope::session::{Action, NodeId};
 use yew::prelude::*;
 
-/// The form of a partition, and healing.
+/// The controls that create and heal a partition.
 #[component]
 pub fn Partition(panel: &Panel) -> Html {
     let side = use_state(SortedSet::<NodeId>::new);

@@ -1,5 +1,5 @@
-//! What many runs measured: charts of means with their 95 % bands and of what theory expects, and
-//! the same as a table. Every point leads to a run that is near it.
+//! Survey results as charts and tables: means with 95% confidence bands, and theoretical values.
+//! Each point links to a run close to its mean.
 
 use crate::address::href;
 use crate::widgets::svg::{number, overlaid, picture};
@@ -13,14 +13,13 @@ use yew::prelude::*;
 const WIDTH: f64 = 280.0;
 const HEIGHT: f64 = 160.0;
 
-/// Who asked: of what nobody declared the table is what is looked at first.
+/// The origin of a survey. An ad hoc survey shows its table unfolded.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
     Declared,
     AtHand,
 }
 
-/// The properties of an answer.
 #[derive(Properties)]
 pub struct Props {
     pub survey: Rc<Survey>,
@@ -28,7 +27,7 @@ pub struct Props {
     pub asked: Asked,
 }
 
-/// Comparing all that was measured would take as long as drawing it.
+/// Compares surveys by pointer, because a deep comparison would cost as much as rendering.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.survey, &other.survey)
@@ -36,10 +35,10 @@ impl PartialEq for Props {
     }
 }
 
-/// What a row has measured for a chart, and the address of a run near the mean.
+/// A row's summary for one chart, and the address of a run close to the mean.
 type Seen = Option<(Summary, String)>;
 
-/// That of every row, line by line. It sorts every sample, so chart and table share it.
+/// Summarizes every row of every series. This sorts all samples, so the chart and table share it.
 fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
     let one = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
@@ -48,10 +47,10 @@ fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
     survey.lines.iter().map(|line| line.rows.iter().map(one).collect()).collect()
 }
 
-/// The answer so far.
+/// The survey's results so far.
 #[component]
 pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
-    // Tables that nobody sees would take half of the time of every drawing.
+    // Rendering folded tables would take half of the render time.
     let was_opened = use_state_eq(|| false);
     let open = was_opened.setter();
     let ontoggle = move |_: Event| open.set(true);
@@ -112,14 +111,14 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         lines: survey.lines.iter().zip(seen).map(line).collect(),
     };
     let plotted = graph(&drawn, WIDTH, HEIGHT);
-    // The table has the same links for those who come by keyboard.
+    // The table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
         let (seen, href) = seen[*line][*value].clone().unzip();
         let seen = seen.map(|seen| measured(&seen, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
         let told = format!("{name}{}: {seen}. Opens a run near this mean.", row.value);
-        // A point must not catch what is meant for its neighbour.
+        // Hit areas of neighboring points must not overlap.
         let others = plotted.marks.iter().filter(|other| (other.0, other.1) != (*line, *value));
         let halves = others.map(|(.., other)| (other.x - at.x).hypot(other.y - at.y) / 2.0);
         let r = number(halves.fold(9.0, f64::min).max(2.0));
@@ -137,7 +136,7 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
     }
 }
 
-/// "12.5 ± 0.4", or, of a share, "0.03 (0.01–0.08)".
+/// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
 fn measured(seen: &Summary, plot: &Plot) -> String {
     let [mean, low, high, margin] =
         [seen.mean, seen.band.0, seen.band.1, seen.margin()].map(reading);
@@ -153,7 +152,7 @@ fn table(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         all.filter_map(|(row, seen)| Some((row, seen.as_ref()?.0)))
     };
     let theory = rows().any(|(row, _)| row.expected(plot.metric).is_some());
-    // Of fewer than a thousand, one in a thousand is only the largest.
+    // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
     let tail = if enough { "99.9 %" } else { "largest" };
     let named = survey.lines.iter().any(|line| !line.name.is_empty());

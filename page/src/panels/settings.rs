@@ -1,4 +1,4 @@
-//! The form of the parameters, made from their declaration alone.
+//! The parameter form, generated from the pattern's declarations.
 
 use crate::panel::Panel;
 use crate::panels::field::field;
@@ -7,7 +7,7 @@ use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
 
-/// The parameters, what the pattern is about first.
+/// All parameters, with the pattern's main ones first.
 pub fn parameters(panel: &Panel) -> Html {
     let session = &panel.session;
     let changed = !session.link.same_experiment(&Link::of(&session.link.pattern));
@@ -29,12 +29,12 @@ pub fn parameters(panel: &Panel) -> Html {
     }
 }
 
-/// Those that do something beside the others, and those that the link names all the same.
+/// Returns the group's parameters that apply to the current settings or are set in the link.
 fn members(panel: &Panel, group: Group) -> Vec<&Param> {
     let declared = &panel.session.declared;
     let all = declared.params.iter().filter(|param| param.group == group);
     let typed = |param: &Param| panel.session.link.param(param.name).is_some();
-    // Rules are switched where they stand: in the algorithm.
+    // Rules are switched in the algorithm listing.
     let all = all.filter(|param| !matches!(param.kind, Kind::Several(_)));
     all.filter(|param| param.applies(&declared.values) || typed(param)).collect()
 }
@@ -46,7 +46,7 @@ fn fields(panel: &Panel, group: Group) -> Html {
     }
 }
 
-/// A group that is folded until something in it is not as usual.
+/// A folded group that shows how many of its parameters were changed.
 fn folded(panel: &Panel, group: Group, title: &'static str) -> Html {
     let members = members(panel, group);
     let changed = members.iter().filter(|param| panel.session.link.param(param.name).is_some());

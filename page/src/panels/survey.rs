@@ -1,5 +1,4 @@
-//! Many seeds: what a pattern declares to be measured, and the experiment at hand with other luck;
-//! beside what is measured, what theory expects.
+//! "Many runs": the pattern's predefined surveys, and the current experiment over many seeds.
 
 use crate::address::href;
 use crate::panels::plot::{Answer, Asked};
@@ -15,46 +14,45 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Runs for each value, where nobody declared how many.
+/// Number of runs per value in an ad hoc survey.
 const RUNS: u32 = 400;
 /// Number of findings that stay in view above the charts.
 const FINDINGS_SHOWN: usize = 2;
-/// How long what is drawn may be behind what is measured.
+/// Minimum interval between redraws while results arrive.
 const PAINT_MS: f64 = 200.0;
 
-/// The properties of the panel.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// A question: a declared one by its number, or what is asked of the experiment at hand.
+/// Identifies a survey: a predefined one by index, or the one of the current experiment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Question {
     Declared(usize),
     Own,
 }
 
-/// What happens to the panel.
 pub enum Msg {
-    /// Run them, or stop.
+    /// Start or stop a survey.
     Toggle(Question),
-    /// What was measured of this row.
+    /// Results for this row.
     Measured(Question, usize, News),
-    /// Look at this metric.
+    /// Show this metric.
     Metric(String),
-    /// Vary this parameter; none, when empty.
+    /// Vary this parameter, or none if the name is empty.
     Vary(String),
-    /// With the story, or without it.
+    /// Run with or without the story's script.
     Under(String),
 }
 
-/// The panel.
+/// The survey panel.
 pub struct Many {
     catalog: Catalog,
     link: Link,
     surveys: SortedMap<Question, Survey>,
-    /// Each of them as it was drawn last, and when. News of one draws no other.
+    /// Each survey's last drawn snapshot and its time, so that one survey does not redraw the
+    /// others.
     drawn: SortedMap<Question, (Rc<Survey>, f64)>,
     running: SortedMap<Question, Vec<Job>>,
     metric: Option<String>,
@@ -79,8 +77,8 @@ impl Component for Many {
         }
     }
 
-    /// What was measured of another experiment says nothing about this one, unless this is one of
-    /// the runs that were measured.
+    /// Discards the results when the experiment changes, unless the new one is among the measured
+    /// runs.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {
@@ -157,14 +155,14 @@ impl Many {
         self.running.contains_key(&asked)
     }
 
-    /// Forgets what was measured of the experiment at hand.
+    /// Discards the survey of the current experiment.
     fn forget(&mut self) {
         self.surveys.remove(&Question::Own);
         self.drawn.remove(&Question::Own);
         self.running.remove(&Question::Own);
     }
 
-    /// Begins, or goes on with what was stopped.
+    /// Starts a survey, or resumes a stopped one.
     fn begin(&mut self, ctx: &Context<Self>, asked: Question) {
         let Some(lesson) = self.catalog.get(&self.link.pattern) else { return };
         let stopped = self.surveys.get(&asked).is_some_and(|survey| survey.progress() < 1.0);
@@ -188,10 +186,10 @@ impl Many {
         self.running.insert(asked, jobs);
     }
 
-    /// Adds what was measured; whether it is to be drawn now.
+    /// Adds results. Returns whether to redraw now.
     fn take(&mut self, asked: Question, row: usize, news: News) -> bool {
         let (Some(survey), News::Measured(tally)) = (self.surveys.get_mut(&asked), news) else {
-            // Nobody can measure it now: the button offers to go on.
+            // The job could not run. Stop, so that the button offers to resume.
             return self.running.remove(&asked).is_some();
         };
         survey.take(row, tally);
@@ -206,7 +204,7 @@ impl Many {
         paints
     }
 
-    /// Has all drawn that is known of this question.
+    /// Takes a new snapshot of a survey for drawing.
     fn draw(&mut self, asked: Question) {
         if let Some(survey) = self.surveys.get(&asked) {
             self.drawn.insert(asked, (Rc::new(survey.clone()), js_sys::Date::now()));
@@ -239,7 +237,7 @@ impl Many {
         }
     }
 
-    /// A declared question, and its answer as far as it is known.
+    /// A predefined survey with its results so far.
     fn item(&self, ctx: &Context<Self>, at: usize, sweep: &Sweep) -> Html {
         let asked = Question::Declared(at);
         html! {
@@ -322,7 +320,7 @@ impl Many {
         }
     }
 
-    /// What the runs are runs of.
+    /// Describes the experiment that was measured.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
         if survey.has(&self.link) {
             return html! { "Measured: this experiment as it is, with all that is done in it." };
@@ -379,13 +377,13 @@ impl Many {
     }
 }
 
-/// What is chosen in a select.
+/// Returns the value of the `<select>` that fired the event.
 pub fn value(event: &Event) -> String {
     let select: HtmlSelectElement = event.target_unchecked_into();
     select.value()
 }
 
-/// In how many runs a guarantee was found broken.
+/// Lists the number of runs in which each guarantee was broken.
 fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
     let told = |(name, row): (&str, &SurveyRow)| {

@@ -1,4 +1,4 @@
-//! Draws a scene, and animates the way from one scene to the next.
+//! Draws a scene and animates the transition to the next one.
 
 use super::patch::{Group, Handle, sync};
 use crate::address::window;
@@ -111,7 +111,7 @@ impl Component for Animation {
 }
 
 impl Animation {
-    /// Brings the elements in step with the scene that is shown.
+    /// Updates the DOM to match the current frame.
     fn draw(&mut self, ctx: &Context<Self>) {
         let scene = &self.shown;
         let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();

@@ -1,4 +1,4 @@
-//! One sentence under the stage: what happened at this event. Announced to screen readers.
+//! The caption below the stage, which describes the current event. Screen readers announce it.
 
 use crate::panel::Panel;
 use crate::words;
@@ -7,10 +7,10 @@ use patternscope::session::Session;
 use patternscope::view::stage::cuts_in_words;
 use yew::prelude::*;
 
-/// A longer text is set smaller: below the stage there is room for two lines.
+/// Length above which the font shrinks, since there is room for only two lines.
 const LONG: usize = 130;
 
-/// The sentence of the event that is looked at.
+/// The caption of the current event.
 pub fn caption(panel: &Panel) -> Html {
     caption_with(panel, Html::default())
 }
@@ -29,9 +29,9 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
         RecordKind::Fault => "change",
         RecordKind::Fate => "message",
     };
-    // The others are a click on “Guarantees” away.
+    // Only the most important violation is shown. The Guarantees panel lists the rest.
     let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
-    // A chapter tells what breaks in its own time, which may be after a question.
+    // A chapter reveals a violation at its own pace, possibly after a question.
     let broken = trace.statements().most_important(broken);
     let broken = broken.filter(|_| panel.session.part().is_none());
     let letters = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
@@ -64,8 +64,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     }
 }
 
-/// What the eye finds beside the run, for who listens: what the story tells, asks and judges at
-/// this event, and the line that runs.
+/// Returns text for screen readers: the story, question, verdicts and running line at this event.
 fn beside(session: &Session) -> String {
     let mut all = String::new();
     let told = session.trace.beats.iter().filter(|told| told.at == Some(session.cursor));
@@ -90,7 +89,7 @@ fn beside(session: &Session) -> String {
     all
 }
 
-/// A note as a sentence of its own.
+/// Capitalizes and punctuates an announcement.
 fn sentence(text: &str) -> String {
     let text = words::capital(text);
     if text.ends_with(['.', '?', ':']) { text } else { format!("{text}.") }

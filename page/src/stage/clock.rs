@@ -1,5 +1,4 @@
-//! A node's own clock, set by hand: how far it is off, and how fast it runs; by turning its dial or
-//! by typing.
+//! The form that sets a node's clock offset and rate, by dial or by typing.
 
 use crate::stage::dial::{DialOfClock, Setting, offset_words};
 use crate::words;
@@ -9,7 +8,6 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The properties of the form.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
@@ -17,10 +15,10 @@ pub struct Props {
     pub node: NodeId,
 }
 
-/// A clock that is true.
+/// A clock without offset or drift.
 const TRUE: Setting = (0, 1_000_000);
 
-/// A node's clock.
+/// The editor of a node's clock.
 #[component]
 pub fn Clock(props: &Props) -> Html {
     let (session, node) = (&props.session, props.node);
@@ -28,7 +26,7 @@ pub fn Clock(props: &Props) -> Html {
     let clock = trace.dials.after(node, session.cursor);
     let now = trace.record(session.cursor).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
-    // What is being turned is forgotten as soon as the clock is set, here or elsewhere.
+    // Discard the preview as soon as the clock is set, here or elsewhere.
     let turning = use_state(|| None::<Setting>);
     {
         let turning = turning.setter();
@@ -65,14 +63,13 @@ pub fn Clock(props: &Props) -> Html {
     }
 }
 
-/// The properties of what is typed.
 #[derive(Properties, Clone, PartialEq)]
 struct TypedProps {
     props: Props,
     turned: Setting,
 }
 
-/// Offset and rate, exactly.
+/// Text fields for the exact offset and rate.
 #[component]
 fn Typed(TypedProps { props, turned }: &TypedProps) -> Html {
     let (offset, rate) = (use_node_ref(), use_node_ref());

@@ -1,4 +1,4 @@
-//! A command of the pattern, as a form made from its declaration.
+//! The form for a pattern's command, generated from its declaration.
 
 use crate::widgets::forms::{node_select, nodes};
 use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row};
@@ -8,13 +8,12 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The properties of a command's form.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
     pub send: Callback<Action>,
     pub spec: CommandSpec,
-    /// Whom it is given to; else that is chosen in the form.
+    /// The target node. With `None`, the form has a field for it.
     #[prop_or_default]
     pub to: Option<NodeId>,
     #[prop_or_default]
@@ -55,7 +54,7 @@ pub fn Command(props: &Props) -> Html {
         })
     };
     let offers: Vec<Vec<Offer>> = spec.args.iter().map(|arg| offers(session, to, arg)).collect();
-    // What was chosen of a card may have left it since.
+    // The chosen row may have left the node's card since.
     let said = typed.iter().zip(&offers).map(|(text, offers)| {
         let known = offers.iter().find(|offer| offer.name == *text).or(offers.first());
         known.map_or_else(|| text.clone(), |offer| offer.name.clone())
@@ -111,9 +110,9 @@ pub fn Command(props: &Props) -> Html {
 
 /// A row of a card that an argument may name.
 struct Offer {
-    /// How a link names it.
+    /// The row's name in a link.
     name: String,
-    /// What it says.
+    /// The row's value.
     value: String,
 }
 
@@ -151,8 +150,8 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<St
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(least, _, usual) => session.suggested_number(least, usual).to_string(),
         ArgKind::Row(..) => String::new(),
-        // The pattern's choice, or the node that was clicked; else the last, because the first is
-        // the one that is asked.
+        // Prefer the pattern's choice, then the clicked node, then the last node, because the first
+        // one receives the command.
         ArgKind::Node(kind) if kind == spec.to => {
             let lesson = patternscope::patterns::catalog().get(trace.pattern);
             let usual = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
@@ -161,7 +160,8 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<St
             meant.map_or_else(String::new, |actor| actor.code.clone())
         }
         ArgKind::Node(kind) => {
-            // A second node of a kind is another one: money goes from one account to the next.
+            // Two arguments of one kind default to different nodes, as in a transfer between
+            // accounts.
             let earlier = spec.args.iter().take_while(|other| other.label != arg.label);
             let same = earlier.filter(|other| other.kind == arg.kind).count();
             let mut fitting = trace.cast.iter().filter(|actor| actor.kind == kind);

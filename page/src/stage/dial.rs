@@ -1,5 +1,6 @@
-//! A clock's dial, to be turned: the hand sets how far the clock is off, the ring how fast it runs.
-//! What is being turned is only shown; it is done when the hand lets go, or the keys rest.
+//! An interactive clock dial. The hand sets the offset and the ring sets the rate.
+//!
+//! Turning only previews a setting. It is applied on release, or shortly after the last key press.
 
 use gloo_timers::callback::Timeout;
 use patternscope::session::{LocalTime, Span};
@@ -10,49 +11,48 @@ use yew::prelude::*;
 
 /// Half the width of the dial.
 const HALF: f64 = 54.0;
-/// Where the knob of the ring, the end of the hand and that of true time are.
+/// Radii of the ring's knob, the clock's hand and the hand for true time.
 const RING: f64 = 46.0;
 const HAND: f64 = 29.0;
 const TRUE_HAND: f64 = 34.0;
-/// A press further out than this turns the ring.
+/// Radius beyond which a press turns the ring.
 const BETWEEN: f64 = 39.0;
-/// So long after the last key it is done.
+/// Debounce delay for keyboard changes.
 const REST_MS: u32 = 600;
 
-/// How a clock is set: offset in microseconds, rate in parts per million.
+/// A clock's offset in microseconds and its rate in parts per million.
 pub type Setting = (i64, u32);
 
-/// The properties of a dial.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
-    /// Whose clock it is.
+    /// The node's name.
     pub name: AttrValue,
     pub dial: Dial,
-    /// What the clock would show without its offset.
+    /// The clock's reading without its offset.
     pub ran: LocalTime,
     /// True time.
     pub now: LocalTime,
-    /// As the clock is set.
+    /// The current setting.
     pub setting: Setting,
-    /// As it is being turned.
+    /// The previewed setting.
     pub turned: Setting,
-    /// It is being turned.
+    /// Receives a preview.
     pub turn: Callback<Setting>,
-    /// It is to be set so.
+    /// Receives the final setting.
     pub set: Callback<Setting>,
 }
 
-/// What is turned.
+/// The part being turned.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Part {
     Hand,
     Ring,
 }
 
-/// What a press has hold of: the part, the angle last seen, how far it was turned by now.
+/// A drag in progress: the part, the last angle and the total rotation.
 type Grip = Option<(Part, f64, f64)>;
 
-/// A dial.
+/// The dial of a node's clock.
 #[component]
 pub fn DialOfClock(props: &Props) -> Html {
     let root = use_node_ref();
@@ -159,7 +159,7 @@ pub fn DialOfClock(props: &Props) -> Html {
     }
 }
 
-/// What a key makes of the setting.
+/// Returns the setting after a key press.
 fn keyed(props: &Props, part: Part, key: &str) -> Option<Setting> {
     let (offset, rate) = props.turned;
     let steps = match key {
@@ -182,7 +182,7 @@ fn keyed(props: &Props, part: Part, key: &str) -> Option<Setting> {
     })
 }
 
-/// "+2s", "−1.5s", "0".
+/// Formats an offset as "+2s", "−1.5s" or "0".
 pub fn offset_words(offset_us: i64) -> String {
     let size = Span(offset_us.unsigned_abs()).exact();
     match offset_us {
@@ -196,7 +196,7 @@ fn svg(x: f64) -> AttrValue {
     AttrValue::from(number(x))
 }
 
-/// An arc around the middle, from one angle to another.
+/// Returns the path of an arc around the center.
 fn arc(r: f64, from: f64, to: f64) -> String {
     let (start, end) = (place(from, r), place(to, r));
     let large = u8::from((to - from).abs() > std::f64::consts::PI);
@@ -206,7 +206,7 @@ fn arc(r: f64, from: f64, to: f64) -> String {
     format!("M{x} {y}A{r} {r} 0 {large} {sweep} {to_x} {to_y}")
 }
 
-/// Ten strokes around the face.
+/// Returns the path of the ten tick marks.
 fn marks() -> String {
     let stroke = |tenth: i32| {
         let angle = f64::from(tenth) * std::f64::consts::TAU / 10.0;

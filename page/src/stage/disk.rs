@@ -1,4 +1,4 @@
-//! A node's disk, set by hand: how long a forced write takes.
+//! The form that sets a node's fsync latency.
 
 use crate::stage::clock::Props;
 use patternscope::session::Action;

@@ -1,5 +1,5 @@
-//! The stage: who is there, what they keep, what is on its way. A line drawn across it splits the
-//! network.
+//! The stage, which shows the nodes, their state and the messages in flight. Drawing a line across
+//! it partitions the network.
 
 mod animation;
 pub mod caption;
@@ -31,23 +31,23 @@ use std::rc::Rc;
 use verdict::VerdictBanner;
 use yew::prelude::*;
 
-/// About how large the toolbar of what is selected is, and that of a line.
+/// Approximate size of the menu for a selection or a partition line.
 const TOOLBAR: (f64, f64) = (470.0, 44.0);
 /// The smallest text that a scene should have on a screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
-/// Cards are at most so many times as large as usual.
+/// Maximum zoom of the cards.
 const LARGEST: f64 = 1.5;
 
-/// The properties of a drawing's panel.
+/// The properties that the stage and the diagram share.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
     pub send: Callback<Action>,
     pub player: Player,
-    /// Shows the state of what is selected.
+    /// Opens the inspector for the selection.
     #[prop_or_default]
     pub inspect: Callback<()>,
-    /// Whose lanes the diagram shows, when somebody has chosen them.
+    /// The nodes whose lanes the diagram shows, if the user has chosen them.
     #[prop_or_default]
     pub lanes: Option<Rc<[NodeId]>>,
     /// The size that a scene's smallest text should have at least, in CSS pixels.
@@ -56,7 +56,7 @@ pub struct Props {
 }
 
 impl Props {
-    /// What is asked for when something is pointed at.
+    /// Returns the callback that dispatches hover changes.
     pub fn pointing(&self) -> Callback<Option<Target>> {
         let (send, hovered) = (self.send.clone(), self.session.hovered);
         Callback::from(move |target| {
@@ -66,7 +66,7 @@ impl Props {
         })
     }
 
-    /// What ordinary panels are given.
+    /// Returns the properties for an ordinary panel.
     pub fn panel(&self) -> Panel {
         Panel { session: self.session.clone(), send: self.send.clone() }
     }
@@ -110,7 +110,7 @@ pub fn Stage(props: &Props) -> Html {
             {
                 return send.emit(Action::Beside(node, Some(other)));
             }
-            // A second click takes the selection back.
+            // A second click deselects.
             send.emit(Action::Select(if target == selected { None } else { target }));
         })
     };
@@ -118,7 +118,7 @@ pub fn Stage(props: &Props) -> Html {
         let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
         let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
-            // A scene leaves little empty ground, so there a line may start on a node.
+            // A scene has little empty space, so there a line may start on a node.
             if target.is_some() && fitted.is_none() || phase == Phase::GivenUp {
                 return line.set(None);
             }
@@ -135,7 +135,7 @@ pub fn Stage(props: &Props) -> Html {
     let panel = props.panel();
     let menu = toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
-    // Near what is selected, where it covers least.
+    // Place the menu near the selection, where it covers the least.
     let place = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => fitted.menu(target, menu),
         (Some(Target::Node(node)), None) if measured => {

@@ -1,4 +1,4 @@
-//! A line drawn across the stage: who is on which side, and what to cut between them.
+//! The gesture that partitions the network by drawing a line across the stage.
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -8,13 +8,13 @@ use patternscope::view::Point;
 use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
 
-/// The line, and who is on its left and right.
+/// The drawn line, and the nodes on its left and right.
 #[derive(Clone, PartialEq)]
 pub struct Knife {
     pub from: Point,
     pub to: Point,
     pub sides: (Vec<NodeId>, Vec<NodeId>),
-    /// Whether it is drawn to its end, so that one may choose.
+    /// Whether the drag has ended, so that the menu is shown.
     pub done: bool,
 }
 
@@ -29,7 +29,7 @@ pub fn drawn(line: &Knife, (width, height): (f64, f64)) -> Html {
     }
 }
 
-/// What to cut between the two sides.
+/// The menu that chooses which directions to cut.
 pub fn choice(panel: &Panel, line: &Knife, at: Side, set: UseStateSetter<Option<Knife>>) -> Html {
     let trace = &panel.session.trace;
     let codes = |ids: &[NodeId]| {
@@ -70,7 +70,7 @@ pub fn choice(panel: &Panel, line: &Knife, at: Side, set: UseStateSetter<Option<
     }
 }
 
-/// The codes with blanks between them; of many, only the first.
+/// Joins node codes with spaces, abbreviating a long list.
 fn short(codes: &str) -> String {
     let all: Vec<&str> = codes.split(',').collect();
     match all.len() {

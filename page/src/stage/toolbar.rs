@@ -1,4 +1,4 @@
-//! What can be done to what is selected: a row of actions beside it.
+//! The menu of actions for the selected node or message.
 
 use super::clock::Clock;
 use super::command::{Command, Fields};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// Number of commands that the menu shows directly, each with its amount or value.
 const QUICK: usize = 2;
 
-/// The selected thing, with its actions: at `place` on the stage, else at this side of it.
+/// The selection's menu, at `place` on the stage or else at its `side`.
 pub fn toolbar(
     panel: &Panel,
     side: Side,
@@ -29,7 +29,7 @@ pub fn toolbar(
     };
     let (name, body) = match target {
         Target::Node(node) => (trace.name(node).to_string(), node_body(panel, node)),
-        // The diagram tells what is to be told of events.
+        // The diagram handles selected events.
         Target::Event(_) => return html! {},
         Target::Letter(at) => match trace.letters.get(at as usize) {
             Some(letter) => {
@@ -62,13 +62,13 @@ pub fn size(session: &Session) -> Option<(f64, f64)> {
     Some(if has_commands { (560.0, 72.0) } else { (340.0, 44.0) })
 }
 
-/// Everything that can be done to a node.
+/// The actions for a node.
 fn node_body(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
     let kind = session.trace.cast[node.index()].kind;
     let commands = session.declared.commands.iter();
     let commands = commands.filter(|spec| spec.to == kind && session.offers(spec.verb));
-    // Where nothing is forced to a disk, its speed is nothing to ask for.
+    // Disk speed is irrelevant in a run without an fsync.
     let writes = session.trace.costs.forced_writes > 0 && session.offers("disk");
     let clock = session.offers("clock");
     let more = clock || writes || commands.clone().next().is_some();
@@ -104,7 +104,7 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-/// Crash or restart, pause or resume: what makes sense now.
+/// The crash, restart, pause and resume buttons that apply to the node's status.
 pub fn node_buttons(panel: &Panel, node: NodeId) -> Html {
     let trace = &panel.session.trace;
     let status = trace.stage().statuses(panel.session.cursor)[node.index()];
@@ -151,7 +151,7 @@ fn cut_off(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-/// What can be done to a message: now while it is on its way, else when it is sent.
+/// The fault buttons for a message. They apply now if it is in flight, or else when it is sent.
 pub fn letter_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
@@ -162,7 +162,7 @@ pub fn letter_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
             true => Action::AddAct(text),
             false => Action::Insert(format!("{}.{text}", letter.sent.exact())),
         };
-        // What is over needs no toolbar any more.
+        // Dropping or delivering a message closes its menu.
         let (send, over) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));
         let onclick = move |_: MouseEvent| {
             send.emit(action.clone());

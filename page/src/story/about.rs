@@ -1,11 +1,11 @@
-//! What the pattern is, what speaks for and against it, what is left out, and who says so.
+//! The "About" section: the pattern's idea, trade-offs, omissions and sources.
 
 use crate::address::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows, TradeOff};
 use yew::prelude::*;
 
-/// The pattern in its own words.
+/// The "About" section.
 pub fn about(panel: &Panel) -> Html {
     let declared = &panel.session.declared;
     let about = declared.about;

@@ -1,4 +1,4 @@
-//! The story: the part that is told now, the question it asks, and the one button that goes on.
+//! The story column: the current part, its question, and the button that advances.
 
 pub mod about;
 mod chapters;
@@ -24,10 +24,10 @@ use web_sys::{Element, HtmlElement};
 use worded::Worded;
 use yew::prelude::*;
 
-/// Pixels above a part that its bars take, on a phone.
+/// Height of the progress bars above a part on a phone, in pixels.
 const PROGRESS: f64 = 64.0;
 
-/// The column of the story; in free play the way back to it.
+/// The story column. In free play it offers a way back to the story.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
     let session = use_deferred(&panel.session, Region::Story);
@@ -42,7 +42,7 @@ fn Story(panel: &Panel) -> Html {
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
-        // On a low screen the part is below its experiment, and the verdict below the part.
+        // On a short screen, the part and the verdict can be below the fold.
         if part > 1 || asks {
             show(".column > .telling", (PROGRESS, 0.0));
         }
@@ -51,7 +51,7 @@ fn Story(panel: &Panel) -> Html {
             show(".verdict", (0.0, 12.0));
         }
     });
-    // What comes of a change is said above the story.
+    // Notices about a change appear above the story.
     use_effect_with(session.link.experiment(), |_| show(".notice", (0.0, 0.0)));
     html! {
         <>
@@ -84,7 +84,7 @@ fn Story(panel: &Panel) -> Html {
     }
 }
 
-/// Free play: the story waits, with the experiment it was told of.
+/// The column in free play, with buttons that return to the story.
 fn free(panel: &Panel, page: &Page) -> Html {
     let mut acts = panel.session.trace.acts.iter();
     let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
@@ -121,7 +121,7 @@ fn free(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// What somebody wrote for this moment. It is a text like any other, and says whose it is.
+/// The link author's notes for the current event, as plain text with an attribution.
 pub fn notes(panel: &Panel) -> Html {
     let notes = panel.session.notes_now();
     html! {
@@ -134,7 +134,7 @@ pub fn notes(panel: &Panel) -> Html {
     }
 }
 
-/// What is told now, with its question and what came of answers; of an exercise the task.
+/// The current part with its question and verdicts, or the task during an exercise.
 pub fn told(panel: &Panel, page: &Page) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
@@ -179,7 +179,7 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// A bar for every stop, and the list of those that have come.
+/// A bar for each stop, and the list of the parts reached so far.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let stops = session.stops();
@@ -195,7 +195,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
-    // The list beside them leads to the same places.
+    // Hidden from screen readers, because the list of parts has the same links.
     let bars =
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
@@ -221,15 +221,14 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     }
 }
 
-/// Which part is told, and behind that a list of those that have come. It closes when one of them
-/// is chosen, and on escape.
+/// The part counter, which expands into the parts reached so far. It closes on a choice or Escape.
 #[component]
 fn Parts(panel: &Panel) -> Html {
     let list = use_node_ref();
     {
         let list = list.clone();
         use_effect_with((), move |()| {
-            // Before the others: escape leaves the selection and the projector view as they are.
+            // Intercept Escape, so that it does not also clear the selection or end a presentation.
             let heard = move |action: Action| action == Action::Escape && fold(&list);
             let listener = listen_first(Callback::from(heard));
             move || drop(listener)
@@ -259,7 +258,7 @@ fn Parts(panel: &Panel) -> Html {
     }
 }
 
-/// Closes a list and gives the focus back to what opened it; `false` when it was not open.
+/// Closes a list and refocuses its summary. Returns `false` if it was not open.
 fn fold(list: &NodeRef) -> bool {
     let Some(list) = list.cast::<Element>().filter(|list| list.has_attribute("open")) else {
         return false;
@@ -272,7 +271,7 @@ fn fold(list: &NodeRef) -> bool {
     true
 }
 
-/// Back, and on: always in the same place.
+/// The Back and Next buttons, which always stay in the same place.
 pub fn steps(panel: &Panel) -> Html {
     let is_first = panel.session.cursor <= panel.session.trace.opening;
     html! {
@@ -284,7 +283,7 @@ pub fn steps(panel: &Panel) -> Html {
     }
 }
 
-/// The button that goes on. While a question waits, an answer is what is to be pressed.
+/// The button that advances the story. It is not the primary button while a question is open.
 pub fn onward(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
@@ -313,7 +312,7 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
     }
 }
 
-/// The end of a run: what to try next, what did not come, and what the pattern is for.
+/// The section at the end of a run: experiments to try, parts that did not occur, and "About".
 pub fn end(panel: &Panel) -> Html {
     let session = &panel.session;
     let missed: Vec<&NarratedPart> =

@@ -1,5 +1,5 @@
-//! What has to be said about the link: what could not be used, whether the shared run came out
-//! again, and where a changed run departs from the one before. Calm, and never in the way.
+//! Unobtrusive notices about the link: its invalid parts, whether a shared run was reproduced, and
+//! where a changed run diverges from the previous one.
 
 use crate::address::href;
 use crate::panel::{Panel, go_to};
@@ -83,12 +83,12 @@ fn shared(panel: &Panel) -> Option<Html> {
     Some(notice(panel, class, "reproduced", body))
 }
 
-/// Where the run departs from the one before the last change.
+/// Says where the run diverges from the one before the last change.
 fn differs(panel: &Panel) -> Option<Html> {
     let (_, differs) = panel.session.previous.as_ref()?;
     let link = &panel.session.link;
     if link.experiment() == Link::of(&link.pattern) {
-        // Whoever has taken everything back has changed nothing.
+        // Undoing every change leaves nothing to report.
         return None;
     }
     if panel.session.experiment().is_some() || panel.session.chapter().is_some() {

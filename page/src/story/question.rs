@@ -1,4 +1,4 @@
-//! A question of the story: answer it, play on, see; and the verdict with its reason.
+//! A story's prediction questions, and their verdicts.
 
 use crate::address::href;
 use crate::panel::{Panel, go_to};
@@ -9,7 +9,7 @@ use patternscope::session::tour::Judged;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
-/// The question that waits: for the reader, or for the run.
+/// The open question, which waits for an answer or for the run to reveal it.
 pub fn question(panel: &Panel, question: &Question) -> Html {
     let (name, order) = (question.told.name, panel.session.option_order(question.puzzle));
     let option = |(place, at): (usize, usize)| {
@@ -34,7 +34,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
     }
 }
 
-/// What came of an answer, and why.
+/// The verdict on an answer, with its reason.
 pub fn judged(panel: &Panel, judged: &Judged) -> Html {
     let Question { puzzle, guess, answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
@@ -75,7 +75,7 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
     }
 }
 
-/// Answers that were judged before, out of the way.
+/// A folded list of earlier verdicts.
 pub fn earlier(panel: &Panel, all: &[Judged]) -> Html {
     html! {
         if !all.is_empty() {

@@ -1,4 +1,4 @@
-//! A paragraph in which terms can be tapped: one sentence, and where it is seen happening.
+//! A story paragraph whose glossary terms expand into a definition and a link to an example.
 
 use crate::panel::{Panel, Stands};
 use patternscope::draw::Color;
@@ -8,14 +8,13 @@ use patternscope::lesson::storyboard::Word;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// The properties of a paragraph.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub text: String,
     pub panel: Panel,
 }
 
-/// The paragraph, and below it what the term means that was tapped last.
+/// The paragraph, followed by the definition of the term that was clicked last.
 #[component]
 pub fn Worded(Props { text, panel }: &Props) -> Html {
     let open = use_state(|| None::<&'static Term>);
@@ -61,7 +60,8 @@ pub fn Worded(Props { text, panel }: &Props) -> Html {
     }
 }
 
-/// A word in the color of its thing. Pointing at a node's name marks the node, and vice versa.
+/// A word in the color of the object it names. Hovering over a node's name highlights the node, and
+/// vice versa.
 fn colored(panel: &Panel, word: &Word) -> Html {
     let target = panel.session.trace.node(word.node).map(Target::Node);
     let Stands { enter, leave, class } = panel.stands_for(target);

@@ -1,4 +1,4 @@
-//! Small parts of forms: choosing a node, from a list or, of many, by typing a part of its name.
+//! Node pickers: a list for small clusters, and an autocompleting text field for large ones.
 
 use crate::panel::Panel;
 use patternscope::lesson::SortedSet;
@@ -8,7 +8,7 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// More nodes than these are typed: nobody reads a list of two hundred.
+/// Maximum number of nodes in a list. Larger clusters get a text field.
 const LISTED_MAX: usize = 24;
 
 /// The nodes of a run, in order of ids.
@@ -21,7 +21,7 @@ pub fn many(trace: &Trace) -> bool {
     trace.cast.len() > LISTED_MAX
 }
 
-/// A list of nodes of a kind (of any kind, when it is empty) to choose one from.
+/// A picker for a node of `kind`, or of any kind if `kind` is empty.
 pub fn node_select(
     trace: &Rc<Trace>,
     kind: &str,
@@ -53,8 +53,8 @@ pub fn node_select(
     }
 }
 
-/// A field into which the name or the code of a node of a kind is typed; `hint` stands in it while
-/// it is empty, which chooses none. What names nobody is taken back.
+/// A text field for the name or code of a node of `kind`, with `hint` as its placeholder. An empty
+/// field picks no node, and an unknown name is reverted.
 pub fn node_field(
     trace: &Rc<Trace>,
     kind: &str,
@@ -94,7 +94,7 @@ fn list_id(kind: &str) -> String {
     format!("nodes-{}", kind.replace(' ', "-"))
 }
 
-/// What is offered in such fields: once for the whole page.
+/// The `<datalist>` elements for the node fields, rendered once per page.
 pub fn node_lists(panel: &Panel) -> Html {
     let trace = &panel.session.trace;
     if !many(trace) {

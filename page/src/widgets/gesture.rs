@@ -1,7 +1,7 @@
 //! Pointing, clicking, dragging and pinching on a drawing, by mouse, pen or finger.
 //!
-//! A press that does not move is a click; one that does is a drag of the handle under it, or of
-//! the drawing itself. One listener on the drawing serves however many groups there are.
+//! A press that does not move is a click. One that moves drags the handle under it, or else the
+//! drawing. Events are delegated to the drawing, so its groups need no listeners.
 
 use patternscope::session::NodeId;
 use patternscope::view::{Grip, Point, Target};
@@ -14,18 +14,18 @@ use yew::prelude::*;
 /// A press that moves less than this is a click.
 const SLACK: f64 = 4.0;
 
-/// A click, or a key that stands for one.
+/// A click, or its keyboard equivalent.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Pick {
-    /// What was clicked; nothing on the ground.
+    /// The clicked object, or `None` for the background.
     pub target: Option<Target>,
-    /// Where.
+    /// The position in drawing units.
     pub at: Point,
-    /// Whether it is to be added to what is selected: the shift key was down.
+    /// Whether Shift was held, which extends the selection.
     pub more: bool,
 }
 
-/// How far a drag has come.
+/// The phase of a drag.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
     Moving,
@@ -37,24 +37,24 @@ pub enum Phase {
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Drag {
     pub phase: Phase,
-    /// The handle that is dragged; none means the drawing itself.
+    /// The dragged handle, or `None` for the drawing itself.
     pub grip: Option<Grip>,
-    /// What was under the pointer when it went down.
+    /// The object under the pointer when the drag began.
     pub target: Option<Target>,
-    /// Where it began, where it was when last told, and where it is.
+    /// The starting, previous and current positions.
     pub from: Point,
     pub last: Point,
     pub to: Point,
 }
 
-/// Two fingers: so many times further apart, around here.
+/// A two-finger pinch, with its scale factor and center.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Pinch {
     pub factor: f64,
     pub at: Point,
 }
 
-/// Who wants to know.
+/// The callbacks for a drawing's gestures.
 #[derive(Clone, PartialEq)]
 pub struct Wishes {
     pub pick: Callback<Pick>,
@@ -139,7 +139,7 @@ impl Hands {
         })
     }
 
-    /// The pointer is up, or the browser took it away.
+    /// Handles `pointerup` and `pointercancel`.
     pub fn up(&self, phase: Phase) -> Callback<PointerEvent> {
         let me = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -157,7 +157,7 @@ impl Hands {
     pub fn click(&self) -> Callback<MouseEvent> {
         let me = self.clone();
         Callback::from(move |event: MouseEvent| {
-            // The end of a drag is no click.
+            // Ignore the click that ends a drag.
             if std::mem::take(&mut me.state.borrow_mut().swallow) {
                 return;
             }
@@ -203,7 +203,7 @@ impl Hands {
     }
 }
 
-/// How two fingers have moved since they were last seen.
+/// Updates one finger's position and returns the resulting pinch.
 fn pinch(fingers: &mut [(i32, Point)], pointer: i32, at: Point) -> Option<Pinch> {
     let apart = |fingers: &[(i32, Point)]| fingers[0].1.distance(fingers[1].1);
     let before = apart(fingers);
@@ -213,7 +213,7 @@ fn pinch(fingers: &mut [(i32, Point)], pointer: i32, at: Point) -> Option<Pinch>
     (before > 1.0 && after > 1.0).then(|| Pinch { factor: after / before, at: middle })
 }
 
-/// Where an event was, in units of a drawing that is `width` units wide.
+/// Returns an event's position in the units of a drawing that is `width` units wide.
 pub fn place_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
     let Some(root) = root.cast::<Element>() else {
         return Point::default();
@@ -226,7 +226,7 @@ pub fn place_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
     }
 }
 
-/// Where an event was within an element, in pixels of its own: a page for a projector is enlarged.
+/// Returns an event's position in the element's own pixels, which presentation mode scales.
 pub fn within(element: &Element, event: &MouseEvent) -> Point {
     let bounds = element.get_bounding_client_rect();
     let own = f64::from(element.client_width()) / bounds.width().max(1.0);
@@ -236,7 +236,7 @@ pub fn within(element: &Element, event: &MouseEvent) -> Point {
     }
 }
 
-/// How a target is written on its element.
+/// Encodes a target for the `data-target` attribute.
 pub fn write_target(target: Target) -> String {
     match target {
         Target::Node(node) => format!("n{}", node.0),
@@ -245,7 +245,7 @@ pub fn write_target(target: Target) -> String {
     }
 }
 
-/// How a handle is written on its element.
+/// Encodes a handle for the `data-grip` attribute.
 pub fn write_grip(grip: Grip) -> String {
     match grip {
         Grip::Head(letter) => format!("h{letter}"),
@@ -255,7 +255,7 @@ pub fn write_grip(grip: Grip) -> String {
     }
 }
 
-/// What is written about the element under an event.
+/// Returns the attribute `name` of the event's target or of its nearest ancestor that has it.
 fn written(event: &web_sys::Event, name: &str) -> Option<String> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let element = element.closest(&format!("[{name}]")).ok()??;

@@ -1,4 +1,4 @@
-//! Whether a hand is on the page: while something is dragged, the address can wait.
+//! Tracks whether a pointer is down, so that address updates can wait until a drag ends.
 
 use crate::address::window;
 use wasm_bindgen::JsCast;
@@ -6,7 +6,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::Event;
 use yew::Callback;
 
-/// When a hand is put down, and when it is lifted or has let go.
+/// The events to watch, and whether each one means a press.
 const EVENTS: [(&str, bool); 5] = [
     ("pointerdown", true),
     ("pointerup", false),
@@ -15,10 +15,10 @@ const EVENTS: [(&str, bool); 5] = [
     ("keyup", false),
 ];
 
-/// Listens as long as it lives.
+/// The event listeners. Dropping this removes them.
 pub struct Hand(Closure<dyn FnMut(Event)>);
 
-/// Tells whether a hand is down, whenever that may have changed.
+/// Calls `told` with whether a pointer is down, whenever that may have changed.
 pub fn listen(told: Callback<bool>) -> Hand {
     let closure = Closure::new(move |event: Event| {
         told.emit(EVENTS.contains(&(event.type_().as_str(), true)));

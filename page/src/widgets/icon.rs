@@ -1,8 +1,8 @@
-//! Signs on buttons: paths in the text's colour, not letters of some font.
+//! Button icons, drawn as paths in the text color so that they need no font.
 
 use yew::prelude::*;
 
-/// The sign with this name, on a grid of 16 by 16.
+/// The icon with this name, on a 16 × 16 grid.
 pub fn icon(name: &'static str) -> Html {
     let (d, filled) = match name {
         "first" => ("M4 3v10M13 3.4v9.2L6 8z", true),

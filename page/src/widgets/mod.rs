@@ -1,4 +1,4 @@
-//! Parts that every region uses: drawings, hands on them, icons, small forms.
+//! Widgets that every region uses: drawings, gestures, icons and small forms.
 
 pub mod forms;
 pub mod gesture;

@@ -1,10 +1,12 @@
-//! Bringing a thing into sight within whatever scrolls around it.
+//! Scrolls an element into view within its scroll container.
 
 use crate::address::window;
 
-/// Scrolls until the first thing that is described so is in sight, with so many pixels above and
-/// below it. Scrolling it into view by the browser's own function would also make the tab key go on
-/// from there (Chromium since 148), past everything before it.
+/// Scrolls the first match of the selector `what` into view, with margins in pixels above and
+/// below.
+///
+/// `scrollIntoView` would also move the starting point of Tab navigation (Chromium 148 and later),
+/// skipping everything before the element.
 pub fn show(what: &str, (above, below): (f64, f64)) {
     let document = window().document();
     let Some(told) = document.and_then(|document| document.query_selector(what).ok().flatten())

@@ -1,4 +1,4 @@
-//! How large a part of the page is, now and whenever that changes.
+//! A hook that tracks an element's size.
 
 use crate::address::window;
 use wasm_bindgen::JsCast;
@@ -16,7 +16,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         let watched = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {
-                // On paper a part is as large as its drawing: to follow that would shrink both.
+                // In print, an element takes its drawing's size, so tracking it would shrink both.
                 if !on_paper() {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));
@@ -35,7 +35,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
     *size
 }
 
-/// Whether the page is laid out for paper.
+/// Whether the page is laid out for print.
 fn on_paper() -> bool {
     let query = window().match_media("print").ok().flatten();
     query.is_some_and(|query| query.matches())

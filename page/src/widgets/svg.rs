@@ -1,8 +1,8 @@
-//! Shapes become SVG elements. What a group stands for, and whether it is a handle, is written on
-//! it: see [`gesture`](crate::widgets::gesture).
+//! Renders shapes as SVG elements. Each group carries its target and handle as attributes, which
+//! [`gesture`](crate::widgets::gesture) reads.
 //!
-//! From one event to the next, few shapes of a drawing change. Each is a component of its own, so
-//! that only those are made anew and compared with the document.
+//! Few shapes change from one event to the next. Each is its own component, so that only the
+//! changed ones are rebuilt and diffed.
 
 use crate::motion::{Layer, Mover, Moves, Player};
 use crate::widgets::gesture::{Phase, Wishes, use_hands, write_grip, write_target};
@@ -15,26 +15,24 @@ use yew::html::IntoPropValue;
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-/// The properties of a drawing.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What is drawn.
     pub scene: Picture,
-    /// Which drawing it is.
+    /// The player's slot for this drawing.
     pub layer: Layer,
-    /// Moves what moves.
+    /// Animates the moving shapes.
     pub player: Player,
-    /// Who wants to know what is done to it.
+    /// The gesture callbacks.
     pub wishes: Wishes,
     /// Whether nodes can be reached and selected by keyboard.
     #[prop_or_default]
     pub reachable: bool,
-    /// How many times as large it is shown.
+    /// The zoom factor.
     #[prop_or(1.0)]
     pub zoom: f64,
 }
 
-/// A scene whose shapes are kept, each by itself, for as long as they do not change.
+/// A scene with reference-counted shapes, so that unchanged ones can be reused.
 #[derive(Clone, PartialEq)]
 pub struct Picture {
     width: f64,
@@ -57,7 +55,7 @@ struct Drawn {
     reachable: bool,
 }
 
-/// One shape of a drawing with all that is in it.
+/// One top-level shape, including its children.
 struct Piece;
 
 impl Component for Piece {
@@ -73,11 +71,11 @@ impl Component for Piece {
     }
 }
 
-/// A scene, drawn.
+/// An interactive, animated drawing of a scene.
 #[component]
 pub fn Drawing(props: &Props) -> Html {
     let root = use_node_ref();
-    // From here until it is drawn, elements are about to become something else.
+    // Unregister the elements, because this render may reuse them for other shapes.
     props.player.set_movers(props.layer, Vec::new());
     {
         let (root, player, layer) = (root.clone(), props.player.clone(), props.layer);
@@ -106,12 +104,12 @@ pub fn Drawing(props: &Props) -> Html {
     }
 }
 
-/// A scene that stands still and has nothing to point at.
+/// A static drawing without interaction.
 pub fn picture(scene: &Scene) -> Html {
     still(scene, "img", html! {})
 }
 
-/// A scene that stands still, and what is laid over it to be pointed at.
+/// A static drawing with an interactive overlay.
 pub fn overlaid(scene: &Scene, over: Html) -> Html {
     still(scene, "group", over)
 }
@@ -158,20 +156,20 @@ fn draw(shape: &Shape, reachable: bool) -> Html {
 }
 
 fn draw_group(group: &Group, reachable: bool) -> VNode {
-    // What moves is placed by the player from here on. It starts with a place all the same, or an
-    // element that has moved would keep its last one when it is used again for something still.
+    // The player positions moving groups. They still need an initial transform, or an element
+    // reused for a static group would keep its last position.
     let placed = group.motion.is_some() || group.at != Point::default();
     let (x, y) = (number(group.at.x), number(group.at.y));
     let transform = placed.then(|| format!("translate({x} {y})"));
     let moves = group.motion.map(|_| AttrValue::from(""));
-    // Who has no name, as one of a crowd, is not reached: N goes through them all.
+    // Unlabeled nodes, as in a crowd, are not tab stops. The N key still cycles through them.
     let named = group.label.is_some();
     let button = reachable && named && matches!(group.target, Some(Target::Node(_)));
     html! {
         <g class={AttrValue::from(group.class.clone())} {transform} data-motion={moves}
             data-target={group.target.map(write_target)} data-grip={group.grip.map(write_grip)}
             role={button.then_some("button")} tabindex={button.then_some("0")}>
-            // It names a button too, and the letters drawn in it are no part of that sentence.
+            // The title is also the button's accessible name, which excludes the text drawn inside.
             if let Some(label) = &group.label {
                 <title>{ label.clone() }</title>
             }
@@ -180,7 +178,7 @@ fn draw_group(group: &Group, reachable: bool) -> VNode {
     }
 }
 
-/// An arc; how much of it is gone is written by the player from here on.
+/// A countdown arc. The player updates its dash offset.
 fn draw_dial(dial: &Dial) -> Html {
     let (x, y, length) = (number(dial.at.x), number(dial.at.y), number(dial.length()));
     html! {
@@ -191,7 +189,7 @@ fn draw_dial(dial: &Dial) -> Html {
     }
 }
 
-/// The same along a line.
+/// A countdown along a straight line.
 fn draw_fuse(dial: &Dial) -> Html {
     let (x, y, length) = (number(dial.at.x), number(dial.at.y), number(dial.length()));
     html! {
@@ -202,12 +200,12 @@ fn draw_fuse(dial: &Dial) -> Html {
     }
 }
 
-/// A length as an attribute.
+/// Formats a length as an attribute value.
 pub fn number(x: f64) -> AttrValue {
     AttrValue::from(patternscope::view::number(x))
 }
 
-/// What moves in a scene, in the order in which its elements come in the document.
+/// Collects a shape's animations in document order.
 fn collect(shape: &Shape, moves: &mut Vec<Moves>) {
     match shape {
         Shape::Group(group) => {

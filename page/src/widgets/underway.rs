@@ -1,19 +1,18 @@
-//! How far something is that takes long, and how long it will still take.
+//! A progress bar with an estimate of the remaining time.
 
 use js_sys::Date;
 use patternscope::session::time_left::time_left;
 use yew::prelude::*;
 
-/// The properties of the bar.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What is being done.
+    /// The accessible name of the task.
     pub label: &'static str,
-    /// How much of it is done, from 0 to 1.
+    /// The fraction that is done, from 0 to 1.
     pub share: f64,
 }
 
-/// A bar with the time that is left. The pace is taken from when it is first shown.
+/// A progress bar with the remaining time, estimated from the rate since it was mounted.
 #[component]
 pub fn Underway(Props { label, share }: &Props) -> Html {
     let (first, begun_ms) = *use_memo((), |()| (*share, Date::now()));

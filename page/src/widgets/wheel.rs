@@ -1,5 +1,5 @@
-//! The wheel over a diagram: it zooms where there is nothing to scroll, and with ctrl or ⌘;
-//! sideways, or with shift, it pans.
+//! Mouse wheel handling for the diagram. The wheel zooms with Ctrl or ⌘, or if there is nothing to
+//! scroll. It pans with Shift or when moved sideways.
 
 use super::gesture::within;
 use std::f64::consts::LN_2;
@@ -8,20 +8,20 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, Element, WheelEvent};
 use yew::prelude::*;
 
-/// A turn of the wheel by so much doubles the width of what is shown.
+/// Wheel distance that doubles the visible range.
 const DOUBLE: f64 = 320.0;
 const LINE: f64 = 30.0;
 
-/// What the wheel asks for.
+/// A wheel gesture.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Turn {
-    /// So many times as wide, around this place.
+    /// Scale the visible range by this factor, around this x position.
     Zoom(f64, f64),
-    /// So far to the right, in pixels.
+    /// Pan right by this many pixels.
     Pan(f64),
 }
 
-/// Listens to the wheel over `node`; the page does not scroll when `turned` says that it was used.
+/// Handles wheel events over `node`. The page does not scroll if `turned` returns `true`.
 #[hook]
 pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
     let latest = use_mut_ref(|| turned.clone());
@@ -36,7 +36,7 @@ pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
                     event.prevent_default();
                 }
             });
-            // A passive listener, the default, may not keep the page from scrolling.
+            // A passive listener, the default, cannot prevent scrolling.
             let options = AddEventListenerOptions::new();
             options.set_passive(false);
             let function = closure.as_ref().unchecked_ref();

@@ -1,12 +1,12 @@
-//! Who works out what takes long: workers beside the page, each the same program without a page
-//! (static/worker.js). Where a browser refuses them, the page does it itself between two frames.
+//! Runs long jobs in web workers, each of which is this program without a page (static/worker.js).
+//! If the browser refuses workers, jobs run on the main thread in time slices.
 //!
 //! ```text
 //! panel ─ Order ─▶ office ─┬─ text ─▶ worker ─ text ─▶ office ─ News ─▶ panel
 //!                          └─ no worker: Desk, 10 ms at a time ─ News ─▶ panel
 //! ```
 //!
-//! In a released page office and worker are a part of the program that no visit waits for.
+//! In a release build, the pool and the worker are a separate chunk that is loaded on demand.
 
 mod office;
 mod worker;
@@ -23,24 +23,24 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-/// How static/boot.js calls that part.
+/// The chunk's name in static/boot.js.
 const NAME: &str = "search";
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// In a page (static/boot.js): begins a worker that calls `heard` with every answer and `lost`
-    /// when it fails. The result is called with a pattern and a message for the worker, or with
-    /// nothing to end it.
+    /// Spawns a worker (static/boot.js) that calls `heard` with each reply and `lost` if it fails.
+    /// Call the returned function with a pattern and a message to send it, or with no arguments to
+    /// terminate the worker.
     #[wasm_bindgen(catch)]
     pub fn hire(heard: &JsValue, lost: &JsValue) -> Result<Function, JsValue>;
-    /// In a worker (static/worker.js): `take` gets every message from now on.
+    /// Registers a worker's message handler (static/worker.js).
     fn serve(take: &JsValue);
 }
 
-/// Gets all news of an order, and whether it is the last.
+/// Receives each progress report of a job, and whether it is the last.
 type Told = Callback<(News, bool)>;
 
-/// Something that is being worked out, by its number. Dropped, it is given up.
+/// A handle to a running job. Dropping it cancels the job.
 pub struct Job(Rc<u32>);
 
 impl Drop for Job {
@@ -51,7 +51,7 @@ impl Drop for Job {
     }
 }
 
-/// Has `order` worked out.
+/// Starts a job.
 pub fn begin(order: Order, told: Told) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
     let job = Job(Rc::new(NEXT.fetch_add(1, Ordering::Relaxed)));
@@ -64,13 +64,12 @@ pub fn begin(order: Order, told: Told) -> Job {
     job
 }
 
-/// Has the runs made that a comparison still lacks. `told` gets the place of each and what it
-/// says.
+/// Starts the runs that a comparison still lacks. `told` gets the index and the outcome of each.
 pub fn compare(variants: &Variants, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
     outcomes(variants.open(), told)
 }
 
-/// Has these runs made. `told` gets the index and the outcome of each.
+/// Starts these runs. `told` gets the index and the outcome of each.
 pub fn outcomes(runs: Vec<(usize, Link)>, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
         let told = told.clone();
@@ -84,18 +83,18 @@ pub fn outcomes(runs: Vec<(usize, Link)>, told: &Callback<(usize, Outcome)>) -> 
     runs.into_iter().map(job).collect()
 }
 
-/// How many can work at the same time: one for each core but one, which is the page's.
+/// Returns the maximum number of workers: one per core, leaving one core for the page.
 pub fn hands() -> usize {
     (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
 }
 
-/// What a worker does instead of showing a page.
+/// The entry point of a worker.
 pub fn serve_orders() {
     let take = Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Take(&message)));
     serve(&take.into_js_value());
 }
 
-/// The only ways into the part.
+/// The only calls into the chunk.
 #[derive(Copy, Clone)]
 enum Call<'c> {
     Begin(u32, &'c Order, &'c Told),

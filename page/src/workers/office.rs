@@ -1,4 +1,4 @@
-//! The page's side: which worker gets an order, and what the page does where it has none.
+//! The worker pool, which assigns jobs to workers and falls back to the main thread.
 
 use super::{Told, hands, hire};
 use crate::arrival::when_there;
@@ -9,10 +9,10 @@ use patternscope::session::jobs::{Desk, News, Order};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
-/// How long the page may be busy before it looks up, in milliseconds.
+/// Main-thread time slice, in ms.
 const PAGE_MS: f64 = 10.0;
 
-/// Has `order` worked out under this number.
+/// Starts `order` as job `number`.
 pub fn begin(number: u32, order: Order, told: Told) {
     OFFICE.with_borrow_mut(|office| {
         let worker = office.least_busy();
@@ -21,27 +21,27 @@ pub fn begin(number: u32, order: Order, told: Told) {
     });
 }
 
-/// Gives up the order of this number.
+/// Cancels job `number`.
 pub fn give_up(number: u32) {
     OFFICE.with_borrow_mut(|office| office.give_up(number));
 }
 
 struct Asked {
     number: u32,
-    /// What is still to be done of it.
+    /// The remaining work.
     order: Order,
     told: Told,
-    /// By its place; nobody but the page, where there is no worker.
+    /// Index of the worker, or `None` for the main thread.
     worker: Option<usize>,
 }
 
 struct Office {
     asked: Vec<Asked>,
-    /// What takes texts for each worker.
+    /// The send function of each worker.
     workers: Vec<Function>,
-    /// Whether the browser has refused one, or one has failed.
+    /// Whether a worker was refused or has failed.
     alone: bool,
-    /// What the page works out itself.
+    /// The scheduler for jobs on the main thread.
     desk: Desk,
     catalog: Catalog,
     timer: Option<Timeout>,
@@ -59,7 +59,7 @@ thread_local! {
 }
 
 impl Office {
-    /// The worker with the least to do, a new one if all have something; none, where there is none.
+    /// Returns the least busy worker, spawning one if all are busy, or `None` without workers.
     fn least_busy(&mut self) -> Option<usize> {
         let busy = |at: usize| self.asked.iter().filter(|asked| asked.worker == Some(at)).count();
         let least = (0..self.workers.len()).min_by_key(|at| busy(*at));
@@ -78,13 +78,13 @@ impl Office {
         Some(at)
     }
 
-    /// Sends the order of this number to who is to work it out.
+    /// Sends job `number` to its worker, or schedules it on the main thread.
     fn give(&mut self, number: u32) {
         let Some(asked) = self.asked.iter().find(|asked| asked.number == number) else { return };
         match asked.worker {
             Some(at) => self.send(at, asked.order.pattern(), &(number, Some(&asked.order))),
             None => {
-                // Not at once: what is there already is told while the office is still busy.
+                // Defer, because a loaded chunk would call back while the pool is still borrowed.
                 let checks = format!("{}-checks", asked.order.pattern());
                 let ask = move || when_there(&checks, move |came| begin_here(number, came));
                 Timeout::new(0, ask).forget();
@@ -105,7 +105,7 @@ impl Office {
         }
     }
 
-    /// Keeps what is still to be done, and says who wants to know.
+    /// Records a job's progress and returns its callback.
     fn note(&mut self, (number, news, is_over): &(u32, News, bool)) -> Option<Told> {
         let at = self.asked.iter().position(|asked| asked.number == *number)?;
         if *is_over {
@@ -115,7 +115,7 @@ impl Office {
         Some(self.asked[at].told.clone())
     }
 
-    /// The page goes on itself as soon as it has looked up.
+    /// Schedules the next main-thread slice, if there is work left.
     fn go_on(&mut self) {
         self.timer = (!self.desk.is_empty()).then(|| Timeout::new(0, slice));
     }
@@ -127,7 +127,8 @@ fn pass_on(told: (u32, News, bool)) {
     }
 }
 
-/// A worker has said something. What it says after another has failed is worked out again.
+/// Handles a worker's reply. After any worker has failed, replies are ignored and the work is
+/// redone.
 fn heard(text: &str) {
     let alone = OFFICE.with_borrow(|office| office.alone);
     if let (false, Ok(told)) = (alone, serde_json::from_str(text)) {
@@ -135,7 +136,7 @@ fn heard(text: &str) {
     }
 }
 
-/// A worker does not work: from now on the page does it all itself.
+/// Handles a worker's failure by moving all jobs to the main thread for good.
 fn lost() {
     OFFICE.with_borrow_mut(|office| {
         office.alone = true;
@@ -146,7 +147,7 @@ fn lost() {
     });
 }
 
-/// The page begins to work out an order itself, now that it can, or cannot.
+/// Starts a job on the main thread, or fails it if its chunk did not load.
 fn begin_here(number: u32, can: bool) {
     if !can {
         return pass_on((number, News::Unknown, true));
@@ -159,7 +160,7 @@ fn begin_here(number: u32, can: bool) {
     });
 }
 
-/// The page works itself for as long as nobody sees it.
+/// Runs one time slice on the main thread.
 fn slice() {
     let until = js_sys::Date::now() + PAGE_MS;
     let told = OFFICE.with_borrow_mut(|office| {

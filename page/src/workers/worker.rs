@@ -1,4 +1,4 @@
-//! A worker's side: orders come as text, the pictures of a film as bytes.
+//! The worker's message loop. Jobs arrive as JSON text, and GIF frames as bytes.
 
 use crate::film::encoder::Encoder;
 use gloo_timers::callback::Timeout;
@@ -8,12 +8,12 @@ use patternscope::session::jobs::{Desk, Order};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
-/// So often a worker tells how far it is, and hears whether to stop, in milliseconds.
+/// Interval at which a worker reports progress and checks for cancellation, in ms.
 const TURN_MS: f64 = 60.0;
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// Tells the page (static/worker.js).
+    /// Posts a message to the page (static/worker.js).
     fn tell(answer: &JsValue);
 }
 
@@ -23,7 +23,7 @@ thread_local! {
     static ENCODER: RefCell<Encoder> = RefCell::default();
 }
 
-/// Takes a message of the page.
+/// Handles a message from the page.
 pub fn take(message: &JsValue) {
     if let Some(text) = message.as_string() {
         take_order(&text);
@@ -33,7 +33,7 @@ pub fn take(message: &JsValue) {
     }
 }
 
-/// A number with an order begins it; a number alone stops it.
+/// Starts the job with the given number, or cancels it if the message has no request.
 fn take_order(text: &str) {
     let Ok((number, order)) = serde_json::from_str::<(u32, Option<Order>)>(text) else { return };
     DESK.with_borrow_mut(|desk| {
@@ -47,7 +47,7 @@ fn take_order(text: &str) {
     });
 }
 
-/// Works as long as there is something to do, and listens between two turns.
+/// Runs time slices while there is work, yielding between them to receive messages.
 fn work_soon() {
     let turn = || {
         let until = Date::now() + TURN_MS;

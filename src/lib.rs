@@ -57,4 +57,5 @@ pub mod patterns;
 pub mod run;
 pub mod session;
 pub mod sim;
+mod split;
 pub mod view;

@@ -92,7 +92,7 @@
     const { default: init } = await import(linked('modulepreload').href);
     run(await init({ module_or_path: await engine() }));
     await there;
-    // What a visit does not begin with (page/src/later.rs) comes while nobody waits for anything.
+    // What a visit does not begin with (page/src/lazy.rs) comes while nobody waits for anything.
     if (!embedded) (window.requestIdleCallback ?? setTimeout)(() => bring('later').catch(() => {}));
     const offline = find('meta[name=offline]');
     if (offline && !embedded) import(offline.content).catch(() => {});
@@ -166,7 +166,7 @@
     };
   }
 
-  // For page/src/arrival.rs and page/src/workers.
+  // For page/src/chunks.rs and page/src/workers.
   window.patternscope = {
     has,
     hire,

@@ -1,5 +1,5 @@
 // Finds the events of a log by an expression that somebody typed. It does so beside the page, which
-// can end what takes too long (page/src/logs/finder.rs).
+// can end what takes too long (page/src/logs/regex_search.rs).
 
 onmessage = ({ data }) => {
   let answer;

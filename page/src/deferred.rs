@@ -3,7 +3,7 @@
 //! An event changes the scene, the diagram, the code and the story. Drawing all of them in one
 //! frame would make the animation stutter, and nobody notices that the code follows 30 ms later.
 
-use crate::address::window;
+use crate::browser::window;
 use patternscope::session::Session;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,9 +1,9 @@
 //! The page header: the title, the mode tabs, and the present, share, help and theme buttons.
 
-use crate::address::window;
+use crate::browser::window;
 use crate::help::Help;
 use crate::keys::use_keys;
-use crate::later::{Part, later};
+use crate::lazy::{Part, lazy};
 use crate::panel::Panel;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
@@ -39,10 +39,10 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             <span class="slash" aria-hidden="true">{ "/" }</span>
             <h1 title={about.scenario}>{ about.title }</h1>
             <p class="on-paper mono">{ format!("#{}", panel.session.address()) }</p>
-            { ways(panel, modes) }
+            { mode_tabs(panel, modes) }
             <span class="space"></span>
             <PresentButton present={modes.present.clone()} />
-            { later(Part::Share, panel) }
+            { lazy(Part::Share, panel) }
             <Help />
             <ThemeButton />
         </header>
@@ -50,7 +50,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
 }
 
 /// The mode tabs.
-fn ways(panel: &Panel, modes: &Modes) -> Html {
+fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let session = &panel.session;
     let (browsing, free) = (modes.browsing, session.story.is_some());
     let (plays, solves) = (free && browsing.is_none(), session.exercise.is_some());
@@ -89,14 +89,14 @@ struct PresentProps {
 /// The button that starts presentation mode.
 #[component]
 fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
-    let heard = use_callback(present.clone(), |key: String, present| {
+    let handler = use_callback(present.clone(), |key: String, present| {
         let mine = key == "f" || key == "F";
         if mine {
             present.emit(());
         }
         mine
     });
-    use_keys(heard);
+    use_keys(handler);
     html! {
         <button class="button present" data-test="present" title="For a projector: F"
             onclick={present.reform(|_: MouseEvent| ())}>{ icon("screen") }

@@ -1,7 +1,7 @@
 //! The dialog of keyboard shortcuts, opened with `?`.
 
 use crate::keys::{MAP, use_keys};
-use crate::later::{Later, Part};
+use crate::lazy::{Lazy, Part};
 use crate::widgets::icon::icon;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub fn Help() -> Html {
             }
         }
     };
-    let heard = {
+    let handler = {
         let open = open.clone();
         use_callback((), move |key: String, ()| {
             let mine = key == "?";
@@ -29,7 +29,7 @@ pub fn Help() -> Html {
             mine
         })
     };
-    use_keys(heard);
+    use_keys(handler);
     let onclick = Callback::from(move |_: MouseEvent| open());
     let close = {
         let dialog = dialog.clone();
@@ -49,7 +49,7 @@ pub fn Help() -> Html {
                     <button class="button square small bare" aria-label="Close" onclick={close}>
                         { icon("cross") }</button>
                 </div>
-                <Later part={Part::Keys} />
+                <Lazy part={Part::Keys} />
             </dialog>
         </>
     }

@@ -3,16 +3,17 @@
 //! A release build serves a static home page with pictures of real runs before the engine loads.
 //! The pictures are cached for when the reader returns. Missing ones are drawn one at a time.
 
-use crate::Begin;
-use crate::address::window;
+use crate::text::raw;
+use crate::context::AppContext;
+use crate::browser::window;
 use crate::exercise::list::All;
-use crate::exercise::mark::Mark;
+use crate::exercise::grading::Grading;
 use crate::header::brand;
-use crate::later::{Later, Part};
+use crate::lazy::{Lazy, Part};
 use crate::practice::{self, Practice};
 use crate::progress::progress;
 use crate::theme::ThemeButton;
-use crate::words::set_title;
+use crate::browser::set_title;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,
@@ -117,13 +118,13 @@ pub fn frame(inner: Html) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct Reading {
-    pub begin: Begin,
+    pub context: AppContext,
     pub link: Link,
 }
 
 /// The home page, which lists the catalog.
 #[component]
-pub fn Home(Begin { catalog }: &Begin) -> Html {
+pub fn Home(AppContext { catalog }: &AppContext) -> Html {
     use_effect_with((), |()| practice::leave());
     let count = use_state(|| 0);
     {
@@ -131,7 +132,7 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
             let missing = picture_names()
-                .find(|(name, pattern)| drawn(name).is_none() && super::arrival::is_here(pattern));
+                .find(|(name, pattern)| drawn(name).is_none() && crate::chunks::is_loaded(pattern));
             let timeout = missing.map(|(name, _)| {
                 Timeout::new(0, move || {
                     draw(&catalog, name);
@@ -148,17 +149,12 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
     html! { <main class="home">{ raw(markup) }</main> }
 }
 
-/// Inserts markup that its producer has already escaped.
-pub fn raw(markup: String) -> Html {
-    Html::from_html_unchecked(AttrValue::from(markup))
-}
-
 /// The view for `#/` and for any address that does not name a pattern.
-pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Html {
+pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
     // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Later key="log" part={Part::Log(begin.clone())} /> },
-        _ => html! { <Later part={Part::Read(begin.clone(), link.clone())} /> },
+        Some(Page::Log) => html! { <Lazy key="log" part={Part::Log(context.clone())} /> },
+        _ => html! { <Lazy part={Part::Read(context.clone(), link.clone())} /> },
     };
     frame(html! {
         <>
@@ -174,25 +170,25 @@ pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Htm
 
 /// The guide page that `link` names, or else the home page.
 #[component]
-pub fn Read(Reading { begin, link }: &Reading) -> Html {
+pub fn Read(Reading { context, link }: &Reading) -> Html {
     let page = Page::named(&link.pattern);
     use_effect_with(page, |page| {
         let title = page.map(|page| format!("{} · patternscope", page.title()));
         set_title(title.as_deref().unwrap_or("patternscope"));
     });
-    let Some(page) = page else { return html! { <Home ..begin.clone() /> } };
+    let Some(page) = page else { return html! { <Home ..context.clone() /> } };
     match page {
         Page::Interview => {
             let topic = link.param("topic").unwrap_or_default().to_string();
-            html! { <Practice begin={begin.clone()} {topic} /> }
+            html! { <Practice context={context.clone()} {topic} /> }
         }
         Page::Exercises => html! { <All /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();
-            html! { <Mark begin={begin.clone()} {exercise} /> }
+            html! { <Grading context={context.clone()} {exercise} /> }
         }
         page => html! {
-            <main>{ raw(pages::page(page, &begin.catalog, Place::Lab).into_string()) }</main>
+            <main>{ raw(pages::page(page, &context.catalog, Place::Lab).into_string()) }</main>
         },
     }
 }

@@ -1,6 +1,6 @@
 //! Keyboard handling. Every action has a shortcut or a place in the tab order.
 
-use crate::address::window;
+use crate::browser::window;
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Action, Kind};
 use wasm_bindgen::closure::Closure;
@@ -60,12 +60,12 @@ pub struct Listener {
 }
 
 impl Listener {
-    fn new(heard: impl FnMut(KeyboardEvent) + 'static) -> Listener {
-        Listener::placed(heard, false)
+    fn new(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
+        Listener::placed(handler, false)
     }
 
-    fn placed(heard: impl FnMut(KeyboardEvent) + 'static, first: bool) -> Listener {
-        let closure = Closure::new(heard);
+    fn placed(handler: impl FnMut(KeyboardEvent) + 'static, first: bool) -> Listener {
+        let closure = Closure::new(handler);
         let function = closure.as_ref().unchecked_ref();
         let _ = window().add_event_listener_with_callback_and_bool("keydown", function, first);
         Listener { closure, first }
@@ -81,7 +81,7 @@ impl Drop for Listener {
 
 /// Attribute on the root element while the focus came from a pointer. A user who clicks "Crash" and
 /// then presses Space wants to play the run, not to press the button again.
-const BY_HAND: &str = "data-by-hand";
+const POINTER_FOCUS: &str = "data-by-hand";
 
 fn root() -> Option<Element> {
     window().document()?.document_element()
@@ -90,11 +90,11 @@ fn root() -> Option<Element> {
 /// Tracks whether the focus was last moved by a pointer or by Tab, for the lifetime of the page.
 pub fn watch_focus() {
     let pointed = Closure::<dyn FnMut(Event)>::new(move |_| {
-        let _ = root().map(|root| root.set_attribute(BY_HAND, ""));
+        let _ = root().map(|root| root.set_attribute(POINTER_FOCUS, ""));
     });
     let keyed = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
         if event.key() == "Tab" {
-            let _ = root().map(|root| root.remove_attribute(BY_HAND));
+            let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
         }
     });
     let hear = |name, closure: &JsValue| {
@@ -128,11 +128,11 @@ pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
     })
 }
 
-/// Intercepts shortcuts before the main session gets them. `heard` returns whether it handled one.
-pub fn listen_first(heard: Callback<Action, bool>) -> Listener {
+/// Intercepts shortcuts before the main session gets them. `handler` returns whether it handled one.
+pub fn listen_first(handler: Callback<Action, bool>) -> Listener {
     let listener = move |event: KeyboardEvent| {
         let action = free(&event).and_then(|key| meaning(&key, event.shift_key()));
-        if action.is_some_and(|action| heard.emit(action)) {
+        if action.is_some_and(|action| handler.emit(action)) {
             event.prevent_default();
         }
     };
@@ -147,20 +147,20 @@ fn shows(css: &str) -> bool {
 
 fn focus_selected() {
     // The focus now comes from the keyboard, so Space should press the focused button.
-    let _ = root().map(|root| root.remove_attribute(BY_HAND));
+    let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
     let button = window().document().and_then(|it| it.query_selector(".picked button").ok()?);
     if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
         let _ = button.focus();
     }
 }
 
-/// Passes unclaimed keys to `heard`, which returns whether it handled the key.
+/// Passes unclaimed keys to `handler`, which returns whether it handled the key.
 #[hook]
-pub fn use_keys(heard: Callback<String, bool>) {
-    use_effect_with(heard, |heard| {
-        let heard = heard.clone();
+pub fn use_keys(handler: Callback<String, bool>) {
+    use_effect_with(handler, |handler| {
+        let handler = handler.clone();
         let listener = Listener::new(move |event| {
-            if free(&event).is_some_and(|key| heard.emit(key)) {
+            if free(&event).is_some_and(|key| handler.emit(key)) {
                 event.prevent_default();
             }
         });
@@ -186,7 +186,7 @@ fn free(event: &KeyboardEvent) -> Option<String> {
         return None;
     }
     let key = event.key();
-    let by_hand = || inside(event, &format!("[{BY_HAND}]"));
+    let by_hand = || inside(event, &format!("[{POINTER_FOCUS}]"));
     let pressed = inside(event, "button, a, summary, [role=button]") && !by_hand();
     let presses = key == " " && (pressed || inside(event, "[type=checkbox]"));
     const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \

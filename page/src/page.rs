@@ -15,12 +15,12 @@
 use super::algorithm::Listing;
 use super::diagram::Diagram;
 use super::header::{Choice, Modes, header};
-use super::later::{Part, later};
-use super::panel::{Panel, Steady};
+use crate::lazy::{Part, lazy};
+use super::panel::{Panel, Memo};
 use super::panels::{Base, Panels, Which};
 use super::present::Present;
 use super::stage::caption::{caption, caption_with};
-use super::stage::{Props, Stage};
+use super::stage::{Props, Stage, hides_mechanism, lanes};
 use super::story::{self, Column};
 use super::transport::transport;
 use super::widgets::forms::node_lists;
@@ -90,7 +90,7 @@ pub fn Page(props: &Props) -> Html {
     };
     if session.is_closed() && browsing.is_none() {
         return html! {
-            <div class="lab closed">{ header(&panel, &modes) }{ later(Part::Closing, &panel) }</div>
+            <div class="lab closed">{ header(&panel, &modes) }{ lazy(Part::Closing, &panel) }</div>
         };
     }
     let is_staged = base == Base::Listing;
@@ -132,8 +132,8 @@ pub fn Page(props: &Props) -> Html {
             { header(&panel, &modes) }
             <aside class="left" aria-label="Story">
                 { match *browsing {
-                    Some(Choice::Experiments) => later(Part::Experiments, &panel),
-                    Some(Choice::Exercises) => later(Part::Exercises, &panel),
+                    Some(Choice::Experiments) => lazy(Part::Experiments, &panel),
+                    Some(Choice::Exercises) => lazy(Part::Exercises, &panel),
                     None => html! { <Column ..panel.clone() /> },
                 } }
                 if is_staged {
@@ -149,19 +149,13 @@ pub fn Page(props: &Props) -> Html {
                 <Diagram ..props.clone() />
             </main>
             <Panels panel={panel.clone()} open={*open} {show} />
-            { later(Part::Paper, &panel) }
-            <Steady panel={panel.clone()} part={node_lists as fn(&Panel) -> Html} />
+            { lazy(Part::Print, &panel) }
+            <Memo panel={panel.clone()} part={node_lists as fn(&Panel) -> Html} />
             { line_now(&panel, &room) }
             <nav class="tabs" aria-label="Rooms">{ for rooms.into_iter().flatten().map(tab) }</nav>
             { transport(&panel) }
         </div>
     }
-}
-
-/// Returns the class of a chapter that does not show the pattern's mechanism yet.
-pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
-    let chapter = session.part().and(session.chapter());
-    chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
 }
 
 /// The buttons that enlarge, hide and show the diagram. Its size is `auto` at first, which hides it
@@ -199,16 +193,11 @@ fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
     }
 }
 
-/// Returns the CSS variable that sizes the diagram by its number of lanes.
-pub fn lanes(session: &Session) -> String {
-    format!("--lanes:{}", session.trace.cast.len())
-}
-
 /// Lets the digit keys answer the open question.
 #[hook]
 fn use_answers(session: &Session, panel: &Panel) {
     let asked = session.question().map(|(part, it)| (part.name, session.option_order(it)));
-    let heard = use_callback((asked, panel.send.clone()), |key: String, (asked, send)| {
+    let handler = use_callback((asked, panel.send.clone()), |key: String, (asked, send)| {
         let Some((name, order)) = asked else { return false };
         let chosen = key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
         if let Some(option) = chosen {
@@ -216,7 +205,7 @@ fn use_answers(session: &Session, panel: &Panel) {
         }
         chosen.is_some()
     });
-    super::keys::use_keys(heard);
+    super::keys::use_keys(handler);
 }
 
 /// The layout for embedding in an iframe.
@@ -242,7 +231,7 @@ fn embedded(props: &Props, part: Embed) -> Html {
                         <>{ story::notes(&panel) }<Diagram ..props.clone() /></>
                     },
                     Embed::Story => html! {
-                        <div class="column">{ story::told(&panel, &session.page()) }</div>
+                        <div class="column">{ story::current_part(&panel, &session.page()) }</div>
                     },
                     Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
                 } }

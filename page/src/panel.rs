@@ -24,7 +24,7 @@ impl Panel {
 
 /// Linked highlighting for an element that represents a node, message or event. Hovering over the
 /// element highlights its target in every view, and vice versa.
-pub struct Stands {
+pub struct Highlight {
     pub enter: Callback<PointerEvent>,
     pub leave: Callback<PointerEvent>,
     pub class: Option<&'static str>,
@@ -32,7 +32,7 @@ pub struct Stands {
 
 impl Panel {
     /// Returns the highlighting for `target`, which does nothing for `None`.
-    pub fn stands_for(&self, target: Option<Target>) -> Stands {
+    pub fn highlight(&self, target: Option<Target>) -> Highlight {
         let lit = target.and_then(|target| self.session.lit(target));
         let send = self.send.clone();
         let enter = Callback::from(move |event: PointerEvent| {
@@ -50,13 +50,13 @@ impl Panel {
             Lit::Selected => "lit selected",
             Lit::Hovered => "lit",
         });
-        Stands { enter, leave, class }
+        Highlight { enter, leave, class }
     }
 }
 
 /// A small button that goes to an event.
 pub fn go_to(panel: &Panel, event: u32) -> Html {
-    let Stands { enter, leave, class } = panel.stands_for(Some(Target::Event(event)));
+    let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
         <button class={classes!("inline", "mono", class)} onclick={panel.on(Action::Go(event))}
             onpointerenter={enter} onpointerleave={leave}>
@@ -67,13 +67,13 @@ pub fn go_to(panel: &Panel, event: u32) -> Html {
 
 /// A view that depends only on the experiment, so it is not re-rendered while the run plays.
 #[derive(Properties, Clone)]
-pub struct Still {
+pub struct MemoProps {
     pub panel: Panel,
     pub part: fn(&Panel) -> Html,
 }
 
-impl PartialEq for Still {
-    fn eq(&self, other: &Still) -> bool {
+impl PartialEq for MemoProps {
+    fn eq(&self, other: &MemoProps) -> bool {
         let (mine, others) = (&self.panel.session, &other.panel.session);
         std::ptr::fn_addr_eq(self.part, other.part)
             && Rc::ptr_eq(&mine.trace, &others.trace)
@@ -83,6 +83,6 @@ impl PartialEq for Still {
 
 /// Renders a view only when the experiment changes.
 #[component]
-pub fn Steady(props: &Still) -> Html {
+pub fn Memo(props: &MemoProps) -> Html {
     (props.part)(&props.panel)
 }

@@ -4,14 +4,14 @@
 //! switches between the scene, the diagram and both, and Escape leaves. A pattern without a scene
 //! has its stage and diagram on the left and the text on the right.
 
-use super::address::{href, window};
+use crate::browser::{href, window};
 use super::diagram::Diagram;
 use super::keys::{listen_first, use_keys};
-use super::later::{Part, later};
-use super::page::{hides_mechanism, lanes};
+use crate::lazy::{Part, lazy};
+use crate::stage::{hides_mechanism, lanes};
 use super::stage::caption::caption;
 use super::stage::{Props as Run, Stage};
-use super::story::{onward, progress, told};
+use super::story::{onward, progress, current_part};
 use super::widgets::scroll::show;
 use super::widgets::size::use_size;
 use patternscope::link::Link;
@@ -87,7 +87,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         return html! {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
-                { later(Part::Closing, &panel) }
+                { lazy(Part::Closing, &panel) }
                 <div class="foot">{ leaving }</div>
             </div>
         };
@@ -121,7 +121,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                 if is_free {
                     <div class="telling">{ caption(&panel) }</div>
                 } else {
-                    { told(&panel, &page) }
+                    { current_part(&panel, &page) }
                 }
                 <div class="foot">
                     if leads_on {
@@ -147,14 +147,14 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
 fn use_space(has_button: bool, send: &Callback<Action>) {
     use_effect_with((has_button, send.clone()), |(has_button, send)| {
         let send = send.clone();
-        let heard = move |action: Action| {
+        let handler = move |action: Action| {
             let is_space = action == Action::TogglePlay;
             if is_space {
                 send.emit(Action::Onward);
             }
             is_space
         };
-        let listener = has_button.then(|| listen_first(Callback::from(heard)));
+        let listener = has_button.then(|| listen_first(Callback::from(handler)));
         move || drop(listener)
     });
 }
@@ -162,7 +162,7 @@ fn use_space(has_button: bool, send: &Callback<Action>) {
 /// Handles the keys that presentation clickers send. `before` is the end of the previous chapter.
 #[hook]
 fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
-    let heard = use_callback((before, send.clone()), |key: String, (before, send)| {
+    let handler = use_callback((before, send.clone()), |key: String, (before, send)| {
         match (key.as_str(), before) {
             ("PageDown", _) => send.emit(Action::Onward),
             ("PageUp", Some(link)) => drop(window().location().set_hash(&href(link))),
@@ -171,17 +171,17 @@ fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
         }
         true
     });
-    use_keys(heard);
+    use_keys(handler);
 }
 
 /// Makes the text as large as fits. If even the smallest size does not fit, its area grows.
 fn fit(speech: &NodeRef) {
     let Some(speech) = speech.cast::<Element>() else { return };
-    let Ok(Some(told)) = speech.query_selector(".telling") else { return };
+    let Ok(Some(current_part)) = speech.query_selector(".telling") else { return };
     let _ = speech.remove_attribute("data-tall");
     for size in SIZES {
         let _ = speech.set_attribute("style", &format!("--words:{size}"));
-        if told.scroll_height() <= told.client_height() {
+        if current_part.scroll_height() <= current_part.client_height() {
             return;
         }
     }

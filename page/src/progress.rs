@@ -1,6 +1,6 @@
 //! Saves the reader's progress in local storage.
 
-use crate::address::window;
+use crate::browser::window;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub struct Props {
 
 /// An invisible component that saves how far the reader has read the unmodified story.
 #[component]
-pub fn Came(Props { session }: &Props) -> Html {
+pub fn SaveProgress(Props { session }: &Props) -> Html {
     let place = (session.link.experiment(), session.page().number, session.is_closed());
     let session = session.clone();
     use_effect_with((place, session.follows()), move |_| change(|it| it.read_to(&session)));

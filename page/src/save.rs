@@ -1,6 +1,6 @@
 //! Downloads files and copies text to the clipboard.
 
-use crate::address::window;
+use crate::browser::window;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Reflect};
 use patternscope::draw::Room;
@@ -28,7 +28,7 @@ const EVENT_WIDTH: f64 = 26.0;
 /// Minimum and maximum width of a saved diagram.
 const WIDTHS: (f64, f64) = (800.0, 3_200.0);
 /// Time after which a download's object URL is revoked.
-const PATIENCE_MS: u32 = 30_000;
+const REVOKE_AFTER_MS: u32 = 30_000;
 
 /// An export format.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -79,17 +79,17 @@ impl File {
     }
 }
 
-/// Exports the session in the given format, and calls `told` with a status message.
-pub fn save(session: &Session, file: File, told: Callback<String>) {
+/// Exports the session in the given format, and calls `notify` with a status message.
+pub fn save(session: &Session, file: File, notify: Callback<String>) {
     let name = format!("{}.{}", session.link.pattern, file.ending());
     let (link, trace) = (&session.link, &session.trace);
     let (kind, text) = match file {
         File::Svg(sheet) | File::Png(sheet) => {
             if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
                 let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
-                return save_svg(name, text, (area.width, area.height), told);
+                return save_svg(name, text, (area.width, area.height), notify);
             }
-            return save_drawing(name, &scene(session, sheet), sheet, told);
+            return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
         File::Json => {
             // Match the command line's document, which has no chapters.
@@ -101,20 +101,20 @@ pub fn save(session: &Session, file: File, told: Callback<String>) {
         File::Shiviz => ("text/plain", shiviz(trace)),
     };
     let saved = blob(kind, &text).and_then(|blob| download(&name, &blob));
-    told.emit(outcome(&name, saved.is_ok()));
+    notify.emit(outcome(&name, saved.is_ok()));
 }
 
-/// Saves a drawing as SVG or PNG, depending on `name`, and calls `told` with a status message.
-pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, told: Callback<String>) {
-    save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), told);
+/// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
+pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, notify: Callback<String>) {
+    save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), notify);
 }
 
 /// Saves an SVG picture of this size as it is, or as a PNG if `name` asks for one.
-fn save_svg(name: String, text: String, (width, height): (f64, f64), told: Callback<String>) {
+fn save_svg(name: String, text: String, (width, height): (f64, f64), notify: Callback<String>) {
     if name.ends_with(".png") {
-        png(name, text, Pixels::of(width, height), told);
+        png(name, text, Pixels::of(width, height), notify);
     } else {
-        told.emit(save_text(&name, "image/svg+xml", &text));
+        notify.emit(save_text(&name, "image/svg+xml", &text));
     }
 }
 
@@ -200,13 +200,13 @@ pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     anchor.set_attribute("href", &url)?;
     anchor.set_attribute("download", name)?;
     anchor.unchecked_into::<HtmlElement>().click();
-    Timeout::new(PATIENCE_MS, move || drop(Url::revoke_object_url(&url))).forget();
+    Timeout::new(REVOKE_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
     Ok(())
 }
 
 /// Rasterizes an SVG on a canvas and saves it as a PNG.
-fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
-    let failed = (name.clone(), told.clone());
+fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
+    let failed = (name.clone(), notify.clone());
     let drawn = move |image: &HtmlImageElement| -> Result<(), JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;
         let canvas = document.create_element("canvas")?.unchecked_into::<HtmlCanvasElement>();
@@ -218,16 +218,16 @@ fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
         context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
         let done = Closure::once_into_js(move |blob: Option<Blob>| {
             let saved = blob.is_some_and(|blob| download(&name, &blob).is_ok());
-            let mut news = outcome(&name, saved);
+            let mut status = outcome(&name, saved);
             if saved && size.fewer {
                 let _ = write!(
-                    news,
+                    status,
                     " The picture is scaled down to {} × {} pixels, because browsers hold no more. \
                      The SVG is sharp at any size.",
                     size.width, size.height
                 );
             }
-            told.emit(news);
+            notify.emit(status);
         });
         canvas.to_blob(done.unchecked_ref())
     };
@@ -253,16 +253,16 @@ fn png(name: String, text: String, size: Pixels, told: Callback<String>) {
 }
 
 /// Copies text and reports whether that succeeded. The clipboard only exists in secure contexts.
-pub fn copy(text: &str, told: Callback<bool>) {
+pub fn copy(text: &str, notify: Callback<bool>) {
     let navigator = window().navigator();
     let there = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
     if !there.is_ok_and(|clipboard| clipboard.is_object()) {
-        told.emit(false);
+        notify.emit(false);
         return;
     }
     let promise = navigator.clipboard().write_text(text);
-    let failed = told.clone();
-    let done = Closure::once_into_js(move |_: JsValue| told.emit(true));
+    let failed = notify.clone();
+    let done = Closure::once_into_js(move |_: JsValue| notify.emit(true));
     let failed = Closure::once_into_js(move |_: JsValue| failed.emit(false));
     let then = Reflect::get(&promise, &JsValue::from_str("then"));
     if let Ok(then) = then {

@@ -3,8 +3,8 @@
 //! It is a native modal dialog, so the browser traps the focus and restores it when Escape or a
 //! click outside closes the dialog. It shares the session as it was when it opened.
 
-use crate::address::window;
-use crate::exercise::make::{Draft, Make};
+use crate::browser::window;
+use crate::exercise::editor::{Draft, Make};
 use crate::film::Film;
 use crate::panel::Panel;
 use crate::save::{self, File};
@@ -29,7 +29,7 @@ struct Open {
     /// The view that an embed shows beside the stage.
     part: Embed,
     /// The status message of the last action.
-    news: String,
+    status: String,
 }
 
 /// A text that can be copied.
@@ -60,38 +60,38 @@ impl What {
 }
 
 /// A button's action and its test id.
-type Deed = (Does, &'static str);
+type Button = (Effect, &'static str);
 
 #[derive(Copy, Clone, PartialEq)]
-enum Does {
+enum Effect {
     Copy(What),
     Save(File),
 }
 
-const LINKS: &[Deed] =
-    &[(Does::Copy(What::Moment), "copy-moment"), (Does::Copy(What::Start), "copy-start")];
-const EMBED: &[Deed] = &[(Does::Copy(What::Embed), "copy-embed")];
-const FILES: &[(&str, &[Deed])] = &[
+const LINKS: &[Button] =
+    &[(Effect::Copy(What::Moment), "copy-moment"), (Effect::Copy(What::Start), "copy-start")];
+const EMBED: &[Button] = &[(Effect::Copy(What::Embed), "copy-embed")];
+const FILES: &[(&str, &[Button])] = &[
     (
         "Diagram",
         &[
-            (Does::Save(File::Svg(Sheet::Diagram)), "save-diagram-svg"),
-            (Does::Save(File::Png(Sheet::Diagram)), "save-diagram-png"),
+            (Effect::Save(File::Svg(Sheet::Diagram)), "save-diagram-svg"),
+            (Effect::Save(File::Png(Sheet::Diagram)), "save-diagram-png"),
         ],
     ),
     (
         "Stage",
         &[
-            (Does::Save(File::Svg(Sheet::Stage)), "save-stage-svg"),
-            (Does::Save(File::Png(Sheet::Stage)), "save-stage-png"),
+            (Effect::Save(File::Svg(Sheet::Stage)), "save-stage-svg"),
+            (Effect::Save(File::Png(Sheet::Stage)), "save-stage-png"),
         ],
     ),
     (
         "Run",
         &[
-            (Does::Save(File::Json), "save-json"),
-            (Does::Save(File::Mermaid), "save-mermaid"),
-            (Does::Save(File::Shiviz), "save-shiviz"),
+            (Effect::Save(File::Json), "save-json"),
+            (Effect::Save(File::Mermaid), "save-mermaid"),
+            (Effect::Save(File::Shiviz), "save-shiviz"),
         ],
     ),
 ];
@@ -117,7 +117,7 @@ pub fn Share(panel: &Panel) -> Html {
         move |_: MouseEvent| {
             let session = session.clone();
             let (link, part) = (What::Moment, Embed::Run);
-            open.set(Some(Open { session, link, part, news: String::new() }));
+            open.set(Some(Open { session, link, part, status: String::new() }));
         }
     };
     let onclose = {
@@ -196,7 +196,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
         return Html::default();
     };
     let making = making.setter();
-    let rows = FILES.iter().map(|(name, deeds)| row(state, open, name, deeds));
+    let rows = FILES.iter().map(|(name, buttons)| row(state, open, name, buttons));
     html! {
         <div class="inside">
             <div class="title">
@@ -225,7 +225,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
             if let Some(caution) = save::caution(&open.session) {
                 <p class="hint" data-test="caution">{ caution }</p>
             }
-            <p role="status" data-test="share-status">{ &open.news }</p>
+            <p role="status" data-test="share-status">{ &open.status }</p>
         </div>
     }
 }
@@ -276,12 +276,12 @@ fn row(
     state: &UseStateHandle<Option<Open>>,
     open: &Open,
     name: &'static str,
-    deeds: &'static [Deed],
+    buttons: &'static [Button],
 ) -> Html {
-    let button = |(does, test): &Deed| {
+    let button = |(does, test): &Button| {
         let (text, label) = match does {
-            Does::Copy(what) => (format!("Copy {}", what.words()), None),
-            Does::Save(file) => (file.format().to_string(), Some(file.words())),
+            Effect::Copy(what) => (format!("Copy {}", what.words()), None),
+            Effect::Save(file) => (file.format().to_string(), Some(file.words())),
         };
         let (does, state, open) = (*does, state.clone(), open.clone());
         let onclick = move |_: MouseEvent| act(does, &state, &open);
@@ -296,18 +296,18 @@ fn row(
             if !name.is_empty() {
                 <span class="name">{ name }</span>
             }
-            { for deeds.iter().map(button) }
+            { for buttons.iter().map(button) }
         </div>
     }
 }
 
-fn act(does: Does, state: &UseStateHandle<Option<Open>>, open: &Open) {
+fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
     let (state, mut next) = (state.setter(), open.clone());
     let what = match does {
-        Does::Copy(what) => what,
-        Does::Save(file) => {
-            let told = move |news| state.set(Some(Open { news, ..next.clone() }));
-            return save::save(&open.session, file, Callback::from(told));
+        Effect::Copy(what) => what,
+        Effect::Save(file) => {
+            let notify = move |status| state.set(Some(Open { status, ..next.clone() }));
+            return save::save(&open.session, file, Callback::from(notify));
         }
     };
     if what != What::Embed {
@@ -319,14 +319,14 @@ fn act(does: Does, state: &UseStateHandle<Option<Open>>, open: &Open) {
         &text,
         Callback::from(move |copied| {
             let words = what.words();
-            let news = match copied {
+            let status = match copied {
                 true => format!("The {words} is copied."),
                 false => {
                     select(what, &shown);
                     format!("The browser does not let the page copy. The {words} is selected.")
                 }
             };
-            state.set(Some(Open { news, ..next.clone() }));
+            state.set(Some(Open { status, ..next.clone() }));
         }),
     );
 }

@@ -1,7 +1,7 @@
 //! The theme button. `static/boot.js` switches and remembers the theme, so that it works before the
 //! engine loads. This module only draws the button.
 
-use crate::address::window;
+use crate::browser::window;
 use crate::widgets::icon::icon;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The playback controls: play, pause, step, scrub and speed.
 
-use crate::address::href;
-use crate::history::Undo;
+use crate::browser::href;
+use crate::widgets::undo::Undo;
 use crate::panel::Panel;
 use crate::story::onward;
 use crate::widgets::icon::icon;
-use crate::words;
+use crate::text;
 use patternscope::link::Link;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, SPEEDS, Session};
@@ -47,7 +47,7 @@ pub fn transport(panel: &Panel) -> Html {
             { scrubber(panel) }
             <p class="where mono" data-test="position">
                 <span><span class="word">{ "event " }</span>{ format!("{cursor} / {last}") }</span>
-                <span class="clock">{ words::time(now) }</span>
+                <span class="clock">{ text::time(now) }</span>
             </p>
             if session.embedded() {
                 <a class="button small" href={whole(session)} target="_blank" rel="noopener"

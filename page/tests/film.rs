@@ -3,9 +3,9 @@
 
 #[path = "../src/film/encoder.rs"]
 mod encoder;
-#[path = "../src/film/lines.rs"]
-mod lines;
+#[path = "../src/film/wrap.rs"]
+mod wrap;
 #[path = "../src/film/plan.rs"]
 mod plan;
-#[path = "../src/film/reel.rs"]
-mod reel;
+#[path = "../src/film/gif_writer.rs"]
+mod gif_writer;

@@ -21,48 +21,24 @@ macro_rules! listed {
     };
 }
 
-/// A pattern that is a part of the program of its own, and one more for its checks. `xtask/split`
-/// knows the parts by a function that is imported and exported under names of this form.
+/// Lists a pattern that is its own wasm chunk, with a second chunk for its model checks.
 #[cfg(feature = "chunks")]
 macro_rules! listed {
     ($folder:ident :: $lesson:ident) => {{
         use crate::lesson::{AnyLesson, Check, Checking, Entry, Lesson};
 
-        macro_rules! name {
-            ($part:literal, $way:literal) => {
-                concat!(
-                    "__wasm_split_00",
-                    stringify!($folder),
-                    $part,
-                    "00_",
-                    $way,
-                    "_00000000000000000000000000000000"
-                )
-            };
+        fn lesson() -> &'static dyn AnyLesson {
+            static LESSON: &dyn AnyLesson = &Entry::<$folder::$lesson>::proved_by(prove);
+            LESSON
         }
 
-        #[link(wasm_import_module = "__wasm_split_placeholder__")]
-        #[expect(improper_ctypes, reason = "both sides are this program")]
-        unsafe extern "C" {
-            #[link_name = name!("", "import")]
-            safe fn enter() -> &'static &'static dyn AnyLesson;
-            #[link_name = name!("_checks", "import")]
-            safe fn prove(check: &Check) -> Box<Box<dyn Checking>>;
-        }
+        crate::split_point!(stringify!($folder), fn enter() -> &'static dyn AnyLesson = lesson);
+        crate::split_point!(
+            concat!(stringify!($folder), "_checks"),
+            fn prove(check: &Check) -> Box<dyn Checking> = $folder::$lesson::begin_check
+        );
 
-        #[unsafe(export_name = name!("", "export"))]
-        extern "C" fn inside() -> &'static &'static dyn AnyLesson {
-            static LESSON: &dyn AnyLesson =
-                &Entry::<$folder::$lesson>::proved_by(|check| *prove(check));
-            &LESSON
-        }
-
-        #[unsafe(export_name = name!("_checks", "export"))]
-        extern "C" fn proved(check: &Check) -> Box<Box<dyn Checking>> {
-            Box::new($folder::$lesson::begin_check(check))
-        }
-
-        let listed = Listed::found_by::<$folder::$lesson>(|| *enter()).in_short();
+        let listed = Listed::found_by::<$folder::$lesson>(enter).in_short();
         if EXERCISES { listed } else { listed.without_exercises() }
     }};
 }

@@ -2,7 +2,7 @@
 
 use super::{is_hidden, is_optional};
 use crate::panel::Panel;
-use crate::panels::field::Editor;
+use crate::widgets::field::Editor;
 use crate::widgets::icon::icon;
 use patternscope::lesson::Kind;
 use patternscope::lesson::algorithm::{Line, Lit, Row, Token};
@@ -167,7 +167,7 @@ fn value(panel: &Panel, name: &str) -> Html {
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        editor.say(input.value());
+        editor.set_text(input.value());
     });
     // Select the value, so that typing replaces it.
     let onfocus = Callback::from(|event: FocusEvent| {

@@ -7,7 +7,7 @@ pub mod tree;
 pub mod without;
 
 use crate::deferred::{Region, use_deferred};
-use crate::later::{Part as Late, later};
+use crate::lazy::{Part as Late, lazy};
 use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
 use line::{Listed, Progress};
@@ -91,8 +91,8 @@ impl Component for Code {
         let now = ctx.props().panel.session.line_now().map(|line| &line.number);
         if now != self.in_sight.as_ref() && self.sight.is_none() {
             // Wait for layout: reading a position now would force a second reflow.
-            let told = ctx.link().callback(|()| Msg::Sight);
-            self.sight = Some(Timeout::new(0, move || told.emit(())));
+            let notify = ctx.link().callback(|()| Msg::Sight);
+            self.sight = Some(Timeout::new(0, move || notify.emit(())));
         }
     }
 
@@ -154,7 +154,7 @@ impl Component for Code {
                     if off.is_empty() {
                         { remark(panel, self.asked) }
                     } else if !panel.session.embedded() {
-                        { later(Late::Without, panel) }
+                        { lazy(Late::Without, panel) }
                     }
                 </div>
             </section>

@@ -1,9 +1,9 @@
 //! The operator tree, such as a query plan: a row per operator, details of the selected one, and
 //! the cost of alternative trees with the same seed.
 
-use crate::address::href;
-use crate::panel::{Panel, Stands};
-use crate::panels::cells::tone;
+use crate::browser::href;
+use crate::panel::{Panel, Highlight};
+use crate::widgets::cells::tone;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;
 use crate::widgets::svg::picture;
@@ -35,7 +35,7 @@ pub enum Msg {
 }
 
 /// The tree panel.
-pub struct TreeOfRun {
+pub struct TreePanel {
     /// The experiment that was measured.
     link: Link,
     /// The operator whose details are shown.
@@ -50,12 +50,12 @@ pub struct TreeOfRun {
     dialog: NodeRef,
 }
 
-impl Component for TreeOfRun {
+impl Component for TreePanel {
     type Message = Msg;
     type Properties = Panel;
 
-    fn create(ctx: &Context<Self>) -> TreeOfRun {
-        TreeOfRun {
+    fn create(ctx: &Context<Self>) -> TreePanel {
+        TreePanel {
             link: ctx.props().session.link.experiment(),
             chosen: None,
             shows: false,
@@ -141,7 +141,7 @@ impl Component for TreeOfRun {
     }
 }
 
-impl TreeOfRun {
+impl TreePanel {
     fn read(&mut self, ctx: &Context<Self>, at: usize) {
         let session = &ctx.props().session;
         self.chosen = (self.chosen != Some(at)).then_some(at);
@@ -159,12 +159,12 @@ impl TreeOfRun {
         let job = |one: Alternative| {
             let order = Order::Cost(alternatives::experiment(&self.link, &one));
             let (page, params) = (ctx.link().clone(), one.params);
-            let told = move |(news, _)| {
+            let notify = move |(news, _)| {
                 if let News::Costs(costs) = news {
                     page.send_message(Msg::Costs(params.clone(), costs));
                 }
             };
-            workers::begin(order, Callback::from(told))
+            workers::begin(order, Callback::from(notify))
         };
         self.running = self.open(&ctx.props().session).into_iter().map(job).collect();
     }
@@ -236,7 +236,7 @@ impl TreeOfRun {
         it: &Operator,
         row: &tree::Row,
     ) -> Html {
-        let Stands { enter, leave, class } = ctx.props().stands_for(it.node.map(Target::Node));
+        let Highlight { enter, leave, class } = ctx.props().highlight(it.node.map(Target::Node));
         let chosen = self.chosen == Some(at);
         let reached =
             chosen || (at == 0 && self.chosen.is_none_or(|at| at >= whole.operators.len()));

@@ -2,10 +2,10 @@
 //! the shortest run that needs a rule.
 
 use super::{is_named, off};
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::scroll::show;
-use crate::words::{capital, prose};
+use crate::text::{capital, prose};
 use crate::workers::{self, Job};
 use patternscope::lesson::algorithm::{Line, Rule};
 use patternscope::lesson::{Checked, Counterexample, Found, many};
@@ -14,7 +14,7 @@ use patternscope::patterns::catalog;
 use patternscope::run::trace::{Standing, Verdict};
 use patternscope::session::blame::{Blame, Cause};
 use patternscope::session::jobs::{News, Order};
-use patternscope::session::variants::{Cell, Line as Told, Outcome, Variants};
+use patternscope::session::variants::{Cell, Line as Metric, Outcome, Variants};
 use yew::prelude::*;
 
 /// Maximum number of changed metrics to show.
@@ -24,7 +24,7 @@ pub enum Msg {
     /// Look for the shortest run that breaks the guarantee of this rule.
     Find(&'static Rule),
     /// Progress of the search for this rule, and whether it has finished.
-    Told(&'static Rule, News, bool),
+    Progress(&'static Rule, News, bool),
     /// The comparison run with this index has this outcome.
     Made(usize, Outcome),
     /// The run with this index, in which rules are on again, has this outcome.
@@ -69,11 +69,11 @@ impl Component for Without {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Find(rule) => {
-                let told = ctx.link().callback(move |(news, over)| Msg::Told(rule, news, over));
+                let notify = ctx.link().callback(move |(news, over)| Msg::Progress(rule, news, over));
                 let order = Order::Shortest(self.link.clone(), rule.line.to_string());
-                (self.search, self.found) = (Some(workers::begin(order, told)), None);
+                (self.search, self.found) = (Some(workers::begin(order, notify)), None);
             }
-            Msg::Told(rule, news, is_over) => {
+            Msg::Progress(rule, news, is_over) => {
                 if let News::Checked(checked) = news {
                     self.found = Some((rule, checked));
                 }
@@ -200,7 +200,7 @@ impl Without {
         let differ = lines.iter().filter(|line| line.differs).take(FIGURES);
         let cell =
             |cell: &Option<Cell>| cell.as_ref().map_or("–".to_string(), |it| it.text.clone());
-        let row = |line: &Told| {
+        let row = |line: &Metric| {
             html! {
                 <tr>
                     <th scope="row">{ &line.label }</th>

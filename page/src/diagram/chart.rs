@@ -1,11 +1,11 @@
 //! Charts below the diagram, on the same time axis: draggable thresholds, the values at the
 //! playhead or under the pointer, and their distribution.
 
-use crate::motion::Layer;
+use crate::widgets::player::Layer;
 use crate::panel::Panel;
-use crate::panels::field::Editor;
+use crate::widgets::field::Editor;
 use crate::stage;
-use crate::widgets::gesture::{Wishes, within};
+use crate::widgets::gesture::{Gestures, within};
 use crate::widgets::svg::{Drawing, number, picture};
 use patternscope::draw::{Room, Subject};
 use patternscope::lesson::chart::{Chart, Level, Line};
@@ -21,7 +21,7 @@ use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Maximum number of series in the tooltip.
-const TOLD: usize = 6;
+const TOOLTIP_LINES: usize = 6;
 /// Padding between the axis and the plotted range. Must match `view`.
 const PAD: f64 = 12.0;
 const GAPS: (f64, f64) = (184.0, 104.0);
@@ -34,7 +34,7 @@ pub struct Props {
     /// The options of the diagram above.
     pub options: SpacetimeOptions,
     /// The diagram's click, drag and pinch callbacks.
-    pub wishes: Wishes,
+    pub gestures: Gestures,
     /// The chart's container and its height.
     pub room: NodeRef,
     pub height: f64,
@@ -46,7 +46,7 @@ struct Sampled(*const Trace, usize, Axis, [f64; 4]);
 
 /// A chart of a run.
 #[component]
-pub fn ChartOfRun(props: &Props) -> Html {
+pub fn RunChart(props: &Props) -> Html {
     let held = use_state(|| None::<f64>);
     let pointed = use_state(|| None::<f64>);
     let (session, options) = (&props.drawing.session, &props.options);
@@ -60,29 +60,29 @@ pub fn ChartOfRun(props: &Props) -> Html {
     };
     let chosen = chosen(session, &trace.charts[number]);
     let view = ChartOptions { chart: number, height: props.height, chosen, top: *held };
-    let desk = Desk { props, view: &view, held: held.setter() };
+    let render = Render { props, view: &view, held: held.setter() };
     let left = pointed.setter();
     html! {
-            <div class="plotted" data-test="chart" onpointermove={desk.moved(&pointed)}
+            <div class="plotted" data-test="chart" onpointermove={render.moved(&pointed)}
                 onpointerleave={move |_: PointerEvent| left.set(None)}>
                 <Drawing scene={chart::chart(trace, session.cursor, options, &view, &curves)}
                     layer={Layer::Chart} player={props.drawing.player.clone()}
-                    wishes={props.wishes.clone()} />
-                { for desk.chart().levels.iter().map(|level| desk.handle(level)) }
-                { for pointed.map(|x| desk.told(x)) }
+                    gestures={props.gestures.clone()} />
+                { for render.chart().levels.iter().map(|level| render.handle(level)) }
+                { for pointed.map(|x| render.tooltip(x)) }
             </div>
     }
 }
 
 /// The state shared by the helpers of one render.
-struct Desk<'p> {
+struct Render<'p> {
     props: &'p Props,
     view: &'p ChartOptions,
     /// Pins the top of the y-axis while a threshold is dragged.
     held: UseStateSetter<Option<f64>>,
 }
 
-impl Desk<'_> {
+impl Render<'_> {
     fn trace(&self) -> &Rc<Trace> {
         &self.props.drawing.session.trace
     }
@@ -108,7 +108,7 @@ impl Desk<'_> {
             move |to: f64| {
                 let typed = |value| chart.typed(&editor.param, editor.values(), value);
                 if typed(to) != typed(value) {
-                    editor.say(typed(to));
+                    editor.set_text(typed(to));
                 }
             }
         };
@@ -175,7 +175,7 @@ impl Desk<'_> {
     }
 
     /// The tooltip with the values under the pointer: the chosen series first, then the highest.
-    fn told(&self, x: f64) -> Html {
+    fn tooltip(&self, x: f64) -> Html {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
         let (left, right) = sides(self.trace(), options);
         let time = time_at(self.trace(), options, x);
@@ -189,14 +189,14 @@ impl Desk<'_> {
             values.into_iter().enumerate().filter_map(|(at, value)| Some((at, value?))).collect();
         let chosen = self.view.chosen;
         sort_by_key(&mut all, |(at, value)| (chosen != Some(*at), !value.max(0.0).to_bits()));
-        all.truncate(TOLD);
+        all.truncate(TOOLTIP_LINES);
         let side = if x > (left + right) / 2.0 { "told before" } else { "told" };
         let left = format!("left:{}px", number(x));
         html! {
             <>
             <div class="hair" style={left.clone()}></div>
             <div class={side} style={left} aria-hidden="true">
-                <b class="mono">{ crate::words::time(time) }</b>
+                <b class="mono">{ crate::text::time(time) }</b>
                 { for all.into_iter().map(|(at, value)| html! {
                     <span>{ sample(at) }{ &self.chart().lines[at].name }
                         <b class="mono">{ self.rise().reading(Some(value)) }</b></span>

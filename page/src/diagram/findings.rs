@@ -1,7 +1,7 @@
 //! Analysis of the selection: how two events are related, and whether the cut is consistent.
 
 use crate::panel::{Panel, go_to};
-use crate::panels::cells::columns;
+use crate::widgets::cells::columns;
 use crate::widgets::icon::icon;
 use patternscope::session::{Accord, Action, Clocks, Related};
 use patternscope::view::Target;
@@ -90,7 +90,7 @@ fn clocks(said: &Clocks) -> Html {
     };
     html! {
         <p role="status" data-test="clock-words">
-            <b>{ "Clocks. " }</b>{ crate::words::prose(&said.verdict) }{ " " }
+            <b>{ "Clocks. " }</b>{ crate::text::prose(&said.verdict) }{ " " }
             <span class={classes!("accord", class)}>
                 { sign.map(icon).unwrap_or_default() }{ &said.record }
             </span>

@@ -3,22 +3,22 @@
 mod chart;
 pub mod findings;
 mod legend;
-mod pane;
+mod viewport;
 
 use crate::deferred::{Region, use_deferred};
 use crate::keys::use_keys;
-use crate::later::{Part, later};
-use crate::motion::Layer;
-use crate::panel::{Panel, Steady};
+use crate::lazy::{Part, lazy};
+use crate::widgets::player::Layer;
+use crate::panel::{Panel, Memo};
 use crate::stage::Props;
-use crate::widgets::gesture::{Drag, Phase, Pick, Pinch, Wishes};
+use crate::widgets::gesture::{Drag, Phase, Pick, Pinch, Gestures};
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::{Turn, use_wheel};
-use chart::{Beside, ChartOfRun};
+use chart::{Beside, RunChart};
 use legend::signs;
-use pane::Pane;
+use viewport::Viewport;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
@@ -39,11 +39,11 @@ const LANE: f64 = 24.0;
 
 /// The state shared by the event handlers of one render.
 #[derive(Clone)]
-struct Desk {
+struct Render {
     props: Props,
     options: SpacetimeOptions,
-    pane: Pane,
-    show: Callback<Pane>,
+    pane: Viewport,
+    show: Callback<Viewport>,
     /// The message whose arrowhead is being dragged, and its new arrival time.
     held: UseStateHandle<Option<(u32, Time)>>,
 }
@@ -65,7 +65,7 @@ fn Lanes(props: &Props) -> Html {
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
-    let memory = use_mut_ref(|| Pane::first(session));
+    let memory = use_mut_ref(|| Viewport::first(session));
     let update = use_force_update();
     let held = use_state(|| None::<(u32, Time)>);
     let pane = memory.borrow().following(session);
@@ -119,14 +119,14 @@ fn Lanes(props: &Props) -> Html {
         dragged: *held,
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
-    let show = Callback::from(move |next: Pane| {
+    let show = Callback::from(move |next: Viewport| {
         *memory.borrow_mut() = next.held();
         update.force_update();
     });
-    let desk = Desk { props: props.clone(), options, pane, show, held };
-    use_wheel(&room, desk.wheel());
-    use_wheel(&below, desk.wheel());
-    use_keys(desk.keys());
+    let render = Render { props: props.clone(), options, pane, show, held };
+    use_wheel(&room, render.wheel());
+    use_wheel(&below, render.wheel());
+    use_keys(render.keys());
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
     let (number, charted) = ((*shown).min(charts.max(1) - 1), charts > 0);
@@ -137,22 +137,22 @@ fn Lanes(props: &Props) -> Html {
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={room}>
                 if height > 0.0 {
-                    <Drawing scene={with_labels(trace, session.cursor, &desk.options, part)}
+                    <Drawing scene={with_labels(trace, session.cursor, &render.options, part)}
                         layer={Layer::Diagram} player={props.player.clone()}
-                        wishes={desk.wishes()} />
+                        gestures={render.gestures()} />
                 }
             </div>
             <div class="chart" ref={below.clone()}>
                 if charted && chart.1 > 0.0 {
-                    <ChartOfRun drawing={props.clone()} options={desk.options.clone()}
-                        chart={number} room={below} height={chart.1} wishes={desk.wishes()} />
+                    <RunChart drawing={props.clone()} options={render.options.clone()}
+                        chart={number} room={below} height={chart.1} gestures={render.gestures()} />
                 }
             </div>
             if charted {
                 <Beside panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
-            { desk.tools(can_fold.then_some(&everybody)) }
+            { render.tools(can_fold.then_some(&everybody)) }
         </section>
     }
 }
@@ -168,14 +168,14 @@ fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     lanes.into()
 }
 
-impl Desk {
+impl Render {
     fn trace(&self) -> &Rc<Trace> {
         &self.props.session.trace
     }
 
-    fn wishes(&self) -> Wishes {
+    fn gestures(&self) -> Gestures {
         let (pick, drag, pinch) = (self.clone(), self.clone(), self.clone());
-        Wishes {
+        Gestures {
             pick: Callback::from(move |it| pick.pick(it)),
             point: self.props.pointing(),
             drag: Callback::from(move |it| drag.drag(it)),
@@ -283,7 +283,7 @@ impl Desk {
     }
 
     /// Returns the viewport zoomed around the playhead.
-    fn closer(&self, factor: f64) -> Pane {
+    fn closer(&self, factor: f64) -> Viewport {
         let here = self.pane.share(&self.props.session);
         self.pane.zoomed(self.trace(), factor, here)
     }
@@ -291,7 +291,7 @@ impl Desk {
     /// The toolbar. `everybody` is the state of "All lanes", if any lanes can be folded.
     fn tools(&self, everybody: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
-        let set = |label: &'static str, name: &'static str, next: Pane, test: &'static str| {
+        let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
             let (show, off) = (self.show.clone(), next == self.pane);
             html! {
                 <button class="button square small" aria-label={label} title={label} disabled={off}
@@ -318,11 +318,11 @@ impl Desk {
         });
         html! {
             <div class="tools">
-                <Steady panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
+                <Memo panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
                 <p class="could" data-test="hint">{ session.hint() }</p>
                 <div class="findings">
                     if cut || matches!(session.selected, Some(Target::Event(_))) {
-                        { later(Part::Findings, &panel) }
+                        { lazy(Part::Findings, &panel) }
                     }
                 </div>
                 if let Some((_, Some(_))) = session.previous {

@@ -18,7 +18,7 @@ pub struct Props {
 pub enum Msg {
     Begin,
     /// Progress of the search.
-    Told(News),
+    Progress(News),
 }
 
 /// The button that starts the check, and its result.
@@ -48,11 +48,11 @@ impl Component for Fewer {
         match msg {
             Msg::Begin => {
                 let Props { link, count } = ctx.props().clone();
-                let told = ctx.link().callback(|(news, _)| Msg::Told(news));
-                self.job = Some(workers::begin(Order::Fewer(link, count), told));
+                let notify = ctx.link().callback(|(news, _)| Msg::Progress(news));
+                self.job = Some(workers::begin(Order::Fewer(link, count), notify));
             }
-            Msg::Told(News::Checked(checked)) => self.checked = Some(checked),
-            Msg::Told(_) => self.is_asked = false,
+            Msg::Progress(News::Checked(checked)) => self.checked = Some(checked),
+            Msg::Progress(_) => self.is_asked = false,
         }
         true
     }

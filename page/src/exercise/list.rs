@@ -1,6 +1,6 @@
 //! The lists of exercises, per pattern and overall, with the reader's progress.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::Panel;
 use crate::progress::{kept, progress, replace};
 use crate::save::save_text;
@@ -116,7 +116,7 @@ pub fn All() -> Html {
                         </section>
                     }) }
                 </div>
-                <Kept {read} />
+                <ProgressFile {read} />
             </article>
         </main>
     }
@@ -134,20 +134,20 @@ fn counted(catalog: &Catalog) -> (usize, usize) {
 }
 
 #[derive(Properties, PartialEq)]
-struct KeptProps {
+struct ProgressFileProps {
     read: Callback<()>,
 }
 
 /// Exports and imports progress, to move it to another browser or to back it up.
 #[component]
-fn Kept(KeptProps { read }: &KeptProps) -> Html {
-    let news = use_state(String::new);
+fn ProgressFile(ProgressFileProps { read }: &ProgressFileProps) -> Html {
+    let status = use_state(String::new);
     let field = use_node_ref();
     let save = {
-        let news = news.setter();
+        let status = status.setter();
         move |_: MouseEvent| {
             let text = kept().unwrap_or_else(|| Progress::default().text());
-            news.set(save_text("patternscope-progress.json", "application/json", &text));
+            status.set(save_text("patternscope-progress.json", "application/json", &text));
         }
     };
     let choose = {
@@ -159,13 +159,13 @@ fn Kept(KeptProps { read }: &KeptProps) -> Html {
         }
     };
     let onchange = {
-        let (news, read) = (news.setter(), read.clone());
+        let (status, read) = (status.setter(), read.clone());
         move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            let (news, read) = (news.clone(), read.clone());
+            let (status, read) = (status.clone(), read.clone());
             super::file(&field, move |bytes| {
                 let text = String::from_utf8_lossy(&bytes);
-                news.set(match Progress::read(text.trim()) {
+                status.set(match Progress::read(text.trim()) {
                     Some(progress) => {
                         replace(&progress);
                         read.emit(());
@@ -190,7 +190,7 @@ fn Kept(KeptProps { read }: &KeptProps) -> Html {
                 <input ref={field} type="file" accept=".json,application/json" hidden=true
                     data-test="progress-file" {onchange} />
             </p>
-            <p role="status" data-test="progress-news">{ &*news }</p>
+            <p role="status" data-test="progress-news">{ &*status }</p>
         </section>
     }
 }

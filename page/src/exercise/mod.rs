@@ -2,36 +2,18 @@
 
 mod fewer;
 pub mod list;
-pub mod make;
-pub mod mark;
-mod more;
-mod seek;
+pub mod editor;
+pub mod grading;
+mod variant;
+mod solver;
 pub mod solve;
 
-use js_sys::{ArrayBuffer, Function, Uint8Array};
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
+use crate::browser::read_file;
 use web_sys::HtmlInputElement;
 
 /// Reads the chosen file and clears the input, so that the same file can be chosen again.
-fn file(field: &HtmlInputElement, told: impl FnOnce(Vec<u8>) + 'static) {
+fn file(field: &HtmlInputElement, notify: impl FnOnce(Vec<u8>) + 'static) {
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     field.set_value("");
-    bytes_of(&file, told);
-}
-
-/// Reads a file.
-pub fn bytes_of(file: &web_sys::File, told: impl FnOnce(Vec<u8>) + 'static) {
-    let read = file.array_buffer();
-    let done = Closure::once_into_js(move |buffer: JsValue| {
-        if let Ok(buffer) = buffer.dyn_into::<ArrayBuffer>() {
-            told(Uint8Array::new(&buffer).to_vec());
-        }
-    });
-    let failed = Closure::once_into_js(|_: JsValue| {});
-    let then = js_sys::Reflect::get(&read, &JsValue::from_str("then"));
-    if let Ok(then) = then {
-        let then: Function = then.unchecked_into();
-        let _ = then.call2(&read, &done, &failed);
-    }
+    read_file(&file, notify);
 }

@@ -2,13 +2,13 @@
 //! verdict and the hand-in button.
 
 use super::fewer::Fewer;
-use crate::address::{href, window};
+use crate::browser::{href, window};
 use crate::panel::Panel;
-use crate::panels::field::field;
+use crate::widgets::field::field;
 use crate::progress::{change, progress};
 use crate::save::copy;
 use crate::widgets::icon::icon;
-use crate::words::{capital, prose, time};
+use crate::text::{capital, prose, time};
 use patternscope::exercise;
 use patternscope::exercise::{Allowed, Attempt, Exercise, Least, noun};
 use patternscope::link::Link;
@@ -310,7 +310,7 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
                     { format!("Next: {}", next.title) }</a>
             }
             if exercise::has_more(declared_by(pattern), name) {
-                <super::more::Another pattern={pattern} id={solved.id.clone()} />
+                <super::variant::Another pattern={pattern} id={solved.id.clone()} />
             }
         </p>
     }
@@ -318,7 +318,7 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
 
 /// Returns the par: the declared one, or for a variant the one that the search found.
 fn fewest(exercise: &Exercise) -> Option<Least> {
-    let found = || super::more::fewest(&exercise.id).map(|count| Least { count, proved: false });
+    let found = || super::variant::fewest(&exercise.id).map(|count| Least { count, proved: false });
     exercise.least.or_else(found)
 }
 
@@ -370,20 +370,20 @@ struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let news = use_state(|| None::<(Rc<str>, bool)>);
+    let status = use_state(|| None::<(Rc<str>, bool)>);
     let text: Rc<str> = {
         let href = window().location().href().unwrap_or_default();
         let page = href.split('#').next().unwrap_or_default();
         format!("{page}#{}", panel.session.hand_in().address()).into()
     };
     let onclick = {
-        let (news, text) = (news.setter(), text.clone());
+        let (status, text) = (status.setter(), text.clone());
         move |_: MouseEvent| {
-            let (news, copied) = (news.clone(), text.clone());
-            copy(&text, Callback::from(move |is_done| news.set(Some((copied.clone(), is_done)))));
+            let (status, copied) = (status.clone(), text.clone());
+            copy(&text, Callback::from(move |is_done| status.set(Some((copied.clone(), is_done)))));
         }
     };
-    let told = news.as_ref().filter(|(copied, _)| *copied == text);
+    let told = status.as_ref().filter(|(copied, _)| *copied == text);
     let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     html! {
         <>

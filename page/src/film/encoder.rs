@@ -1,10 +1,10 @@
 //! A GIF encoder driven by byte-encoded commands, so that it can run in a worker.
 //!
 //! ```text
-//! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: the same colours, a new file
+//! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: same palette, new file
 //! ```
 
-use super::reel::{Colours, Palette, Reel};
+use super::gif_writer::{Histogram, Palette, GifWriter};
 
 /// A command for an [`Encoder`]. Frames are RGBA pixels.
 #[derive(Copy, Clone, Debug)]
@@ -53,9 +53,9 @@ pub fn length(answer: &[u8]) -> usize {
 /// The encoder's state between commands.
 #[derive(Default)]
 pub struct Encoder {
-    colours: Option<Colours>,
+    colors: Option<Histogram>,
     palette: Option<Palette>,
-    reel: Option<Reel>,
+    writer: Option<GifWriter>,
 }
 
 impl Encoder {
@@ -63,37 +63,37 @@ impl Encoder {
     pub fn take(&mut self, step: &[u8]) -> Option<Vec<u8>> {
         match Step::read(step)? {
             Step::Count(picture) => {
-                self.colours.get_or_insert_default().add(picture);
+                self.colors.get_or_insert_default().add(picture);
                 Some(Vec::new())
             }
             Step::Begin(width, height) => {
-                if let Some(colours) = self.colours.take() {
-                    self.palette = Some(colours.palette());
+                if let Some(colors) = self.colors.take() {
+                    self.palette = Some(colors.palette());
                 }
-                self.reel = Some(Reel::new(self.palette.clone()?, (width, height)).ok()?);
+                self.writer = Some(GifWriter::new(self.palette.clone()?, (width, height)).ok()?);
                 Some(Vec::new())
             }
             Step::Add(picture, ms) => {
-                let reel = self.reel.as_mut()?;
-                reel.add(picture, ms).ok()?;
-                Some(reel.bytes().to_le_bytes().into())
+                let writer = self.writer.as_mut()?;
+                writer.add(picture, ms).ok()?;
+                Some(writer.bytes().to_le_bytes().into())
             }
-            Step::End => self.reel.take()?.end().ok(),
+            Step::End => self.writer.take()?.end().ok(),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Colours, Encoder, Reel, Step, length};
+    use super::{Histogram, Encoder, GifWriter, Step, length};
 
     #[test]
     fn steps_make_the_same_file_as_a_reel_whatever_was_tried_before() {
         let picture: Vec<u8> = (0..3 * 2 * 4).map(|at| at * 10).collect();
-        let mut colours = Colours::default();
-        colours.add(&picture);
-        let mut reel = Reel::new(colours.palette(), (3, 2)).expect("a palette");
-        reel.add(&picture, 700).expect("a picture");
+        let mut colors = Histogram::default();
+        colors.add(&picture);
+        let mut writer = GifWriter::new(colors.palette(), (3, 2)).expect("a palette");
+        writer.add(&picture, 700).expect("a picture");
 
         let mut encoder = Encoder::default();
         let mut take = |step: Step<'_>| encoder.take(&step.bytes()).expect("an answer");
@@ -101,8 +101,8 @@ mod tests {
         take(Step::Begin(3, 2));
         take(Step::Add(&[255; 24], 0));
         take(Step::Begin(3, 2));
-        assert_eq!(length(&take(Step::Add(&picture, 700))), reel.bytes());
-        assert_eq!(take(Step::End), reel.end().expect("a file"));
+        assert_eq!(length(&take(Step::Add(&picture, 700))), writer.bytes());
+        assert_eq!(take(Step::End), writer.end().expect("a file"));
     }
 
     #[test]

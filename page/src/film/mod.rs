@@ -1,20 +1,22 @@
 //! Exports part of a run as a GIF or a video, or one moment as a PNG for a slide.
 
 pub mod encoder;
-mod encoding;
-mod lines;
-mod make;
-mod picture;
+mod encoder_client;
+mod wrap;
+mod export;
+mod frame;
 mod plan;
 mod recording;
-mod reel;
+mod gif_writer;
+mod settings;
 mod video;
 
 use crate::widgets::scroll;
-use crate::widgets::underway::Underway;
-use make::{Format, Making, News, Order, bytes, make, still, weigh};
+use crate::widgets::progress_bar::ProgressBar;
+use settings::{Format, Settings};
+use export::{Export, Progress, bytes, make, still, estimate_size};
 use patternscope::session::Session;
-use picture::Size;
+use frame::Size;
 use plan::LONGEST_MS;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -30,7 +32,7 @@ pub enum Msg {
     /// Open or close the form.
     Toggle,
     /// The settings were changed.
-    Choose(Order),
+    Choose(Settings),
     /// Start the export.
     Make,
     /// Cancel the export.
@@ -38,7 +40,7 @@ pub enum Msg {
     /// Save a still image.
     Still,
     /// Progress of the export.
-    Heard(News),
+    Report(Progress),
 }
 
 /// The share dialog's rows for films and stills, with the film's form.
@@ -46,7 +48,7 @@ pub struct Film {
     is_open: bool,
     /// Whether the form was just opened and may need scrolling into view.
     opens: bool,
-    order: Order,
+    settings: Settings,
     /// The film's duration.
     ms: u32,
     /// The estimated file size, in bytes.
@@ -55,9 +57,9 @@ pub struct Film {
     is_weighed: bool,
     /// The fraction of the export that is done.
     share: Option<f64>,
-    news: String,
+    status: String,
     /// The running estimate or export.
-    making: Option<Making>,
+    making: Option<Export>,
 }
 
 impl Component for Film {
@@ -67,17 +69,17 @@ impl Component for Film {
     fn create(ctx: &Context<Film>) -> Film {
         let session = ctx.props().session.clone();
         let (from, to) = plan::part(&session);
-        let order = Order { session, from, to, size: Size::Chat, format: Format::Gif };
-        let (is_open, opens, news) = (false, false, String::new());
+        let settings = Settings { session, from, to, size: Size::Chat, format: Format::Gif };
+        let (is_open, opens, status) = (false, false, String::new());
         Film {
             is_open,
             opens,
-            order,
+            settings,
             ms: 0,
             about: None,
             is_weighed: false,
             share: None,
-            news,
+            status,
             making: None,
         }
     }
@@ -89,22 +91,22 @@ impl Component for Film {
                 self.opens = self.is_open;
                 self.look(ctx);
             }
-            Msg::Choose(order) => {
-                self.order = order;
+            Msg::Choose(settings) => {
+                self.settings = settings;
                 self.look(ctx);
             }
             Msg::Make => {
-                (self.share, self.news, self.is_weighed) = (Some(0.0), String::new(), false);
-                self.making = Some(make(self.order.clone(), ctx.link().callback(Msg::Heard)));
+                (self.share, self.status, self.is_weighed) = (Some(0.0), String::new(), false);
+                self.making = Some(make(self.settings.clone(), ctx.link().callback(Msg::Report)));
             }
             Msg::Stop => self.look(ctx),
             Msg::Still => {
-                let told = ctx.link().callback(|news| Msg::Heard(News::Over(news)));
-                still(&ctx.props().session, told);
+                let notify = ctx.link().callback(|status| Msg::Report(Progress::Over(status)));
+                still(&ctx.props().session, notify);
             }
-            Msg::Heard(News::About(size)) => self.about = Some(size),
-            Msg::Heard(News::Made(share)) => self.share = Some(share),
-            Msg::Heard(News::Over(news)) => (self.share, self.news) = (None, news),
+            Msg::Report(Progress::About(size)) => self.about = Some(size),
+            Msg::Report(Progress::Made(share)) => self.share = Some(share),
+            Msg::Report(Progress::Over(status)) => (self.share, self.status) = (None, status),
         }
         true
     }
@@ -136,7 +138,7 @@ impl Component for Film {
                         onclick={link.callback(|_: MouseEvent| Msg::Still)}>
                         { "PNG for a slide" }</button>
                 </div>
-                <p role="status" data-test="film-status">{ &self.news }</p>
+                <p role="status" data-test="film-status">{ &self.status }</p>
             </>
         }
     }
@@ -146,46 +148,46 @@ impl Film {
     /// Cancels any running work and estimates the film with the current settings.
     fn look(&mut self, ctx: &Context<Film>) {
         (self.making, self.share, self.about) = (None, None, None);
-        self.news.clear();
-        self.ms = self.order.plan().ms();
+        self.status.clear();
+        self.ms = self.settings.plan().ms();
         self.is_weighed =
-            self.is_open && self.refused().is_none() && self.order.format == Format::Gif;
+            self.is_open && self.refused().is_none() && self.settings.format == Format::Gif;
         if self.is_weighed {
-            self.making = Some(weigh(self.order.clone(), ctx.link().callback(Msg::Heard)));
+            self.making = Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
         }
     }
 
     fn form(&self, ctx: &Context<Film>) -> Html {
-        let (order, link) = (&self.order, ctx.link());
-        let (whole, part) = (plan::whole(&order.session), plan::part(&order.session));
-        let follows = order.session.follows();
-        let chip = |words: &str, test: &'static str, next: Order| {
-            let pressed = (next == *order).to_string();
+        let (settings, link) = (&self.settings, ctx.link());
+        let (whole, part) = (plan::whole(&settings.session), plan::part(&settings.session));
+        let follows = settings.session.follows();
+        let chip = |words: &str, test: &'static str, next: Settings| {
+            let pressed = (next == *settings).to_string();
             html! {
                 <button class="chip" aria-pressed={pressed} data-test={test}
                     onclick={link.callback(move |_: MouseEvent| Msg::Choose(next.clone()))}>
                     { words }</button>
             }
         };
-        let stretch = |(from, to)| Order { from, to, ..order.clone() };
-        let sized = |size| Order { size, ..order.clone() };
-        let saved = |format| Order { format, ..order.clone() };
+        let stretch = |(from, to)| Settings { from, to, ..settings.clone() };
+        let sized = |size| Settings { size, ..settings.clone() };
+        let saved = |format| Settings { format, ..settings.clone() };
         let event =
-            |words: &'static str, test: &'static str, value: u32, set: fn(&mut Order, u32)| {
-                let next = order.clone();
+            |words: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
+                let next = settings.clone();
                 let onchange = link.callback(move |event: Event| {
                     let mut next = next.clone();
                     let typed = event.target_unchecked_into::<HtmlInputElement>().value();
                     set(&mut next, typed.trim().parse().unwrap_or(value));
                     Msg::Choose(next)
                 });
-                let last = order.session.trace.last().to_string();
+                let last = settings.session.trace.last().to_string();
                 html! {
                     <label>{ words }<input class="text" type="number" min="0" max={last}
                         value={value.to_string()} data-test={test} {onchange} /></label>
                 }
             };
-        let whole_words = match order.session.part() {
+        let whole_words = match settings.session.part() {
             Some(_) => "This chapter",
             None if follows => "Whole story",
             None => "Whole run",
@@ -193,8 +195,8 @@ impl Film {
         html! {
             <div class="film" role="group" aria-label="A GIF or a video">
                 <div class="row">
-                    { event("From event", "film-from", order.from, |order, at| order.from = at) }
-                    { event("to event", "film-to", order.to, |order, at| order.to = at) }
+                    { event("From event", "film-from", settings.from, |settings, at| settings.from = at) }
+                    { event("to event", "film-to", settings.to, |settings, at| settings.to = at) }
                 </div>
                 <div class="row">
                     if follows {
@@ -217,8 +219,8 @@ impl Film {
 
     /// Returns the reason why this film cannot be made, if any.
     fn refused(&self) -> Option<String> {
-        let (order, last) = (&self.order, self.order.session.trace.last());
-        if order.from >= order.to || order.to > last {
+        let (settings, last) = (&self.settings, self.settings.session.trace.last());
+        if settings.from >= settings.to || settings.to > last {
             Some(format!("Choose a first event before the last one, and none after event {last}."))
         } else if self.ms > LONGEST_MS {
             let (seconds, most) = (self.ms.div_ceil(1_000), LONGEST_MS / 1_000);
@@ -226,7 +228,7 @@ impl Film {
                 "This film would play for {seconds}\u{a0}s, but {most}\u{a0}s is the limit. Choose \
                  fewer events."
             ))
-        } else if order.format == Format::Video && video::kind().is_none() {
+        } else if settings.format == Format::Video && video::kind().is_none() {
             Some("This browser cannot record a video. Choose GIF.".to_string())
         } else {
             None
@@ -238,18 +240,18 @@ impl Film {
         if let Some(refused) = self.refused() {
             return html! { <p class="hint" data-test="film-refused">{ refused }</p> };
         }
-        let (order, seconds) = (&self.order, (self.ms + 500) / 1_000);
-        let about = match (order.format, self.about) {
+        let (settings, seconds) = (&self.settings, (self.ms + 500) / 1_000);
+        let about = match (settings.format, self.about) {
             (Format::Gif, None) if !self.is_weighed => String::new(),
             (Format::Gif, None) => "Its size is being estimated…".to_string(),
             (Format::Gif, Some(size)) => format!("It will have about {}.", bytes(size as f64)),
             (Format::Video, _) => {
-                let most = bytes(video::most(order, self.ms) as f64);
+                let most = bytes(video::most(settings, self.ms) as f64);
                 format!("It will have at most {most}. Recording it takes as long as playing it.")
             }
         };
         let (is_made, link) = (self.share.is_some(), ctx.link());
-        let (words, test) = match order.format {
+        let (words, test) = match settings.format {
             _ if is_made => ("Stop", "film-stop"),
             Format::Gif => ("Save as GIF", "film-make"),
             Format::Video => ("Save as video", "film-make"),
@@ -263,7 +265,7 @@ impl Film {
                 // One button starts and stops, because removing a button would lose the focus.
                 <div class="row">
                     if let Some(share) = self.share {
-                        <Underway label="Making the film" {share} />
+                        <ProgressBar label="Making the film" {share} />
                     }
                     <button class={classes!("button", "small", (!is_made).then_some("primary"))}
                         data-test={test} {onclick}>{ words }</button>

@@ -1,7 +1,7 @@
 //! The timeline of a film: its frames, their durations and their captions.
 //!
 //! ```text
-//! event 2 ── stands until its caption is read ── a few pictures on the way ── event 3 ── …
+//! event 2 ── hold until the caption is read ── motion frames ── event 3 ── …
 //! ```
 
 use patternscope::lesson::sort_by_key;
@@ -28,7 +28,7 @@ const READING_MS: (u32, u32) = (1_200, 8_000);
 /// Reading time per word, at 240 words per minute.
 const WORD_MS: u32 = 250;
 /// Above this duration, reading times shrink, down to the fraction `HURRY`. The film loops anyway.
-const PATIENCE_MS: u32 = 75_000;
+const TARGET_MS: u32 = 75_000;
 const HURRY: f64 = 0.65;
 /// Duration of the last frame, in addition to its reading time.
 const END_MS: u32 = 1_000;
@@ -50,7 +50,7 @@ pub struct Caption {
 
 /// One frame.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Shot {
+pub struct Frame {
     /// The current event.
     pub event: u32,
     /// The simulated time, at the event or between it and the next.
@@ -63,7 +63,7 @@ pub struct Shot {
     pub ms: u32,
 }
 
-impl Shot {
+impl Frame {
     /// Whether this is a motion frame rather than a pause for reading.
     pub fn passes(&self) -> bool {
         self.ms < READING_MS.0
@@ -76,7 +76,7 @@ pub struct Plan {
     /// All captions up to the film's end, including those before its start.
     pub captions: Vec<Caption>,
     /// The frames.
-    pub shots: Vec<Shot>,
+    pub shots: Vec<Frame>,
     /// Whether it shows a chapter, whose texts each describe one moment.
     is_chapter: bool,
 }
@@ -84,7 +84,7 @@ pub struct Plan {
 impl Plan {
     /// Returns the caption of a shot. On the way from one part of a chapter to the next, the old
     /// text no longer describes the picture, so only the coming title is shown.
-    pub fn caption(&self, shot: &Shot) -> Caption {
+    pub fn caption(&self, shot: &Frame) -> Caption {
         let said = &self.captions[shot.caption];
         match self.captions.get(shot.caption + 1) {
             Some(next) if self.is_chapter && shot.percent > 0 => {
@@ -154,12 +154,12 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             let later = if place == here.len() && !is_chapter { later } else { 0 };
             let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
             caption = *number;
-            shots.push(Shot { event: at, time, percent: 0, caption, ms });
+            shots.push(Frame { event: at, time, percent: 0, caption, ms });
         }
         let Some(gap) = gaps.get((at - from) as usize) else { continue };
         let whole = trace.record(at + 1).time.since(time).0;
         let pictures = (gap / PICTURE_MS).max(1);
-        let way = (0..pictures).map(|number| Shot {
+        let way = (0..pictures).map(|number| Frame {
             event: at,
             time: Time(time.0 + whole * u64::from(number) / u64::from(pictures)),
             percent: 100 * (number + 1) / (pictures + 1),
@@ -168,17 +168,17 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         });
         shots.extend(way);
     }
-    shots.push(Shot { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
+    shots.push(Frame { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
     hurry(&mut shots);
     Plan { captions, shots, is_chapter }
 }
 
 /// Shortens the reading times of a long film.
-fn hurry(shots: &mut [Shot]) {
-    let reads = |shot: &&mut Shot| !shot.passes();
+fn hurry(shots: &mut [Frame]) {
+    let reads = |shot: &&mut Frame| !shot.passes();
     let whole: u32 = shots.iter().map(|shot| shot.ms).sum();
     let reading: u32 = shots.iter_mut().filter(reads).map(|shot| shot.ms).sum();
-    let left = PATIENCE_MS.saturating_sub(whole - reading);
+    let left = TARGET_MS.saturating_sub(whole - reading);
     let share = (f64::from(left) / f64::from(reading.max(1))).clamp(HURRY, 1.0);
     for shot in shots.iter_mut().filter(reads) {
         shot.ms = ((f64::from(shot.ms) * share) as u32 / 10 * 10).max(READING_MS.0);

@@ -1,7 +1,8 @@
 //! Exports a film as a video by recording the canvas while the film plays on it.
 
-use super::make::{Order, Stopped, pause, visible};
-use super::picture::Studio;
+use super::settings::{Settings, CancelFlag};
+use crate::browser::{pause, visible};
+use super::frame::Renderer;
 use super::plan::Plan;
 use super::recording::Recording;
 use js_sys::Date;
@@ -28,30 +29,30 @@ pub fn ending(kind: &str) -> &'static str {
     if kind.starts_with("video/mp4") { "mp4" } else { "webm" }
 }
 
-fn bits(order: &Order) -> f64 {
-    let (width, height) = order.size.pixels();
+fn bits(settings: &Settings) -> f64 {
+    let (width, height) = settings.size.pixels();
     f64::from(width * height) * BITS
 }
 
 /// Returns the approximate maximum file size, in bytes.
-pub fn most(order: &Order, ms: u32) -> usize {
-    (bits(order) / 8.0 * f64::from(ms) / 1_000.0) as usize
+pub fn most(settings: &Settings, ms: u32) -> usize {
+    (bits(settings) / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
 
 /// Plays the film once and records it. Returns `None` if the user stopped it, and an error if the
 /// recording failed or is empty.
 pub async fn record(
-    order: &Order,
+    settings: &Settings,
     plan: &Plan,
-    stopped: &Stopped,
-    told: &dyn Fn(f64),
+    stopped: &CancelFlag,
+    notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
     let kind = kind().ok_or(JsValue::NULL)?;
-    let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
+    let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     let options = MediaRecorderOptions::new();
     options.set_mime_type(kind);
-    options.set_video_bits_per_second(bits(order) as u32);
-    let stream = studio.canvas.capture_stream()?;
+    options.set_video_bits_per_second(bits(settings) as u32);
+    let stream = renderer.canvas.capture_stream()?;
     let recorder =
         MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options)?;
     let recording = Recording::of(&recorder);
@@ -67,7 +68,7 @@ pub async fn record(
             played += f64::from(shot.ms);
             continue;
         }
-        studio.draw(*shot, &plan.caption(shot)).await?;
+        renderer.draw(*shot, &plan.caption(shot)).await?;
         if played == 0.0 {
             recorder.start()?;
             due = Date::now();
@@ -89,13 +90,13 @@ pub async fn record(
                 break;
             }
             pause(left.min(AGAIN_MS)).await;
-            studio.again()?;
+            renderer.again()?;
         }
         if stopped.get() {
             return Ok(None);
         }
         played += f64::from(shot.ms);
-        told(played / whole);
+        notify(played / whole);
     }
     let file = recording.finish(kind.split(';').next().unwrap_or(kind)).await;
     if stopped.get() { Ok(None) } else { file.map(Some) }

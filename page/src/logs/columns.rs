@@ -1,6 +1,6 @@
 //! The column mapping of the current log, with controls to change it.
 
-use super::{Msg, YourLog};
+use super::{Msg, LogViewer};
 use patternscope::logs::{Columns, Meaning};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -21,7 +21,7 @@ const MEANINGS: [(Meaning, &str, &str); 7] = [
 const NEEDED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
 
 /// A summary of the column mapping that expands into its controls.
-pub fn columns(link: &Scope<YourLog>, columns: &Columns) -> Html {
+pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
     let taken = columns.all().filter_map(|(name, meaning)| {
         let (_, _, word) = MEANINGS.iter().find(|(it, ..)| *it == meaning)?;
         Some(format!("“{name}” as the {word}"))

@@ -1,6 +1,6 @@
 //! Event lists: the differences between two executions, and an event's causal past and future.
 
-use super::{Msg, YourLog};
+use super::{Msg, LogViewer};
 use patternscope::lesson::many;
 use patternscope::logs::Execution;
 use patternscope::run::trace::Relation;
@@ -19,7 +19,7 @@ pub struct Compared<'c> {
 }
 
 /// The two lists, if two executions are compared.
-pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
+pub fn compared(link: &Scope<LogViewer>, found: &Option<Compared<'_>>) -> Html {
     let Some(Compared { shared, only }) = found else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
         html! {
@@ -40,7 +40,7 @@ pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
 }
 
 /// The causal past and future of an event, each with the nearest event first.
-pub fn influences(link: &Scope<YourLog>, side: usize, execution: &Execution, event: u32) -> Html {
+pub fn influences(link: &Scope<LogViewer>, side: usize, execution: &Execution, event: u32) -> Html {
     let relations = execution.trace.relations(event);
     let is = |relation: Relation, at: u32| relations[at as usize] == relation;
     let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
@@ -65,7 +65,7 @@ fn events(count: usize) -> String {
 }
 
 /// A list of events, each linking to its place in the diagram on `side`.
-fn list(link: &Scope<YourLog>, side: usize, execution: &Execution, events: &[u32]) -> Html {
+fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {
         let (event, record) = (*event, trace.record(*event));

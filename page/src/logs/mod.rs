@@ -3,24 +3,24 @@
 //!
 //! ```text
 //! file, drop, paste ─▶ text ─▶ Input ─┬─────────────────────────▶ Log ─▶ Side: diagram, search
-//!                                     └─ Search ─▶ Finder ─ Found ─▶┘
+//!                                     └─ Search ─▶ worker ─ Found ─▶┘
 //! ```
 
 mod columns;
-mod finder;
-mod intake;
+mod regex_search;
+mod open_form;
 mod lists;
 pub mod save;
 mod side;
 
-use crate::Begin;
-use crate::exercise::bytes_of;
+use crate::context::AppContext;
+use crate::browser::read_file;
 use crate::keys::{Listener, listen_first};
-use crate::part::part;
-use crate::words::set_title;
-use finder::Finder;
+use patternscope::split_point;
+use crate::browser::set_title;
+use regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use intake::{Drops, Typed, intake};
+use open_form::{Drops, Typed, intake};
 use lists::{Compared, compared};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
@@ -36,14 +36,11 @@ use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The name of the chunk in static/boot.js, and of the page in links.
-pub const NAME: &str = patternscope::run::imported::NAME;
-
-fn inside(begin: &Begin) -> Html {
-    html! { <YourLog ..begin.clone() /> }
+fn inside(begin: &AppContext) -> Html {
+    html! { <LogViewer ..context.clone() /> }
 }
 
-part!("your_log": pub fn draw(begin: &Begin) -> Html = inside);
+split_point!("your_log", pub fn draw(context: &AppContext) -> Html = inside);
 
 /// Number of opened logs that are kept.
 const LOGS_MAX: usize = 8;
@@ -81,7 +78,7 @@ pub enum Msg {
     Do(usize, Action),
     /// An event was chosen from a list, so its diagram may need scrolling into view.
     Look(usize, u32),
-    Seek(usize, String),
+    Search(usize, String),
     Next(usize, bool),
     Toggle(usize, NodeId),
     Choose(usize, String),
@@ -90,7 +87,7 @@ pub enum Msg {
 }
 
 /// The log viewer.
-pub struct YourLog {
+pub struct LogViewer {
     catalog: Rc<Catalog>,
     typed: Expressions,
     /// The text that was opened last, with its name.
@@ -100,19 +97,19 @@ pub struct YourLog {
     difference: Option<Difference>,
     /// The side that was used last.
     used: usize,
-    search: Option<(Finder, String, Search)>,
-    news: String,
+    search: Option<(RegexSearch, String, Search)>,
+    status: String,
     _keys: Listener,
     _drops: Drops,
 }
 
-impl Component for YourLog {
+impl Component for LogViewer {
     type Message = Msg;
-    type Properties = Begin;
+    type Properties = AppContext;
 
-    fn create(ctx: &Context<Self>) -> YourLog {
+    fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
-        let heard = Callback::from(move |action: Action| {
+        let handler = Callback::from(move |action: Action| {
             let looks = action.only_looks();
             if looks {
                 link.send_message(Msg::Key(action));
@@ -120,7 +117,7 @@ impl Component for YourLog {
             looks
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
-        YourLog {
+        LogViewer {
             catalog: ctx.props().catalog.clone(),
             typed: Expressions::default(),
             last: None,
@@ -129,8 +126,8 @@ impl Component for YourLog {
             difference: None,
             used: 0,
             search: None,
-            news: String::new(),
-            _keys: listen_first(heard),
+            status: String::new(),
+            _keys: listen_first(handler),
             _drops: Drops::new(ctx.link().callback(Msg::Files)),
         }
     }
@@ -161,7 +158,7 @@ impl Component for YourLog {
                 // scroll.
                 Timeout::new(0, move || side::bring_up(side)).forget();
             }
-            Msg::Seek(side, words) => {
+            Msg::Search(side, words) => {
                 if let Some(event) = self.sides.get_mut(side).and_then(|side| side.seek(words)) {
                     self.act(side, Action::Go(event));
                 }
@@ -186,13 +183,13 @@ impl Component for YourLog {
         let link = ctx.link();
         let is_open = !self.sides.is_empty();
         let form = intake(link, &self.typed, self.last.is_some());
-        let class = (!self.news.is_empty()).then_some("notice warn");
-        let news = html! { <p {class} role="status" data-test="log-news">{ &self.news }</p> };
+        let class = (!self.status.is_empty()).then_some("notice warn");
+        let status = html! { <p {class} role="status" data-test="log-news">{ &self.status }</p> };
         html! {
             <main class="logs">
                 <article class="guide" data-test="your-log">
                     <h1>{ Page::Log.title() }</h1>
-                    { news }
+                    { status }
                     if is_open {
                         { self.choices(ctx) }
                         if let Some((read, _)) = &self.logs[self.sides[0].place.0].table {
@@ -217,32 +214,32 @@ impl Component for YourLog {
     }
 }
 
-impl YourLog {
+impl LogViewer {
     /// Reads the files, rejecting oversized ones before reading them.
     fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
-        self.news = String::new();
+        self.status = String::new();
         for file in files {
             let name = file.name();
             if let Some(why) = refusal(&name, file.size() as u64) {
-                self.news = why;
+                self.status = why;
                 continue;
             }
             let read = ctx.link().callback(move |bytes| Msg::Read(name.clone(), bytes));
-            bytes_of(&file, move |bytes| read.emit(bytes));
+            read_file(&file, move |bytes| read.emit(bytes));
         }
     }
 
     fn open(&mut self, ctx: &Context<Self>, name: String, text: Rc<str>) {
         (self.search, self.last) = (None, Some((name.clone(), text.clone())));
         if let Some(why) = refusal(&name, text.len() as u64) {
-            self.news = why;
+            self.status = why;
             return;
         }
         match Input::of(&text, &self.typed) {
             Ok(Input::Log(log)) => self.show(name, Ok(log)),
             Ok(Input::Search(search)) => {
-                let finder = Finder::begin(&search, &ctx.link().callback(Msg::Found));
-                self.news = match finder {
+                let finder = RegexSearch::begin(&search, &ctx.link().callback(Msg::Found));
+                self.status = match finder {
                     Some(_) => format!("Reading {name}…"),
                     None => "This browser does not let the page search in a log.".to_string(),
                 };
@@ -251,7 +248,7 @@ impl YourLog {
             Err(why) => match guessed(&text).filter(|_| self.typed.event.trim().is_empty()) {
                 Some(log) => {
                     self.show(name, Ok(log));
-                    self.news = GUESSED.to_string();
+                    self.status = GUESSED.to_string();
                 }
                 None => self.refuse(&name, &why),
             },
@@ -259,7 +256,7 @@ impl YourLog {
     }
 
     fn refuse(&mut self, name: &str, why: &str) {
-        self.news = format!("“{name}” is not shown. {why}");
+        self.status = format!("“{name}” is not shown. {why}");
     }
 
     /// Shows a parsed log in place of the current ones. It does not start a comparison.
@@ -274,7 +271,7 @@ impl YourLog {
                 let name = self.unused(name);
                 let table = columns.zip(self.last.clone().map(|(_, text)| text));
                 self.logs.push(Opened { name, executions, table });
-                self.news = String::new();
+                self.status = String::new();
                 self.place(0, Some((self.logs.len() - 1, 0)));
             }
             Err(why) => self.refuse(&name, &why),
@@ -292,10 +289,10 @@ impl YourLog {
         match columns.read(text) {
             Ok(log) => {
                 *executions = log.executions.into_iter().map(Rc::new).collect();
-                self.news = String::new();
+                self.status = String::new();
                 self.place(0, Some(place));
             }
-            Err(why) => self.news = format!("“{name}” cannot be read by these columns. {why}"),
+            Err(why) => self.status = format!("“{name}” cannot be read by these columns. {why}"),
         }
     }
 

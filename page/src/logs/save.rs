@@ -44,12 +44,12 @@ const LETTER: f64 = 8.0;
 /// A button for every format.
 #[component]
 pub fn SaveLog(log: &Logged) -> Html {
-    let news = use_state(String::new);
+    let status = use_state(String::new);
     let button = |(format, word, test): (Format, &'static str, &'static str)| {
-        let (log, news) = (log.clone(), news.setter());
+        let (log, status) = (log.clone(), status.setter());
         html! {
             <button class="button small" data-test={test} aria-label={format!("Download {word}")}
-                onclick={move |_: MouseEvent| save(&log, format, &news)}>{ word }</button>
+                onclick={move |_: MouseEvent| save(&log, format, &status)}>{ word }</button>
         }
     };
     let pictures = [(Format::Svg, "SVG", "log-svg"), (Format::Png, "PNG", "log-png")];
@@ -62,16 +62,16 @@ pub fn SaveLog(log: &Logged) -> Html {
         <span class="row">
             <span class="soft">{ "Save the picture" }</span>{ for pictures.into_iter().map(button) }
             <span class="soft">{ "or all events" }</span>{ for all.into_iter().map(button) }
-            <span role="status" data-test="log-saved">{ &*news }</span>
+            <span role="status" data-test="log-saved">{ &*status }</span>
         </span>
     }
 }
 
-fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
+fn save(log: &Logged, format: Format, status: &UseStateSetter<String>) {
     let Logged { execution, name, .. } = log;
     let (kind, ending, text) = match format {
-        Format::Svg => return drawing(log, format!("{name}.svg"), news),
-        Format::Png => return drawing(log, format!("{name}.png"), news),
+        Format::Svg => return drawing(log, format!("{name}.svg"), status),
+        Format::Png => return drawing(log, format!("{name}.png"), status),
         Format::Shiviz => ("text/plain", "shiviz.log", write::shiviz(execution)),
         // Avoid the name of the CSV file that the user opened.
         Format::Table => ("text/csv", "events.csv", write::table(execution)),
@@ -86,14 +86,14 @@ fn save(log: &Logged, format: Format, news: &UseStateSetter<String>) {
         Format::Shiviz if has_fields => " Only JSON and Table keep the other fields of your log.",
         _ => "",
     };
-    news.set(match text {
+    status.set(match text {
         Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text) + caveat + fields,
         Err(why) => why,
     });
 }
 
 /// Saves the diagram of the visible hosts, including the selection.
-fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
+fn drawing(log: &Logged, name: String, status: &UseStateSetter<String>) {
     let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
         lane_height: LANE,
@@ -105,7 +105,7 @@ fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
         clocks: session.clocks(),
         ..whole(trace)
     };
-    let news = news.clone();
+    let status = status.clone();
     let mut scene = spacetime(trace, session.cursor, &options);
     for line in caption(session) {
         let line = cut_to(&line, (scene.width / LETTER) as usize);
@@ -113,7 +113,7 @@ fn drawing(log: &Logged, name: String, news: &UseStateSetter<String>) {
         scene.shapes.push(Shape::text(at, Anchor::Start, line, "lane-name"));
         scene.height += LINE;
     }
-    save_drawing(name, &scene, Sheet::Diagram, told(news));
+    save_drawing(name, &scene, Sheet::Diagram, told(status));
 }
 
 /// Describes the current event and the faded ones, since the picture is seen without the page.
@@ -132,6 +132,6 @@ fn cut_to(text: &str, letters: usize) -> String {
     text.chars().take(letters).chain(rest.chars()).collect()
 }
 
-fn told(news: UseStateSetter<String>) -> Callback<String> {
-    Callback::from(move |text| news.set(text))
+fn told(status: UseStateSetter<String>) -> Callback<String> {
+    Callback::from(move |text| status.set(text))
 }

@@ -3,10 +3,10 @@
 use super::Msg;
 use super::lists::influences;
 use super::save::Logged;
-use crate::address::window;
+use crate::browser::window;
 use crate::diagram::Diagram;
-use crate::later::{Later, Part};
-use crate::motion::Player;
+use crate::lazy::{Lazy, Part};
+use crate::widgets::player::Player;
 use crate::stage::{Props, TEXT_PX};
 use crate::widgets::icon::icon;
 use patternscope::lesson::many;
@@ -99,7 +99,7 @@ impl Side {
     }
 
     /// Renders the side with index `at`.
-    pub fn view(&self, link: &Scope<super::YourLog>, at: usize, name: &str) -> Html {
+    pub fn view(&self, link: &Scope<super::LogViewer>, at: usize, name: &str) -> Html {
         let trace = &self.execution.trace;
         let props = Props {
             session: self.session.clone(),
@@ -122,7 +122,7 @@ impl Side {
                 <p class="row">
                     <b>{ name }</b>
                     <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
-                    <Later part={Part::SaveLog(logged)} />
+                    <Lazy part={Part::SaveLog(logged)} />
                 </p>
                 { self.notes(link, at) }
                 if is_silent {
@@ -141,7 +141,7 @@ impl Side {
     }
 
     /// Lists the log's contradictions and the lines that could not be used.
-    fn notes(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
+    fn notes(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let notes = &self.execution.notes;
         let told = &self.execution.told;
         let one = |note: &Note| {
@@ -184,9 +184,9 @@ impl Side {
         }
     }
 
-    fn search(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
+    fn search(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let oninput = link.callback(move |event: InputEvent| {
-            Msg::Seek(at, event.target_unchecked_into::<HtmlInputElement>().value())
+            Msg::Search(at, event.target_unchecked_into::<HtmlInputElement>().value())
         });
         let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
             (event.key() == "Enter").then(|| Msg::Next(at, event.shift_key()))
@@ -220,7 +220,7 @@ impl Side {
     }
 
     /// The host filter.
-    fn hosts(&self, link: &Scope<super::YourLog>, at: usize) -> Html {
+    fn hosts(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let trace = &self.execution.trace;
         if trace.cast.len() > BUTTONS_MAX {
             let oninput = link.callback(move |event: InputEvent| {
@@ -257,7 +257,7 @@ impl Side {
     }
 
     /// The details of the current event.
-    fn event(&self, link: &Scope<super::YourLog>, side: usize) -> Html {
+    fn event(&self, link: &Scope<super::LogViewer>, side: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
         let (record, told) = (trace.record(at), &self.execution.told[at as usize]);
         let host = record.node.map(|node| trace.name(node));

@@ -1,10 +1,10 @@
 //! "Compare settings": the current run with the same seed under every value of one parameter.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::Panel;
 use crate::panels::survey::value;
 use crate::widgets::icon::icon;
-use crate::words::prose;
+use crate::text::prose;
 use crate::workers::{self, Job};
 use patternscope::lesson::{Catalog, Tone};
 use patternscope::link::Link;

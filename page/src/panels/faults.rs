@@ -1,12 +1,12 @@
 //! Controls for injecting faults and commands at the current moment.
 
 use crate::panel::Panel;
-use crate::panels::interventions::Acts;
+use crate::panels::interventions::Interventions;
 use crate::panels::partition::Partition;
 use crate::stage::command::Command;
 use crate::stage::toolbar::node_buttons;
 use crate::widgets::forms::node_select;
-use crate::words;
+use crate::text;
 use patternscope::session::Action;
 use patternscope::view::Target;
 use yew::prelude::*;
@@ -26,7 +26,7 @@ pub fn faults(panel: &Panel) -> Html {
             <div class="title">
                 <h2 id="faults-title">{ "Act" }</h2>
                 <span class="soft">{ "at " }
-                    <span class="mono" data-test="act-time">{ words::time(session.act_time()) }
+                    <span class="mono" data-test="act-time">{ text::time(session.act_time()) }
                     </span></span>
             </div>
             <div class="row">
@@ -38,7 +38,7 @@ pub fn faults(panel: &Panel) -> Html {
                 <Command key={spec.verb} spec={*spec} session={session.clone()}
                     send={panel.send.clone()} />
             }) }
-            <Acts ..panel.clone() />
+            <Interventions ..panel.clone() />
         </section>
     }
 }

@@ -1,8 +1,8 @@
 //! The guarantees panel: which hold so far, which are broken and where, and which do not apply.
 
-use crate::panel::{Panel, Stands, go_to};
+use crate::panel::{Panel, Highlight, go_to};
 use crate::widgets::icon::icon;
-use crate::words;
+use crate::text;
 use patternscope::run::trace::Verdict;
 use patternscope::session::verdict::Sign;
 use patternscope::view::Target;
@@ -33,7 +33,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
         Sign::Holds | Sign::Open => ("unpromised", "bar"),
     };
     let place = now.event.map(|event| html! { <>{ " " }{ go_to(panel, event) }</> });
-    let Stands { enter, leave, class: lit } = panel.stands_for(now.event.map(Target::Event));
+    let Highlight { enter, leave, class: lit } = panel.highlight(now.event.map(Target::Event));
     html! {
         <li class={classes!(class, lit)} data-test="guarantee" onpointerenter={enter}
             onpointerleave={leave}>
@@ -50,7 +50,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                     if now.sign == Sign::Broken {
                         <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
                     }
-                    { words::prose(&ended(words::capital(&now.words))) }
+                    { text::prose(&ended(text::capital(&now.words))) }
                     { place.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {

@@ -1,10 +1,10 @@
 //! The inspector: a node's state after this event, with what this step changed.
 
-use crate::panel::{Panel, Stands};
-use crate::panels::cells::{Cells, columns, tone};
-use crate::panels::message_card::letter_card;
+use crate::panel::{Panel, Highlight};
+use crate::widgets::cells::{Cells, columns, tone};
+use crate::panels::message_card::message_card;
 use crate::widgets::forms::{many, node_field, nodes};
-use crate::words;
+use crate::text;
 use patternscope::lesson::inspect::changed;
 use patternscope::lesson::{Card, Durability, Row};
 use patternscope::session::{Action, NodeId, Session, Status};
@@ -34,18 +34,18 @@ pub fn inspector(panel: &Panel) -> Html {
     let card = stage.card(session.cursor, node);
     let before = session.cursor.checked_sub(1).map(|at| stage.card(at, node));
     let (card, old) = (&card, before.as_ref());
-    let Stands { enter, leave, class } = panel.stands_for(Some(Target::Node(node)));
+    let Highlight { enter, leave, class } = panel.highlight(Some(Target::Node(node)));
     html! {
         <section class="block" aria-labelledby="inspector-title" data-test="inspector">
             <div class={classes!("title", class)} onpointerenter={enter} onpointerleave={leave}>
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
                 { chooser(panel) }
             </div>
-            <p class="change" data-test="change">{ words::prose(&session.change_words(node)) }</p>
+            <p class="change" data-test="change">{ text::prose(&session.change_words(node)) }</p>
             { rows(panel, node, card, old) }
             { beside(panel, node) }
             if let Some(Target::Letter(letter)) = session.selected {
-                { letter_card(panel, letter) }
+                { message_card(panel, letter) }
             }
         </section>
     }
@@ -110,7 +110,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
                 <tr><th scope="row">{ "status" }</th><td>{ status }</td></tr>
                 <tr>
                     <th scope="row">{ "clock" }</th>
-                    <td class={wrong.then_some("tone-warn")}>{ words::local_time(clock) }</td>
+                    <td class={wrong.then_some("tone-warn")}>{ text::local_time(clock) }</td>
                 </tr>
                 if let Some(takes) = disk {
                     <tr>
@@ -161,7 +161,7 @@ fn beside(panel: &Panel, node: NodeId) -> Html {
             </label>
             if let Some(pair) = pair {
                 { columns(&pair.columns, trace.name(pair.nodes.0), trace.name(pair.nodes.1)) }
-                <p role="status" data-test="pair-words">{ words::prose(&pair.words) }</p>
+                <p role="status" data-test="pair-words">{ text::prose(&pair.words) }</p>
             }
         </div>
     }
@@ -178,9 +178,9 @@ fn one(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) 
             html! {
                 <>
                     if let Some(was) = was {
-                        <del>{ words::prose(&was.value) }</del>{ " " }
+                        <del>{ text::prose(&was.value) }</del>{ " " }
                     }
-                    { words::prose(&row.value) }
+                    { text::prose(&row.value) }
                 </>
             }
         }

@@ -1,8 +1,8 @@
 //! The list of scripted and manual interventions, with buttons to edit or remove them.
 
-use crate::panel::{Panel, Stands};
+use crate::panel::{Panel, Highlight};
 use crate::widgets::icon::icon;
-use crate::words;
+use crate::text;
 use patternscope::lesson::sort_by_key;
 use patternscope::link::intervention::split_time;
 use patternscope::run::trace::{Planned, Source};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// The interventions in time order, with skipped ones last.
 #[component]
-pub fn Acts(panel: &Panel) -> Html {
+pub fn Interventions(panel: &Panel) -> Html {
     let session = &panel.session;
     let edited = use_state(|| None::<u32>);
     let mut acts: Vec<&Planned> = session.trace.acts.iter().collect();
@@ -56,7 +56,7 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
     let past = act.event.is_some_and(|event| event <= panel.session.cursor);
     let words = match act.unread {
         Some(_) => act.text.clone(),
-        None => words::capital(&act.text),
+        None => text::capital(&act.text),
     };
     let label = format!("{what}: {words}");
     let text = match act.event {
@@ -84,13 +84,13 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
         }
         Source::Script(_) | Source::Given(_) => html! {},
     };
-    let Stands { enter, leave, class: lit } = panel.stands_for(act.event.map(Target::Event));
+    let Highlight { enter, leave, class: lit } = panel.highlight(act.event.map(Target::Event));
     html! {
         <li class={classes!(class, past.then_some("past"), lit)}
             data-test={if act.skipped { "skipped" } else { "act" }}
             onpointerenter={enter} onpointerleave={leave}>
             <span class="mono time">
-                { act.time.map_or_else(|| "–".to_string(), words::time) }
+                { act.time.map_or_else(|| "–".to_string(), text::time) }
             </span>
             <span>{ text }
                 if let Some(why) = why {

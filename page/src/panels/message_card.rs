@@ -1,27 +1,27 @@
 //! The details of one message, with the faults that can be applied to it.
 
-use crate::panel::{Panel, Stands, go_to};
-use crate::stage::toolbar::letter_buttons;
-use crate::words;
+use crate::panel::{Panel, Highlight, go_to};
+use crate::stage::toolbar::message_buttons;
+use crate::text;
 use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;
 use patternscope::view::Target;
 use yew::prelude::*;
 
 /// The card of message `at`.
-pub fn letter_card(panel: &Panel, at: u32) -> Html {
+pub fn message_card(panel: &Panel, at: u32) -> Html {
     let trace = &panel.session.trace;
     let Some(letter) = trace.letters.get(at as usize) else {
         return html! {};
     };
     let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
-    let Stands { enter, leave, .. } = panel.stands_for(Some(Target::Letter(at)));
+    let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Letter(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
-            <h3>{ words::prose(trace.message_title(letter)) }</h3>
-            <p>{ format!("From {from} to {to}. Sent at {} in ", words::time(letter.sent)) }
+            <h3>{ text::prose(trace.message_title(letter)) }</h3>
+            <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(letter.sent)) }
                 { go_to(panel, letter.sent_by) }{ ". " }{ ending(panel, letter) }</p>
-            <div class="row">{ letter_buttons(panel, at, letter) }</div>
+            <div class="row">{ message_buttons(panel, at, letter) }</div>
         </div>
     }
 }

@@ -1,24 +1,22 @@
 //! The tool menu and the panels that it opens: settings, guarantees, the state of a node, and
 //! measurements and proofs. The same button closes a panel again.
 
-pub mod cells;
 mod compare;
 mod costs;
 mod faults;
-pub mod field;
 pub mod guarantees;
 mod inspector;
 mod interventions;
 mod message_card;
-pub mod opened;
-mod orders;
-pub mod paper;
+pub mod contents;
+mod model_checks;
+pub mod print;
 mod partition;
 mod plot;
 mod settings;
 mod survey;
 
-use crate::later::{Part, later};
+use crate::lazy::{Part, lazy};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
@@ -114,22 +112,22 @@ pub fn Panels(props: &Props) -> Html {
     };
     let body = match open {
         None | Some(Which::Algorithm | Which::Measure) => html! {},
-        Some(Which::Settings) => sheet(Which::Settings, later(Part::Settings, panel)),
-        Some(Which::Guarantees) => sheet(Which::Guarantees, later(Part::Guarantees, panel)),
-        Some(tree @ Which::Tree(_)) => sheet(*tree, later(Part::Tree, panel)),
-        Some(Which::Inspect) => sheet(Which::Inspect, later(Part::State, panel)),
+        Some(Which::Settings) => sheet(Which::Settings, lazy(Part::Settings, panel)),
+        Some(Which::Guarantees) => sheet(Which::Guarantees, lazy(Part::Guarantees, panel)),
+        Some(tree @ Which::Tree(_)) => sheet(*tree, lazy(Part::Tree, panel)),
+        Some(Which::Inspect) => sheet(Which::Inspect, lazy(Part::State, panel)),
     };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
             if base != Base::Listing {
                 <div class="side base" hidden={!closed}>
-                    <div class="scroll">{ later(Part::State, panel) }</div>
+                    <div class="scroll">{ lazy(Part::State, panel) }</div>
                 </div>
             }
             <div class="side opened" hidden={closed}>
                 { body }
                 if *measured.borrow() {
-                    { sheet(Which::Measure, later(Part::Measure, panel)) }
+                    { sheet(Which::Measure, lazy(Part::Measure, panel)) }
                 }
             </div>
             { row(props, base) }

@@ -1,7 +1,7 @@
 //! Survey results as charts and tables: means with 95% confidence bands, and theoretical values.
 //! Each point links to a run close to its mean.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::widgets::svg::{number, overlaid, picture};
 use patternscope::lesson::{Figures, Plot, Spacing, reading};
 use patternscope::run::Summary;

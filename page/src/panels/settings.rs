@@ -1,7 +1,7 @@
 //! The parameter form, generated from the pattern's declarations.
 
 use crate::panel::Panel;
-use crate::panels::field::field;
+use crate::widgets::field::field;
 use patternscope::lesson::{Group, Kind, Param};
 use patternscope::link::Link;
 use patternscope::session::Action;

@@ -1,8 +1,8 @@
 //! "Many runs": the pattern's predefined surveys, and the current experiment over many seeds.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panels::plot::{Answer, Asked};
-use crate::widgets::underway::Underway;
+use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use patternscope::lesson::statement::violation_by_title;
 use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep, many};
@@ -47,7 +47,7 @@ pub enum Msg {
 }
 
 /// The survey panel.
-pub struct Many {
+pub struct Surveys {
     catalog: Catalog,
     link: Link,
     surveys: SortedMap<Question, Survey>,
@@ -60,12 +60,12 @@ pub struct Many {
     without_story: bool,
 }
 
-impl Component for Many {
+impl Component for Surveys {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Self>) -> Many {
-        Many {
+    fn create(ctx: &Context<Self>) -> Surveys {
+        Surveys {
             catalog: patternscope::patterns::catalog(),
             link: ctx.props().session.link.experiment(),
             surveys: SortedMap::new(),
@@ -146,7 +146,7 @@ impl Component for Many {
     }
 }
 
-impl Many {
+impl Surveys {
     fn lesson(&self) -> Option<&dyn AnyLesson> {
         self.catalog.get(&self.link.pattern)
     }
@@ -182,7 +182,7 @@ impl Many {
             let told = move |(news, _)| Msg::Measured(asked, row, news);
             workers::begin(Order::Measure(link, seeds), ctx.link().callback(told))
         };
-        let jobs = survey.parcels(workers::hands()).into_iter().map(job).collect();
+        let jobs = survey.parcels(workers::max_workers()).into_iter().map(job).collect();
         self.running.insert(asked, jobs);
     }
 
@@ -232,7 +232,7 @@ impl Many {
         let survey = self.surveys.get(&asked).filter(|_| self.runs(asked));
         html! {
             if let Some(survey) = survey {
-                <Underway label="Runs made" share={survey.progress()} />
+                <ProgressBar label="Runs made" share={survey.progress()} />
             }
         }
     }

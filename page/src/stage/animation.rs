@@ -1,8 +1,8 @@
 //! Draws a scene and animates the transition to the next one.
 
 use super::patch::{Group, Handle, sync};
-use crate::address::window;
-use crate::motion::reduced_motion;
+use crate::browser::window;
+use crate::widgets::player::reduced_motion;
 use patternscope::draw::{Capsule, Item, Scene};
 use patternscope::view::stage::frame;
 use std::rc::Rc;

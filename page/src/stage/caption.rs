@@ -1,7 +1,7 @@
 //! The caption below the stage, which describes the current event. Screen readers announce it.
 
 use crate::panel::Panel;
-use crate::words;
+use crate::text;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::Session;
 use patternscope::view::stage::cuts_in_words;
@@ -42,16 +42,16 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     html! {
         <section class="caption" aria-label="What happened">
             <p class="mono soft" aria-hidden="true">
-                { words::time(record.time) }<span class="kind">{ kind }</span>
+                { text::time(record.time) }<span class="kind">{ kind }</span>
             </p>
             <p class={classes!("sentence", is_long.then_some("long"))} aria-live="polite"
                 data-test="caption">
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }
-                { words::prose(&record.text) }
+                { text::prose(&record.text) }
                 { for record.notes.iter().map(|note| html! {
-                    <span class="note">{ " " }{ words::prose(&sentence(&note.text)) }</span>
+                    <span class="note">{ " " }{ text::prose(&sentence(&note.text)) }</span>
                 }) }
                 if let Some(verdict) = broken {
                     <strong class="breaks">
@@ -91,6 +91,6 @@ fn beside(session: &Session) -> String {
 
 /// Capitalizes and punctuates an announcement.
 fn sentence(text: &str) -> String {
-    let text = words::capital(text);
+    let text = text::capital(text);
     if text.ends_with(['.', '?', ':']) { text } else { format!("{text}.") }
 }

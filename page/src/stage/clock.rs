@@ -1,7 +1,7 @@
 //! The form that sets a node's clock offset and rate, by dial or by typing.
 
-use crate::stage::dial::{DialOfClock, Setting, offset_words};
-use crate::words;
+use crate::stage::dial::{ClockDial, Setting, offset_words};
+use crate::text;
 use patternscope::session::{Action, LocalTime, NodeId, Session};
 use patternscope::view::diagram::dial::Dial;
 use std::rc::Rc;
@@ -47,11 +47,11 @@ pub fn Clock(props: &Props) -> Html {
     let (true_again, is_true) = (set.reform(|_: MouseEvent| TRUE), setting == TRUE);
     html! {
         <div class="timepiece" data-test="clock">
-            <DialOfClock {name} dial={Dial::of(trace)} {ran} now={truth} {setting} {turned} {turn}
+            <ClockDial {name} dial={Dial::of(trace)} {ran} now={truth} {setting} {turned} {turn}
                 set={set.clone()} />
             <div class="reads">
-                <p>{ "Its clock shows " }<b class="mono">{ words::local_time(shows) }</b>
-                    { ", true is " }<span class="mono">{ words::local_time(truth) }</span></p>
+                <p>{ "Its clock shows " }<b class="mono">{ text::local_time(shows) }</b>
+                    { ", true is " }<span class="mono">{ text::local_time(truth) }</span></p>
                 <Typed key={format!("{turned:?}")} props={props.clone()} {turned} />
                 if !is_true {
                     <button class="inline" data-test="clock-true" onclick={true_again}>

@@ -54,7 +54,7 @@ type Grip = Option<(Part, f64, f64)>;
 
 /// The dial of a node's clock.
 #[component]
-pub fn DialOfClock(props: &Props) -> Html {
+pub fn ClockDial(props: &Props) -> Html {
     let root = use_node_ref();
     let grip = use_mut_ref(|| None::<(Part, f64, f64)>);
     let resting = use_mut_ref(|| None::<Timeout>);

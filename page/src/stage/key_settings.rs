@@ -1,7 +1,7 @@
 //! The few settings that matter most, above the scene, with their live verdict.
 
 use crate::panel::Panel;
-use crate::panels::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
+use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
 use patternscope::draw::Color;
 use patternscope::lesson::{Choice, Kind, Switch, Value};
@@ -59,7 +59,7 @@ fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Option<Htm
                 html! {
                     <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
                         disabled={!(least..=most).contains(&next)}
-                        onclick={move |_: MouseEvent| editor.say(text.clone())}>
+                        onclick={move |_: MouseEvent| editor.set_text(text.clone())}>
                         { sign }</button>
                 }
             };
@@ -87,7 +87,7 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
     let (param, typed) = (&editor.param, editor.clone());
     let (least, most) = param.range_for(editor.values());
     let onchange = move |event: Event| {
-        typed.say(event.target_unchecked_into::<HtmlInputElement>().value());
+        typed.set_text(event.target_unchecked_into::<HtmlInputElement>().value());
     };
     html! {
         <span class="amount">

@@ -14,14 +14,14 @@ mod scene;
 pub mod toolbar;
 mod verdict;
 
-use crate::later::{Later, Part};
-use crate::motion::{Layer, Player};
+use crate::lazy::{Lazy, Part};
+use crate::widgets::player::{Layer, Player};
 use crate::panel::Panel;
-use crate::widgets::gesture::{Drag, Phase, Pick, Wishes};
+use crate::widgets::gesture::{Drag, Phase, Pick, Gestures};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use key_settings::key_settings;
-use partition_gesture::{Knife, choice, drawn};
+use partition_gesture::{CutLine, choice, drawn};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::{Side, aside, beside};
@@ -78,7 +78,7 @@ pub fn Stage(props: &Props) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room);
     let session = &props.session;
-    let line = use_state(|| None::<Knife>);
+    let line = use_state(|| None::<CutLine>);
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), session.link.experiment(), session.cursor);
     let rooms = Room::fitting(width, height, props.text_px);
@@ -119,7 +119,7 @@ pub fn Stage(props: &Props) -> Html {
         let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
             // A scene has little empty space, so there a line may start on a node.
-            if target.is_some() && fitted.is_none() || phase == Phase::GivenUp {
+            if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
                 return line.set(None);
             }
             let sides = match &fitted {
@@ -128,10 +128,10 @@ pub fn Stage(props: &Props) -> Html {
             };
             let parts = !sides.0.is_empty() && !sides.1.is_empty();
             let done = phase == Phase::Dropped;
-            line.set((parts || !done).then_some(Knife { from, to, sides, done }));
+            line.set((parts || !done).then_some(CutLine { from, to, sides, done }));
         })
     };
-    let wishes = Wishes { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
+    let gestures = Gestures { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
     let menu = toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
@@ -152,10 +152,10 @@ pub fn Stage(props: &Props) -> Html {
         <VerdictBanner ..panel.clone() />
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={room}>
             if let Some(fitted) = fitted {
-                <SceneView session={session.clone()} {fitted} {wishes} />
+                <SceneView session={session.clone()} {fitted} {gestures} />
             } else if measured {
                 <Drawing scene={topology(&session.trace, session.cursor, &options)} {zoom}
-                    layer={Layer::Stage} player={props.player.clone()} {wishes}
+                    layer={Layer::Stage} player={props.player.clone()} {gestures}
                     reachable={true} />
             }
             if line.is_none() && session.selected.is_none() && session.cursor == 0
@@ -172,8 +172,20 @@ pub fn Stage(props: &Props) -> Html {
                 { choice(&panel, knife, side, line.setter()) }
             }
         } else if session.selected.is_some() {
-            <Later part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
+            <Lazy part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
         }
         </>
     }
 }
+
+/// Returns the class of a chapter that does not show the pattern's mechanism yet.
+pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
+    let chapter = session.part().and(session.chapter());
+    chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
+}
+
+/// Returns the CSS variable that sizes the diagram by its number of lanes.
+pub fn lanes(session: &Session) -> String {
+    format!("--lanes:{}", session.trace.cast.len())
+}
+

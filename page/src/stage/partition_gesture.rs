@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// The drawn line, and the nodes on its left and right.
 #[derive(Clone, PartialEq)]
-pub struct Knife {
+pub struct CutLine {
     pub from: Point,
     pub to: Point,
     pub sides: (Vec<NodeId>, Vec<NodeId>),
@@ -19,7 +19,7 @@ pub struct Knife {
 }
 
 /// The line over the stage.
-pub fn drawn(line: &Knife, (width, height): (f64, f64)) -> Html {
+pub fn drawn(line: &CutLine, (width, height): (f64, f64)) -> Html {
     let (from, to) = (line.from, line.to);
     html! {
         <svg class="knife" aria-hidden="true"
@@ -30,7 +30,7 @@ pub fn drawn(line: &Knife, (width, height): (f64, f64)) -> Html {
 }
 
 /// The menu that chooses which directions to cut.
-pub fn choice(panel: &Panel, line: &Knife, at: Side, set: UseStateSetter<Option<Knife>>) -> Html {
+pub fn choice(panel: &Panel, line: &CutLine, at: Side, set: UseStateSetter<Option<CutLine>>) -> Html {
     let trace = &panel.session.trace;
     let codes = |ids: &[NodeId]| {
         let codes: Vec<&str> = ids.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();

@@ -3,7 +3,7 @@
 //! A transition changes a few attributes of a few shapes in every frame. Writing just those is
 //! several times cheaper than building and comparing a virtual DOM.
 
-use crate::address::window;
+use crate::browser::window;
 use crate::widgets::gesture::write_target;
 use patternscope::draw::{Item, Rect, Shape, Subject};
 use patternscope::view::stage::element;

@@ -2,7 +2,7 @@
 
 use super::animation::Animation;
 use super::patch::Handle;
-use crate::widgets::gesture::{Phase, Wishes, use_hands};
+use crate::widgets::gesture::{Phase, Gestures, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};
 use patternscope::session::{Lit, NodeId, Session, Status};
@@ -59,22 +59,22 @@ impl Fitted {
 pub struct Props {
     pub session: Rc<Session>,
     pub fitted: Fitted,
-    pub wishes: Wishes,
+    pub gestures: Gestures,
 }
 
 #[component]
-pub fn SceneView(Props { session, fitted, wishes }: &Props) -> Html {
+pub fn SceneView(Props { session, fitted, gestures }: &Props) -> Html {
     let root = use_node_ref();
     let Fitted { scene, frame, .. } = fitted;
-    let hands = use_hands(&root, frame.width, wishes.clone());
+    let handlers = use_handlers(&root, frame.width, gestures.clone());
     let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
     let duration_ms = if session.playing { session.gap_ms().min(PLAYING_MS) } else { STEP_MS };
     html! {
         <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}
-            viewBox={view_box} onclick={hands.click()} onkeydown={hands.key()}
-            onpointerdown={hands.down()} onpointermove={hands.moved()}
-            onpointerup={hands.up(Phase::Dropped)} onpointercancel={hands.up(Phase::GivenUp)}
-            onpointerover={hands.over()} onpointerleave={hands.leave()}>
+            viewBox={view_box} onclick={handlers.click()} onkeydown={handlers.key()}
+            onpointerdown={handlers.down()} onpointermove={handlers.moved()}
+            onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
+            onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={handles(session, scene)} {duration_ms}
                 position={(session.cursor, session.page().number)} />
         </svg>

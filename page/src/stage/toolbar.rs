@@ -33,7 +33,7 @@ pub fn toolbar(
         Target::Event(_) => return html! {},
         Target::Letter(at) => match trace.letters.get(at as usize) {
             Some(letter) => {
-                (trace.message_title(letter).to_string(), letter_buttons(panel, at, letter))
+                (trace.message_title(letter).to_string(), message_buttons(panel, at, letter))
             }
             None => return html! {},
         },
@@ -152,7 +152,7 @@ fn cut_off(panel: &Panel, node: NodeId) -> Html {
 }
 
 /// The fault buttons for a message. They apply now if it is in flight, or else when it is sent.
-pub fn letter_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
+pub fn message_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
     let flying = trace.in_flight(session.cursor).any(|(other, _)| other == at);

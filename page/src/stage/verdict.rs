@@ -3,7 +3,7 @@
 use crate::algorithm::off;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
-use crate::words::{capital, prose};
+use crate::text::{capital, prose};
 use crate::workers::{self, Job};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;

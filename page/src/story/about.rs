@@ -1,6 +1,6 @@
 //! The "About" section: the pattern's idea, trade-offs, omissions and sources.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows, TradeOff};
 use yew::prelude::*;

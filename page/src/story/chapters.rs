@@ -1,6 +1,6 @@
 //! The bar of chapters, and the extras of a chapter's part.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::Panel;
 use patternscope::lesson::storyboard::{Chapter, Part};
 use patternscope::link::Link;

@@ -1,7 +1,7 @@
 //! Experiments: prepared runs that each show one thing. Three are suggested, and all are grouped.
 
 use super::about::about;
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows};
 use patternscope::link::Link;
@@ -16,7 +16,7 @@ fn is_current(panel: &Panel, preset: &Preset) -> bool {
 }
 
 /// The title of the current experiment and the text on what to watch, above its story.
-pub fn what_if(panel: &Panel) -> Html {
+pub fn current_experiment(panel: &Panel) -> Html {
     let Some(preset) = panel.session.experiment() else { return html! {} };
     let story = Link::of(panel.session.declared.about.name);
     html! {

@@ -2,15 +2,16 @@
 
 pub mod about;
 mod chapters;
+pub mod closing;
 pub mod experiments;
 mod notices;
 pub mod question;
-mod worded;
+mod paragraph;
 
 use crate::deferred::{Region, use_deferred};
 use crate::keys::listen_first;
-use crate::later::{Part, later};
-use crate::panel::{Panel, Stands, Steady};
+use crate::lazy::{Part, lazy};
+use crate::panel::{Panel, Highlight, Memo};
 use crate::practice::way_back;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;
@@ -21,7 +22,7 @@ use patternscope::session::{Action, Guess};
 use patternscope::view::Target;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use worded::Worded;
+use paragraph::Paragraph;
 use yew::prelude::*;
 
 /// Height of the progress bars above a part on a phone, in pixels.
@@ -59,21 +60,21 @@ fn Story(panel: &Panel) -> Html {
                 { way_back() }
                 { notices::notices(panel) }
                 if session.exercise.is_none() {
-                    <Steady panel={panel.clone()}
-                        part={experiments::what_if as fn(&Panel) -> Html} />
+                    <Memo panel={panel.clone()}
+                        part={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
                 if session.story.is_some() {
                     { free(panel, &page) }
                     { notes(panel) }
                 } else if session.exercise.is_some() {
                     { notes(panel) }
-                    { later(Part::Solve, panel) }
+                    { lazy(Part::Solve, panel) }
                 } else {
                     { progress(panel, &page) }
-                    { told(panel, &page) }
+                    { current_part(panel, &page) }
                     { question::earlier(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
-                        { later(Part::End, panel) }
+                        { lazy(Part::End, panel) }
                     }
                 }
             </div>
@@ -135,7 +136,7 @@ pub fn notes(panel: &Panel) -> Html {
 }
 
 /// The current part with its question and verdicts, or the task during an exercise.
-pub fn told(panel: &Panel, page: &Page) -> Html {
+pub fn current_part(panel: &Panel, page: &Page) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
             <section class="telling" aria-label="Exercise">
@@ -150,7 +151,7 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
         html! {
             <>
                 <h2>{ part.title }</h2>
-                <Worded text={part.text.clone()} panel={panel.clone()} />
+                <Paragraph text={part.text.clone()} panel={panel.clone()} />
                 { for panel.session.part().map(|part| chapters::extras(panel, part)) }
             </>
         }
@@ -189,7 +190,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
             std::cmp::Ordering::Equal => "bar now",
             std::cmp::Ordering::Greater => "bar",
         };
-        let Stands { enter, leave, class: lit } = panel.stands_for(Some(Target::Event(stop.at)));
+        let Highlight { enter, leave, class: lit } = panel.highlight(Some(Target::Event(stop.at)));
         html! {
             <i class={classes!(class, lit)} data-test="beat" onpointerenter={enter}
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
@@ -229,8 +230,8 @@ fn Parts(panel: &Panel) -> Html {
         let list = list.clone();
         use_effect_with((), move |()| {
             // Intercept Escape, so that it does not also clear the selection or end a presentation.
-            let heard = move |action: Action| action == Action::Escape && fold(&list);
-            let listener = listen_first(Callback::from(heard));
+            let handler = move |action: Action| action == Action::Escape && fold(&list);
+            let listener = listen_first(Callback::from(handler));
             move || drop(listener)
         });
     }
@@ -325,7 +326,7 @@ pub fn end(panel: &Panel) -> Html {
     html! {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
-            <Steady panel={panel.clone()} part={experiments::best as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} part={experiments::best as fn(&Panel) -> Html} />
             <p><button class="inline" data-test="again" onclick={panel.on(Action::Home)}>
                 { "Play the story again" }</button></p>
             if !missed.is_empty() {
@@ -335,7 +336,7 @@ pub fn end(panel: &Panel) -> Html {
                     <ul class="missed">{ for missed.iter().map(part) }</ul>
                 </details>
             }
-            <Steady panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! Unobtrusive notices about the link: its invalid parts, whether a shared run was reproduced, and
 //! where a changed run diverges from the previous one.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;

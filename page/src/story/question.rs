@@ -1,6 +1,6 @@
 //! A story's prediction questions, and their verdicts.
 
-use crate::address::href;
+use crate::browser::href;
 use crate::panel::{Panel, go_to};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
@@ -64,7 +64,7 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
                 }</span></p>
             <p class="reason">
                 if let Some(reason) = &judged.reason {
-                    { crate::words::prose(reason) }{ " " }
+                    { crate::text::prose(reason) }{ " " }
                 }
                 if event != panel.session.cursor {
                     { "Look at " }{ go_to(panel, event) }{ "." }

@@ -30,7 +30,7 @@ pub struct Pick {
 pub enum Phase {
     Moving,
     Dropped,
-    GivenUp,
+    Canceled,
 }
 
 /// A drag.
@@ -56,7 +56,7 @@ pub struct Pinch {
 
 /// The callbacks for a drawing's gestures.
 #[derive(Clone, PartialEq)]
-pub struct Wishes {
+pub struct Gestures {
     pub pick: Callback<Pick>,
     pub point: Callback<Option<Target>>,
     pub drag: Callback<Drag>,
@@ -72,22 +72,22 @@ struct State {
 
 /// The handlers of a drawing.
 #[derive(Clone)]
-pub struct Hands {
+pub struct Handlers {
     root: NodeRef,
     /// The width of the drawing in its own units.
     width: f64,
-    wishes: Wishes,
+    gestures: Gestures,
     state: Rc<RefCell<State>>,
 }
 
 /// The handlers of the drawing at `root`, which is `width` units wide.
 #[hook]
-pub fn use_hands(root: &NodeRef, width: f64, wishes: Wishes) -> Hands {
+pub fn use_handlers(root: &NodeRef, width: f64, gestures: Gestures) -> Handlers {
     let state = use_mut_ref(State::default);
-    Hands { root: root.clone(), width, wishes, state }
+    Handlers { root: root.clone(), width, gestures, state }
 }
 
-impl Hands {
+impl Handlers {
     pub fn down(&self) -> Callback<PointerEvent> {
         let me = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -115,7 +115,7 @@ impl Hands {
                 state.swallow = true;
                 drop(state);
                 if let Some(pinch) = pinch {
-                    me.wishes.pinch.emit(pinch);
+                    me.gestures.pinch.emit(pinch);
                 }
                 return;
             }
@@ -135,7 +135,7 @@ impl Hands {
             (drag.last, drag.to) = (drag.to, at);
             let drag = *drag;
             drop(state);
-            me.wishes.drag.emit(drag);
+            me.gestures.drag.emit(drag);
         })
     }
 
@@ -150,7 +150,7 @@ impl Hands {
             };
             state.swallow = true;
             drop(state);
-            me.wishes.drag.emit(Drag { phase, ..drag });
+            me.gestures.drag.emit(Drag { phase, ..drag });
         })
     }
 
@@ -162,7 +162,7 @@ impl Hands {
                 return;
             }
             let (target, at) = (target_of(&event), me.place(&event));
-            me.wishes.pick.emit(Pick { target, at, more: event.shift_key() });
+            me.gestures.pick.emit(Pick { target, at, more: event.shift_key() });
         })
     }
 
@@ -171,17 +171,17 @@ impl Hands {
         Callback::from(move |event: PointerEvent| {
             let dragging = matches!(me.state.borrow().drag, Some((_, true)));
             if event.pointer_type() == "mouse" && !dragging {
-                me.wishes.point.emit(target_of(&event));
+                me.gestures.point.emit(target_of(&event));
             }
         })
     }
 
     pub fn leave(&self) -> Callback<PointerEvent> {
-        self.wishes.point.reform(|_| None)
+        self.gestures.point.reform(|_| None)
     }
 
     pub fn key(&self) -> Callback<KeyboardEvent> {
-        let pick = self.wishes.pick.clone();
+        let pick = self.gestures.pick.clone();
         Callback::from(move |event: KeyboardEvent| {
             let (target, more) = (target_of(&event), event.shift_key());
             if let (" " | "Enter", Some(_)) = (event.key().as_str(), target) {

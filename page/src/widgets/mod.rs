@@ -2,10 +2,13 @@
 
 pub mod forms;
 pub mod gesture;
-pub mod hand;
+pub mod cells;
+pub mod field;
+pub mod player;
+pub mod undo;
 pub mod icon;
 pub mod scroll;
 pub mod size;
 pub mod svg;
-pub mod underway;
+pub mod progress_bar;
 pub mod wheel;

@@ -1,6 +1,6 @@
 //! Scrolls an element into view within its scroll container.
 
-use crate::address::window;
+use crate::browser::window;
 
 /// Scrolls the first match of the selector `what` into view, with margins in pixels above and
 /// below.
@@ -9,16 +9,16 @@ use crate::address::window;
 /// skipping everything before the element.
 pub fn show(what: &str, (above, below): (f64, f64)) {
     let document = window().document();
-    let Some(told) = document.and_then(|document| document.query_selector(what).ok().flatten())
+    let Some(element) = document.and_then(|document| document.query_selector(what).ok().flatten())
     else {
         return;
     };
-    let mut around = told.parent_element();
+    let mut around = element.parent_element();
     while let Some(one) = around.take_if(|one| one.scroll_height() <= one.client_height()) {
         around = one.parent_element();
     }
     let Some(around) = around else { return };
-    let (inner, outer) = (told.get_bounding_client_rect(), around.get_bounding_client_rect());
+    let (inner, outer) = (element.get_bounding_client_rect(), around.get_bounding_client_rect());
     let hidden_above = inner.top() - above - outer.top();
     let hidden_below = inner.bottom() + below - outer.bottom();
     let by = if hidden_above < 0.0 { hidden_above } else { hidden_below.clamp(0.0, hidden_above) };

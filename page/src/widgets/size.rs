@@ -1,6 +1,6 @@
 //! A hook that tracks an element's size.
 
-use crate::address::window;
+use crate::browser::window;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
@@ -17,7 +17,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {
                 // In print, an element takes its drawing's size, so tracking it would shrink both.
-                if !on_paper() {
+                if !is_printing() {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));
                 }
@@ -36,7 +36,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
 }
 
 /// Whether the page is laid out for print.
-fn on_paper() -> bool {
+fn is_printing() -> bool {
     let query = window().match_media("print").ok().flatten();
     query.is_some_and(|query| query.matches())
 }

@@ -4,8 +4,8 @@
 //! Few shapes change from one event to the next. Each is its own component, so that only the
 //! changed ones are rebuilt and diffed.
 
-use crate::motion::{Layer, Mover, Moves, Player};
-use crate::widgets::gesture::{Phase, Wishes, use_hands, write_grip, write_target};
+use crate::widgets::player::{Layer, Mover, Moves, Player};
+use crate::widgets::gesture::{Phase, Gestures, use_handlers, write_grip, write_target};
 use patternscope::view::svg::anchor_word;
 use patternscope::view::{Dial, Group, Point, Scene, Shape, Target, Track};
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub struct Props {
     /// Animates the moving shapes.
     pub player: Player,
     /// The gesture callbacks.
-    pub wishes: Wishes,
+    pub gestures: Gestures,
     /// Whether nodes can be reached and selected by keyboard.
     #[prop_or_default]
     pub reachable: bool,
@@ -88,17 +88,17 @@ pub fn Drawing(props: &Props) -> Html {
         });
     }
     let (width, height) = (props.scene.width, props.scene.height);
-    let hands = use_hands(&root, width, props.wishes.clone());
+    let handlers = use_handlers(&root, width, props.gestures.clone());
     let role = if props.reachable { "group" } else { "img" };
     let (shapes, reachable) = (props.scene.shapes.iter(), props.reachable);
     html! {
         <svg ref={root} class="drawing" {role} aria-label={props.scene.label.clone()}
             width={number(width * props.zoom)} height={number(height * props.zoom)}
             viewBox={format!("0 0 {} {}", number(width), number(height))}
-            onclick={hands.click()} onkeydown={hands.key()}
-            onpointerdown={hands.down()} onpointermove={hands.moved()}
-            onpointerup={hands.up(Phase::Dropped)} onpointercancel={hands.up(Phase::GivenUp)}
-            onpointerover={hands.over()} onpointerleave={hands.leave()}>
+            onclick={handlers.click()} onkeydown={handlers.key()}
+            onpointerdown={handlers.down()} onpointermove={handlers.moved()}
+            onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
+            onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             { for shapes.map(|shape| html! { <Piece shape={shape.clone()} {reachable} /> }) }
         </svg>
     }

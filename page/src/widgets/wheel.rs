@@ -28,7 +28,7 @@ pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
     *latest.borrow_mut() = turned;
     let node = node.clone();
     use_effect_with((), move |()| {
-        let heard = node.cast::<Element>().map(|element| {
+        let handler = node.cast::<Element>().map(|element| {
             let over = element.clone();
             let closure = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
                 let turned = latest.borrow().clone();
@@ -46,7 +46,7 @@ pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
             (element, closure)
         });
         move || {
-            if let Some((element, closure)) = heard {
+            if let Some((element, closure)) = handler {
                 let function = closure.as_ref().unchecked_ref();
                 let _ = element.remove_event_listener_with_callback("wheel", function);
             }

@@ -51,8 +51,8 @@ fn take_order(text: &str) {
 fn work_soon() {
     let turn = || {
         let until = Date::now() + TURN_MS;
-        if let Some(told) = DESK.with_borrow_mut(|desk| desk.turn(&|| Date::now() < until)) {
-            tell(&serde_json::to_string(&told).unwrap_or_default().into());
+        if let Some(report) = DESK.with_borrow_mut(|desk| desk.turn(&|| Date::now() < until)) {
+            tell(&serde_json::to_string(&report).unwrap_or_default().into());
             work_soon();
         }
     };

@@ -9,7 +9,7 @@
 //! ```
 //!
 //! A split point is a function that is imported and exported under names that
-//! `wasm_split_cli_support` knows (src/patterns/mod.rs makes them). Which functions and data each
+//! `wasm_split_cli_support` knows (src/split.rs makes them). Which functions and data each
 //! needs is told by the relocations that the linker leaves in the program with `--emit-relocs`.
 //! All parts share the memory and the table of functions, through which they call each other.
 

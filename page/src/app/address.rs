@@ -1,0 +1,249 @@
+//! Syncs the page with the address bar. The URL fragment holds the whole state.
+//!
+//! Changing the experiment pushes a history entry, so that Back undoes it. Moving within a run only
+//! replaces the entry. A pasted address is not normalized until then, so that the user can fix it.
+//!
+//! ```text
+//! #/   #/quorum   #/quorum?n=3   #/quorum?n=3&do=…      one entry each; its state holds its index
+//!  0       1           2                3               and that of its pattern's first: "3.1"
+//! ```
+
+use crate::browser::{hash, href, window};
+use gloo_timers::callback::Timeout;
+use patternscope::lesson::SortedSet;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::Action;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::closure::Closure;
+use yew::Callback;
+
+/// Minimum interval between address updates, because browsers rate-limit them.
+const THROTTLE_MS: u32 = 400;
+/// Changes of one parameter in quick succession, as by dragging a slider, are undone as one.
+const SAME_GESTURE_MS: f64 = 1_000.0;
+
+/// The position of a history entry.
+#[derive(Copy, Clone, Default)]
+struct Entry {
+    /// Number of earlier entries that belong to this page.
+    place: u32,
+    /// Index of the entry at which the current pattern was opened.
+    opened: u32,
+}
+
+impl Entry {
+    /// Reads the entry from `history.state`. Returns `None` if this page has not written it.
+    fn read() -> Option<Entry> {
+        let text = window().history().ok()?.state().ok()?.as_string()?;
+        let (place, opened) = text.split_once('.')?;
+        Some(Entry { place: place.parse().ok()?, opened: opened.parse().ok()? })
+    }
+
+    fn state(self) -> JsValue {
+        JsValue::from_str(&format!("{}.{}", self.place, self.opened))
+    }
+}
+
+#[derive(Default)]
+struct State {
+    entry: Entry,
+    /// Index of the last entry known to exist.
+    last: u32,
+    /// Entries at which another pattern was opened.
+    opened: SortedSet<u32>,
+    /// The fragment as it was last read or written.
+    known: String,
+    pending: Option<(Timeout, String)>,
+    gesture: Option<(&'static str, f64)>,
+    /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
+    held: bool,
+    /// Time of the last pointer or key release, in ms.
+    lifted: f64,
+}
+
+/// Reads and writes the address.
+pub struct Address {
+    state: Rc<RefCell<State>>,
+    listener: Closure<dyn FnMut()>,
+}
+
+impl Address {
+    /// Calls `changed` when the user or the browser changes the address.
+    pub fn new(changed: Callback<()>) -> Address {
+        let listener = Closure::new(move || changed.emit(()));
+        for event in ["hashchange", "popstate"] {
+            let function = listener.as_ref().unchecked_ref();
+            let _ = window().add_event_listener_with_callback(event, function);
+        }
+        Address { state: Rc::default(), listener }
+    }
+
+    /// Returns the current fragment and records the current history entry.
+    pub fn read(&self) -> String {
+        let text = hash();
+        let mut state = self.state.borrow_mut();
+        let entry = Entry::read().unwrap_or_default();
+        (state.entry, state.last) = (entry, entry.place);
+        write(&mut state, &text, false);
+        state.known.clone_from(&text);
+        text
+    }
+
+    /// Returns whether Back and Forward stay within the current pattern.
+    pub fn history(&self) -> (bool, bool) {
+        let state = self.state.borrow();
+        let next = state.entry.place + 1;
+        let back = state.entry.place > state.entry.opened;
+        (back, next <= state.last && !state.opened.contains(&next))
+    }
+
+    /// Writes any pending update, then moves `by` entries through the history.
+    pub fn travel(&self, by: i32) {
+        let mut state = self.state.borrow_mut();
+        if let Some((_, looked)) = state.pending.take() {
+            write(&mut state, &looked, false);
+        }
+        if let Ok(history) = window().history() {
+            let _ = history.go_with_delta(by);
+        }
+    }
+
+    /// Returns the fragment if it was changed from outside.
+    pub fn changed(&self) -> Option<String> {
+        let text = hash();
+        let mut state = self.state.borrow_mut();
+        if state.known == text {
+            return None;
+        }
+        arrive(&mut state, &text);
+        state.known.clone_from(&text);
+        state.pending = None;
+        state.gesture = None;
+        Some(text)
+    }
+
+    /// Pushes a history entry for a new experiment, unless `action` continues the same gesture.
+    pub fn push(&self, link: &Link, action: &Action) {
+        let mut state = self.state.borrow_mut();
+        let now = js_sys::Date::now();
+        let name = match action {
+            Action::SetParam(name, _) => Some(*name),
+            _ => None,
+        };
+        let goes_on = state.gesture.is_some_and(|(earlier, at)| {
+            Some(earlier) == name && (state.held || now - at < SAME_GESTURE_MS)
+        });
+        state.gesture = name.map(|name| (name, now));
+        if goes_on {
+            drop(state);
+            return self.replace_soon(link);
+        }
+        if let Some((_, looked)) = state.pending.take() {
+            write(&mut state, &looked, false);
+        }
+        write(&mut state, &href(link), true);
+    }
+
+    /// Records a press or a release. A release writes the pending update at once, unless it closely
+    /// follows another release, as when a key is pressed repeatedly.
+    pub fn held(&self, held: bool) {
+        let mut state = self.state.borrow_mut();
+        let now = js_sys::Date::now();
+        state.held = held;
+        if held {
+            // An old change belongs to another gesture.
+            state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
+        }
+        if held || now - state.lifted < f64::from(THROTTLE_MS) {
+            return;
+        }
+        state.lifted = now;
+        if let Some((_, text)) = state.pending.take() {
+            write(&mut state, &text, false);
+        }
+    }
+
+    /// Replaces the current entry with the latest link after a short delay. Updates are throttled
+    /// rather than debounced, so the address keeps up while a run plays.
+    pub fn replace_soon(&self, link: &Link) {
+        let text = href(link);
+        if let Some((_, pending)) = &mut self.state.borrow_mut().pending {
+            *pending = text;
+            return;
+        }
+        let state = self.state.clone();
+        let timeout = Timeout::new(THROTTLE_MS, move || {
+            let mut state = state.borrow_mut();
+            if let Some((timeout, text)) = state.pending.take() {
+                timeout.forget();
+                write(&mut state, &text, false);
+            }
+        });
+        self.state.borrow_mut().pending = Some((timeout, text));
+    }
+}
+
+/// Records the history entry that the user navigated to, which may be a new one.
+fn arrive(state: &mut State, text: &str) {
+    let catalog = catalog();
+    let pattern = |text: &str| catalog.called_by_name(Link::parse(text)).pattern;
+    match Entry::read() {
+        Some(entry) => state.entry = entry,
+        None => {
+            let same = pattern(text) == pattern(&state.known);
+            next(state);
+            if !same {
+                state.entry.opened = state.entry.place;
+            }
+            write(state, text, false);
+        }
+    }
+    let Entry { place, opened } = state.entry;
+    state.last = state.last.max(place);
+    state.opened.insert(opened);
+}
+
+/// Advances to a new entry, which discards the forward history.
+fn next(state: &mut State) {
+    state.entry.place += 1;
+    state.last = state.entry.place;
+    let place = state.entry.place;
+    state.opened.retain(|opened| *opened < place);
+}
+
+fn write(state: &mut State, text: &str, new_entry: bool) {
+    let before = (state.entry, state.last);
+    if new_entry {
+        next(state);
+    }
+    let entry = state.entry.state();
+    // An empty URL would refer to the document itself.
+    let text = (!text.is_empty()).then_some(text);
+    let written = window().history().and_then(|history| {
+        if new_entry {
+            history.push_state_with_url(&entry, "", text)
+        } else {
+            history.replace_state_with_url(&entry, "", text)
+        }
+    });
+    if written.is_err() {
+        (state.entry, state.last) = before;
+    }
+    // If the browser refuses (rate limit or sandbox), the address goes stale, which is harmless.
+    if written.is_ok() {
+        state.known = hash();
+    }
+}
+
+impl Drop for Address {
+    fn drop(&mut self) {
+        for event in ["hashchange", "popstate"] {
+            let function = self.listener.as_ref().unchecked_ref();
+            let _ = window().remove_event_listener_with_callback(event, function);
+        }
+    }
+}

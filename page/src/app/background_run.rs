@@ -1,0 +1,117 @@
+//! Computes long runs in time slices. Meanwhile the page shows the previous run and a progress bar.
+//!
+//! ```text
+//! action ─ leads to another run ─▶ derive ─┬─ done within a slice ─▶ apply at once
+//!                                          └─ bar ─ slice ─ slice … ─▶ apply when done
+//! ```
+
+use crate::app::{App, Msg};
+use gloo_timers::callback::Timeout;
+use patternscope::link::Link;
+use patternscope::run::{Deriving, Trace};
+use patternscope::session::{Action, Place};
+use yew::prelude::*;
+
+/// Main-thread time slice, in ms: half a frame.
+pub(super) const SLICE_MS: f64 = 8.0;
+/// Interval between progress bar updates, in ms. Rendering also takes time.
+const BAR_MS: f64 = 100.0;
+
+/// A run being computed, and the action to apply when it is done.
+pub struct PendingRun {
+    link: Link,
+    run: Deriving,
+    action: Action,
+    /// Later actions that also need a new run.
+    queue: Vec<Action>,
+    /// Time of the last progress bar update.
+    drawn: f64,
+    timer: Option<Timeout>,
+}
+
+impl App {
+    /// Returns whether `action` can be applied now. If not, it is applied once its run is computed.
+    pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
+        let Place::Lesson(session) = &self.place else { return true };
+        let Some(link) = session.leads_to(action) else { return true };
+        let mut queue = Vec::new();
+        if let Some(pending) = self.pending.as_mut() {
+            if !same_slider(&pending.action, action) || !pending.queue.is_empty() {
+                pending.queue.retain(|waiting| !same_slider(waiting, action));
+                pending.queue.push(action.clone());
+                return false;
+            }
+            // The slider has moved on, so the run for its old value is no longer needed.
+            queue = std::mem::take(&mut pending.queue);
+        }
+        self.pending = None;
+        let Some(lesson) = self.catalog.get(&link.pattern) else { return true };
+        let (run, link, action) = (lesson.derive(&link), link.clone(), action.clone());
+        let pending = PendingRun { link, run, action, queue, drawn: js_sys::Date::now(), timer: None };
+        self.go_on(ctx, pending).is_some()
+    }
+
+    /// Computes one slice. Returns the pending action if the run is complete.
+    fn go_on(&mut self, ctx: &Context<App>, mut pending: PendingRun) -> Option<Action> {
+        let until = js_sys::Date::now() + SLICE_MS;
+        if let Some(trace) = pending.run.advance(|| js_sys::Date::now() < until) {
+            self.catalog.keep(&pending.link, trace);
+            for next in pending.queue {
+                ctx.link().send_message(Msg::Do(next));
+            }
+            return Some(pending.action);
+        }
+        let more = ctx.link().clone();
+        pending.timer = Some(Timeout::new(0, move || more.send_message(Msg::More)));
+        self.pending = Some(pending);
+        None
+    }
+
+    /// Computes the next slice, and applies the pending action after the last one.
+    pub(super) fn more(&mut self, ctx: &Context<Self>) -> bool {
+        let Some(mut pending) = self.pending.take() else { return false };
+        let now = js_sys::Date::now();
+        let moves = now > pending.drawn + BAR_MS;
+        if moves {
+            pending.drawn = now;
+        }
+        match self.go_on(ctx, pending) {
+            Some(action) => {
+                self.done(action);
+                true
+            }
+            None => moves,
+        }
+    }
+
+    /// The progress bar of the run being computed.
+    pub(super) fn coming(&self) -> Html {
+        let Some(pending) = &self.pending else { return Html::default() };
+        html! {
+            <div class="coming" role="status" data-test="coming">
+                <span>{ "Working out the run…" }</span>
+                <progress max="1" value={format!("{:.3}", pending.run.share())}
+                    aria-label="Working out the run"></progress>
+            </div>
+        }
+    }
+}
+
+/// Computes a run in time slices and calls `notify` with the result.
+pub(super) fn derive(mut run: Deriving, notify: impl FnOnce(Trace) + 'static) {
+    let until = js_sys::Date::now() + SLICE_MS;
+    match run.advance(|| js_sys::Date::now() < until) {
+        Some(trace) => notify(trace),
+        None => {
+            Timeout::new(0, move || derive(run, notify)).forget();
+        }
+    }
+}
+
+/// Whether both set the same parameter.
+fn same_slider(one: &Action, other: &Action) -> bool {
+    match (one, other) {
+        (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,
+        _ => false,
+    }
+}

@@ -1,0 +1,63 @@
+//! Maps each lazily loaded view to its component, behind the split point of the lazy chunk.
+
+use crate::lazy::Part;
+use crate::algorithm::tree::TreePanel;
+use crate::algorithm::without::Without;
+use crate::story::closing::Closing;
+use crate::diagram::findings::findings;
+use crate::exercise::list::of_pattern;
+use crate::exercise::solve::Solve;
+use crate::help;
+use crate::home::Read;
+use crate::logs;
+use crate::logs::save::SaveLog;
+use crate::panel::{Panel, Memo};
+use crate::panels::guarantees::guarantees;
+use crate::panels::contents::{Measured, set, state};
+use crate::panels::print::Print;
+use patternscope::split_point;
+use crate::progress::SaveProgress;
+use crate::share::Share;
+use crate::stage::toolbar::toolbar;
+use crate::story::end;
+use crate::story::experiments::experiments;
+use yew::prelude::*;
+
+/// Renders a view whose chunk is loaded.
+pub fn render(part: &Part) -> Html {
+    match part {
+        Part::Log(context) => logs::draw(context),
+        part => draw(part),
+    }
+}
+
+/// Renders a view. Nothing else in the main chunk may call these views, or they would move into it.
+fn inside(part: &Part) -> Html {
+    match part {
+        Part::Read(context, link) => html! { <Read context={context.clone()} link={link.clone()} /> },
+        Part::Closing(panel) => html! { <Closing ..panel.clone() /> },
+        Part::Exercises(panel) => of_pattern(panel),
+        Part::Solve(panel) => html! { <Solve ..panel.clone() /> },
+        Part::Settings(panel) => set(panel),
+        Part::Guarantees(panel) => guarantees(panel),
+        Part::State(panel) => state(panel),
+        Part::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
+        Part::Measure(panel) => html! { <Measured ..panel.clone() /> },
+        Part::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
+        Part::Findings(panel) => findings(panel),
+        Part::End(panel) => end(panel),
+        Part::Experiments(panel) => html! {
+            <Memo panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
+        },
+        Part::Without(panel) => html! { <Without ..panel.clone() /> },
+        Part::Keys => help::map(),
+        Part::Progress(session) => html! { <SaveProgress session={session.clone()} /> },
+        Part::Print(panel) => html! { <Print ..panel.clone() /> },
+        Part::Share(panel) => html! { <Share ..panel.clone() /> },
+        Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
+        Part::Log(_) => Html::default(),
+    }
+}
+
+split_point!("later", fn draw(part: &Part) -> Html = inside);
+

@@ -1,0 +1,209 @@
+//! The root component, which owns the session, applies actions and keeps the address in sync.
+
+mod address;
+mod background_run;
+mod lazy_views;
+mod navigation;
+mod panic;
+mod pointer;
+
+use crate::browser::set_title;
+use crate::context::AppContext;
+use crate::widgets::undo::History;
+use crate::lazy::{self, Lazy, Part};
+use crate::widgets::player::Player;
+use crate::{home, keys, page};
+use address::Address;
+use patternscope::lesson::Catalog;
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::session::{Action, Place};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Mounts the page in the document.
+pub fn mount() {
+    panic::watch();
+    lazy::set_renderer(lazy_views::render);
+    keys::watch_focus();
+    home::keep_static_parts();
+    navigation::when_ready(|catalog| {
+        let catalog = Rc::new(catalog);
+        yew::Renderer::<App>::with_props(AppContext { catalog }).render();
+    });
+}
+
+/// Messages of the root component.
+pub enum Msg {
+    /// Apply an action to the session.
+    Do(Action),
+    /// The address was changed from outside.
+    Address,
+    /// A pointer was pressed (`true`) or released.
+    Pointer(bool),
+    /// Move through the history by this many entries.
+    Travel(i32),
+    /// Compute the next slice of the pending run.
+    More,
+    /// The run of this link has been computed.
+    Known(Link, Box<Trace>),
+    /// The pattern with this name has loaded, or failed to load.
+    Loaded(String, bool),
+    /// Retry loading the pattern.
+    Again,
+}
+
+/// The root component.
+pub struct App {
+    catalog: Rc<Catalog>,
+    place: Place,
+    address: Address,
+    player: Player,
+    /// Created once, so that components with unchanged properties are not re-rendered.
+    send: Callback<Action>,
+    travel: Callback<i32>,
+    /// The next run, while it is being computed.
+    pending: Option<background_run::PendingRun>,
+    /// The next link, while its pattern is loading.
+    awaited: Option<navigation::Loading>,
+    _keys: keys::Listener,
+    _pointer: pointer::PointerListener,
+}
+
+impl Component for App {
+    type Message = Msg;
+    type Properties = AppContext;
+
+    fn create(ctx: &Context<Self>) -> App {
+        let catalog = ctx.props().catalog.clone();
+        let link = ctx.link();
+        let address = Address::new(link.callback(|()| Msg::Address));
+        let place = Place::open(&catalog, Link::parse(&address.read()));
+        let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
+        let travel = link.callback(Msg::Travel);
+        let send = link.callback(Msg::Do);
+        let keys = keys::listen(send.clone(), travel.clone());
+        let pointer = pointer::listen(link.callback(Msg::Pointer));
+        App {
+            catalog,
+            place,
+            address,
+            player,
+            send,
+            travel,
+            pending: None,
+            awaited: None,
+            _keys: keys,
+            _pointer: pointer,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            // The address already points to the next page.
+            Msg::Do(_) if self.awaited.is_some() => false,
+            Msg::Do(action) => !self.is_ready(ctx, &action) || self.done(action),
+            Msg::More => self.more(ctx),
+            Msg::Known(link, trace) => self.known(link, *trace),
+            Msg::Loaded(pattern, loaded) => self.loaded(ctx, &pattern, loaded),
+            Msg::Again => self.again(ctx),
+            Msg::Address => self.follow_address(ctx),
+            Msg::Pointer(down) => {
+                self.address.held(down);
+                false
+            }
+            Msg::Travel(by) => {
+                let History { back, forward, .. } = self.history();
+                if by < 0 && back || by > 0 && forward {
+                    self.address.travel(by);
+                }
+                false
+            }
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let page = match &self.place {
+            Place::Home(link, complaint) => home::reading(ctx.props(), link, complaint.as_ref()),
+            Place::Lesson(session) => html! {
+                <ContextProvider<AppContext> context={ctx.props().clone()}>
+                <ContextProvider<History> context={self.history()}>
+                    { self.coming() }
+                    <page::Page session={session.clone()} send={self.send.clone()}
+                        player={self.player.clone()} />
+                    if !session.embedded() {
+                        <Lazy part={Part::Progress(session.clone())} />
+                    }
+                </ContextProvider<History>>
+                </ContextProvider<AppContext>>
+            },
+        };
+        html! { <>{ self.awaited(ctx) }{ page }</> }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _first: bool) {
+        match &self.place {
+            Place::Home(..) => self.player.rest(),
+            Place::Lesson(session) => {
+                self.player.show(session);
+                let title = session.declared.about.title;
+                set_title(&format!("{title} · patternscope"));
+            }
+        }
+    }
+}
+
+impl App {
+    /// Returns the available history moves. An iframe has none, since it shares its host's history.
+    fn history(&self) -> History {
+        let framed = match &self.place {
+            Place::Home(..) => true,
+            Place::Lesson(session) => session.embedded(),
+        };
+        let (back, forward) = self.address.history();
+        let travel = self.travel.clone();
+        History { back: back && !framed, forward: forward && !framed, travel }
+    }
+
+    /// Applies an action to the session and updates the address. Returns whether to re-render.
+    fn done(&mut self, action: Action) -> bool {
+        let Place::Lesson(session) = &self.place else {
+            return false;
+        };
+        let next = session.update(&self.catalog, action.clone());
+        // An unchanged trace implies the same experiment, which saves comparing long links.
+        let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
+        if matches!(action, Action::Open(_)) {
+            // The action came from the address, which is already up to date.
+        } else if next.is_closed() != session.is_closed() {
+            // The closing page gets its own entry, so that Back returns to the last event.
+            self.address.push(&next.address(), &action);
+        } else if rerun && !next.link.same_experiment(&session.link) {
+            self.address.push(&next.address(), &action);
+        } else if next.link != session.link {
+            self.address.replace_soon(&next.address());
+        }
+        let seen = next != **session;
+        self.place = Place::Lesson(Rc::new(next));
+        seen
+    }
+
+    /// Navigates after the user edited the address, followed a link or pressed Back.
+    fn follow_address(&mut self, ctx: &Context<Self>) -> bool {
+        let Some(text) = self.address.changed() else {
+            return false;
+        };
+        let link = self.catalog.called_by_name(Link::parse(&text));
+        self.awaited = None;
+        match &self.place {
+            Place::Lesson(session) if session.link.pattern == link.pattern => {
+                let open = Action::Open(Box::new(self.catalog.meant(link)));
+                if self.is_ready(ctx, &open) {
+                    self.done(open);
+                }
+            }
+            _ => self.open(ctx, link),
+        }
+        true
+    }
+}

@@ -1,0 +1,122 @@
+//! Navigation: loads a link's pattern and computes its run, while the old view stays on screen.
+//!
+//! ```text
+//! link ─▶ is its pattern here? ─ yes ──────────▶ run, slice by slice ─▶ Place::open
+//!                └ no ─▶ bar ─┬─ loaded ────────▶┘
+//!                             └─ failed ──────▶ error, "Try again"
+//! ```
+
+use crate::chunks::{bring, is_loaded, when_loaded};
+use crate::app::{App, Msg};
+use crate::app::background_run::derive;
+use crate::lazy;
+use patternscope::lesson::Catalog;
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::session::Place;
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+/// A link to show once its pattern is loaded and its run is computed.
+pub struct Loading {
+    link: Link,
+    /// Whether loading failed.
+    lost: bool,
+}
+
+/// Calls `there` with the catalog once the address's run is computed. Until then, the static HTML
+/// page shows the progress or a loading error.
+pub fn when_ready(there: fn(Catalog)) {
+    let catalog = patternscope::patterns::catalog();
+    let link = catalog.called_by_name(Link::parse(&crate::browser::hash()));
+    if is_loaded(&link.pattern) {
+        let link = catalog.meant(link);
+        let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
+            // Load the lazy chunk first, so that the static page is not replaced by "Loading…".
+            return when_loaded(lazy::NAME, move |_| there(catalog));
+        };
+        return derive(run, move |trace| {
+            catalog.keep(&link, trace);
+            there(catalog);
+        });
+    }
+    let pattern = link.pattern;
+    // The address may have changed meanwhile.
+    let notify = move |loaded: bool| {
+        if loaded {
+            when_ready(there)
+        }
+    };
+    bring(&pattern, &Closure::once_into_js(notify));
+}
+
+impl App {
+    /// Shows `link`, after loading its pattern if necessary.
+    pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
+        (self.pending, self.awaited) = (None, None);
+        let link = self.catalog.called_by_name(link);
+        let page = ctx.link().clone();
+        if is_loaded(&link.pattern) {
+            let link = self.catalog.meant(link);
+            let Some(lesson) = self.catalog.get(&link.pattern) else {
+                self.place = Place::open(&self.catalog, link);
+                return;
+            };
+            let (run, known) = (lesson.derive(&link), link.clone());
+            self.awaited = Some(Loading { link, lost: false });
+            return derive(run, move |trace| page.send_message(Msg::Known(known, trace.into())));
+        }
+        let pattern = link.pattern.clone();
+        let notify = move |loaded: bool| page.send_message(Msg::Loaded(pattern, loaded));
+        bring(&link.pattern, &Closure::once_into_js(notify));
+        self.awaited = Some(Loading { link, lost: false });
+    }
+
+    /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
+    pub(super) fn loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
+        match self.awaited.take_if(|awaited| awaited.link.pattern == pattern) {
+            Some(Loading { link, .. }) if loaded => self.open(ctx, link),
+            Some(Loading { link, .. }) => self.awaited = Some(Loading { link, lost: true }),
+            None => return false,
+        }
+        true
+    }
+
+    /// Shows the computed run, unless the user has navigated elsewhere.
+    pub(super) fn known(&mut self, link: Link, trace: Trace) -> bool {
+        if self.awaited.take_if(|awaited| awaited.link == link).is_none() {
+            return false;
+        }
+        self.catalog.keep(&link, trace);
+        self.place = Place::open(&self.catalog, link);
+        true
+    }
+
+    /// Retries loading the pattern.
+    pub(super) fn again(&mut self, ctx: &Context<App>) -> bool {
+        let Some(awaited) = self.awaited.take() else { return false };
+        self.open(ctx, awaited.link);
+        true
+    }
+
+    /// The loading indicator, or the error with a retry button.
+    pub(super) fn awaited(&self, ctx: &Context<App>) -> Html {
+        match &self.awaited {
+            None => Html::default(),
+            Some(Loading { lost: false, .. }) => html! {
+                <div class="coming" role="status" data-test="arriving">
+                    <span>{ "Loading the pattern…" }</span>
+                    <progress aria-label="Loading the pattern"></progress>
+                </div>
+            },
+            Some(Loading { lost: true, .. }) => html! {
+                <div class="coming" role="alert" data-test="lost">
+                    <span>{ "The pattern did not arrive. Nothing is wrong with your link." }</span>
+                    <button class="button primary" data-test="try-again"
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Again)}>
+                        { "Try again" }</button>
+                </div>
+            },
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Small wrappers around browser APIs. This module imports nothing else from the page.
+
+use js_sys::{ArrayBuffer, Function, Promise, Uint8Array};
+use patternscope::link::Link;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+/// Returns the global window. Panics in a worker.
+pub fn window() -> web_sys::Window {
+    web_sys::window().expect("the page runs in a window")
+}
+
+/// Returns the URL fragment, including its `#`.
+pub fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Returns the `href` attribute for `link`.
+pub fn href(link: &Link) -> String {
+    format!("#{}", link.address())
+}
+
+/// Sets the title of the browser tab.
+pub fn set_title(title: &str) {
+    let document = window().document();
+    if let Some(document) = document.filter(|document| document.title() != title) {
+        document.set_title(title);
+    }
+}
+
+/// Whether the tab is visible.
+pub fn visible() -> bool {
+    window().document().is_some_and(|document| !document.hidden())
+}
+
+/// Yields to the browser for `ms`. A zero pause is skipped in a hidden tab, whose timers are
+/// throttled and which has nothing else to do.
+pub async fn pause(ms: f64) {
+    if ms == 0.0 && !visible() {
+        return;
+    }
+    let over = Promise::new(&mut |done, _| {
+        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&done, ms as i32);
+    });
+    let _ = JsFuture::from(over).await;
+}
+
+/// Reads a file.
+pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Vec<u8>) + 'static) {
+    let read = file.array_buffer();
+    let done = Closure::once_into_js(move |buffer: JsValue| {
+        if let Ok(buffer) = buffer.dyn_into::<ArrayBuffer>() {
+            notify(Uint8Array::new(&buffer).to_vec());
+        }
+    });
+    let failed = Closure::once_into_js(|_: JsValue| {});
+    let then = js_sys::Reflect::get(&read, &JsValue::from_str("then"));
+    if let Ok(then) = then {
+        let then: Function = then.unchecked_into();
+        let _ = then.call2(&read, &done, &failed);
+    }
+}
+

@@ -1,0 +1,25 @@
+//! Loads the wasm chunks of a release build on demand, through static/boot.js.
+
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(js_namespace = patternscope)]
+extern "C" {
+    /// Whether the chunk with this name is loaded.
+    fn has(pattern: &str) -> bool;
+    /// Loads a chunk and calls `notify` with whether that succeeded.
+    pub fn bring(pattern: &str, notify: &JsValue);
+}
+
+/// Whether the chunk with this name, such as a pattern, is loaded.
+pub fn is_loaded(pattern: &str) -> bool {
+    has(pattern)
+}
+
+/// Loads a chunk if necessary, then calls `notify` with whether it is available.
+pub fn when_loaded(pattern: &str, notify: impl FnOnce(bool) + 'static) {
+    match has(pattern) {
+        true => notify(true),
+        false => bring(pattern, &Closure::once_into_js(notify)),
+    }
+}
+

@@ -1,0 +1,143 @@
+//! The diagram's viewport. It follows the playhead until the user pans or zooms.
+
+use patternscope::run::Trace;
+use patternscope::session::Session;
+use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
+use std::rc::Rc;
+
+/// Approximate number of events that are visible at the default zoom.
+const PAGE_EVENTS: u32 = 40;
+
+/// The visible range of the axis, as fractions of its length.
+#[derive(Copy, Clone, Debug, PartialEq)]
+pub struct Viewport {
+    pub axis: Axis,
+    pub from: f64,
+    pub to: f64,
+    /// The cursor and the run at the last update.
+    cursor: u32,
+    run: *const Trace,
+    /// The events of the story's part, while the window is fitted to it.
+    part: Option<(u32, u32)>,
+    /// Whether the reader has taken over the window. The story gets it back when it plays on.
+    is_held: bool,
+}
+
+impl Viewport {
+    /// Returns the initial viewport.
+    pub fn first(session: &Session) -> Viewport {
+        // Logs are bursty, so space their events evenly.
+        let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
+        let to = page(&session.trace, axis);
+        let run = Rc::as_ptr(&session.trace);
+        let (cursor, part) = (session.cursor, None);
+        Viewport { axis, from: 0.0, to, cursor, run, part, is_held: false }.near(session)
+    }
+
+    /// Returns the viewport moved just enough to show the playhead, if the playhead has moved.
+    pub fn following(self, session: &Session) -> Viewport {
+        let run = Rc::as_ptr(&session.trace);
+        let same = (self.cursor, self.run) == (session.cursor, run);
+        if same {
+            return self;
+        }
+        let is_held = self.is_held && !session.playing;
+        let mut next = Viewport { cursor: session.cursor, run, is_held, ..self };
+        if self.part.is_some() && part_to_follow(session).is_none() && !is_held {
+            next = Viewport { from: 0.0, to: page(&session.trace, next.axis), part: None, ..next };
+        }
+        if self.run != run || self.is_held && !is_held {
+            next.part = None;
+        }
+        if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
+            // The same fraction of a longer run could hold thousands of events.
+            next.to = next.from + page(&session.trace, next.axis);
+        }
+        next.near(session)
+    }
+
+    fn near(self, session: &Session) -> Viewport {
+        let part = part_to_follow(session).filter(|_| !self.is_held);
+        if let Some(part) = part.filter(|part| self.part != Some(*part)) {
+            return self.around(&session.trace, part);
+        }
+        let (at, width) = (self.share(session), self.to - self.from);
+        let hidden = at < self.from || at > self.to - width * 0.02 && self.to < 1.0;
+        if !hidden {
+            return self;
+        }
+        let from = (at - width * 0.15).clamp(0.0, 1.0 - width);
+        Viewport { from, to: from + width, ..self }
+    }
+
+    /// Zoomed so that the events from `first` to `last` fill most of the width.
+    fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
+        let [from, to] = [first, last].map(|event| share_of(trace, self.axis, event));
+        let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
+        let from = ((from + to - width) / 2.0).clamp(0.0, 1.0 - width);
+        Viewport { from, to: from + width, part: Some((first, last)), ..self }
+    }
+
+    /// Keeps the story from moving the window.
+    pub fn held(self) -> Viewport {
+        Viewport { is_held: true, ..self }
+    }
+
+    /// Returns the events of the story's part, while the window follows it.
+    pub fn part(&self) -> Option<(u32, u32)> {
+        self.part
+    }
+
+    /// Returns the playhead's position as a fraction of the axis.
+    pub fn share(&self, session: &Session) -> f64 {
+        share_of(&session.trace, self.axis, session.cursor)
+    }
+
+    /// Scales the width by `factor`, keeping `around` fixed.
+    pub fn zoomed(self, trace: &Trace, factor: f64, around: f64) -> Viewport {
+        let least = least_width(trace, self.axis);
+        let factor = factor.max(least / (self.to - self.from).max(1e-9));
+        let (from, to) = zoomed((self.from, self.to), factor, around);
+        Viewport { from, to, ..self }
+    }
+
+    /// Pans by a fraction of the axis.
+    pub fn panned(self, by: f64) -> Viewport {
+        let (from, to) = panned((self.from, self.to), by);
+        Viewport { from, to, ..self }
+    }
+
+    /// Zooms out to the whole run.
+    pub fn whole(self) -> Viewport {
+        Viewport { from: 0.0, to: 1.0, part: None, ..self }
+    }
+
+    /// Switches between the time axis and the step axis, centering the playhead.
+    pub fn turned(self, session: &Session) -> Viewport {
+        let axis = match self.axis {
+            Axis::Time => Axis::Steps,
+            Axis::Steps => Axis::Time,
+        };
+        let at = share_of(&session.trace, axis, session.cursor);
+        let width = self.to - self.from;
+        let from = (at - width / 2.0).clamp(0.0, 1.0 - width);
+        Viewport { axis, from, to: from + width, ..self }
+    }
+}
+
+/// Returns the part to zoom in on, while the story is read for the first time. A chart shares the
+/// axis and needs its history, and at the start there is nothing to zoom in on.
+fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
+    let has_begun = session.cursor > session.trace.opening;
+    let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));
+    session.until().filter(|_| has_begun && !is_studied && session.trace.charts.is_empty())?;
+    session.part_range()
+}
+
+/// Returns the default viewport width as a fraction of the axis.
+fn page(trace: &Trace, axis: Axis) -> f64 {
+    match trace.last() {
+        last if last <= PAGE_EVENTS + PAGE_EVENTS / 2 => 1.0,
+        _ => share_of(trace, axis, PAGE_EVENTS).clamp(0.01, 1.0),
+    }
+}

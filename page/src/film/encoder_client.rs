@@ -1,0 +1,74 @@
+//! Runs the GIF encoder in its own worker, or on the main thread if workers are unavailable.
+//!
+//! The page always renders the frames, because a worker cannot draw an SVG.
+
+use super::encoder::{Encoder, Step};
+use crate::browser::pause;
+use crate::workers::hire;
+use js_sys::{Function, Promise, Uint8Array};
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+/// An [`Encoder`] in a worker or on the main thread.
+pub enum Encoding {
+    Beside(Worker),
+    Here(Box<Encoder>),
+}
+
+impl Encoding {
+    /// Starts a worker, and falls back to the main thread if it does not reply.
+    pub async fn begin() -> Encoding {
+        match Worker::hire() {
+            Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => Encoding::Beside(worker),
+            _ => Encoding::Here(Box::default()),
+        }
+    }
+
+    /// Executes a command and returns its reply.
+    pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
+        let answer = match self {
+            Encoding::Beside(worker) => worker.ask(step).await,
+            Encoding::Here(encoder) => {
+                pause(0.0).await;
+                encoder.take(&step.bytes())
+            }
+        };
+        answer.ok_or_else(|| "the GIF cannot be encoded".into())
+    }
+}
+
+/// A worker that handles one request at a time. Dropping it terminates the worker.
+pub struct Worker {
+    send: Function,
+    /// Resolves the promise of the pending request.
+    waiting: Rc<Cell<Option<Function>>>,
+}
+
+impl Worker {
+    fn hire() -> Result<Worker, JsValue> {
+        let waiting: Rc<Cell<Option<Function>>> = Rc::default();
+        let asker = waiting.clone();
+        let handler = Closure::<dyn FnMut(JsValue)>::new(move |answer: JsValue| {
+            if let Some(asker) = asker.take() {
+                let _ = asker.call1(&JsValue::NULL, &answer);
+            }
+        });
+        // A failed worker resolves the request without a value.
+        let handler = handler.into_js_value();
+        Ok(Worker { send: hire(&handler, &handler)?, waiting })
+    }
+
+    async fn ask(&self, step: Step<'_>) -> Option<Vec<u8>> {
+        let answer = Promise::new(&mut |asker, _| self.waiting.set(Some(asker)));
+        self.send.call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.bytes()[..])).ok()?;
+        Some(JsFuture::from(answer).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
+    }
+}
+
+impl Drop for Worker {
+    fn drop(&mut self) {
+        let _ = self.send.call0(&JsValue::NULL);
+    }
+}

@@ -1,0 +1,355 @@
+//! Renders one frame of a film: the caption, the stage and the diagram, as a single SVG.
+//!
+//! ```text
+//! chat   caption          slide   caption │ stage
+//!        ─────────                        │
+//!        stage                            ├────────
+//!        ─────────                        │ diagram
+//!        diagram
+//! ```
+
+use super::wrap::wrap;
+use crate::browser::pause;
+use super::plan::{Caption, Frame};
+use crate::browser::window;
+use crate::save::{blob, drawing_css};
+use js_sys::{Object, Promise, Reflect};
+use patternscope::draw::Room;
+use patternscope::draw::text::MIN_SIZE;
+use patternscope::session::{Session, Time};
+use patternscope::view::diagram::fold;
+use patternscope::view::{
+    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, enlarged,
+    lane_height, share_of, spacetime, stage, svg, topology,
+};
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+
+/// Maximum zoom of the cards on the stage.
+const LARGEST: f64 = 1.6;
+/// With at most `FEW` nodes, cards are enlarged on a stage wider than `USUAL`.
+const FEW: usize = 8;
+const USUAL: f64 = 700.0;
+/// Zoom of a diagram that has at most `LANES` lanes.
+const CLOSER: f64 = 1.2;
+const LANES: usize = 6;
+/// Maximum number of events for showing the whole run. Longer runs show only the film's range.
+const WHOLE: u32 = 60;
+/// Margin at each end of that range, as a fraction of its length.
+const MARGIN: f64 = 0.04;
+
+/// The frame size, by intended use.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Size {
+    /// For a narrow chat column.
+    Chat,
+    /// For a projector.
+    Slide,
+}
+
+/// The layout of a frame.
+struct Layout {
+    /// The caption's left, top, width and bottom.
+    words: [f64; 4],
+    /// Font sizes of the title and the text.
+    letters: [f64; 2],
+    /// Left, top, width and height.
+    stage: [f64; 4],
+    diagram: [f64; 4],
+}
+
+impl Size {
+    /// Returns the width and the height.
+    pub fn pixels(self) -> (u32, u32) {
+        match self {
+            Size::Chat => (640, 640),
+            Size::Slide => (1280, 720),
+        }
+    }
+
+    fn layout(self) -> Layout {
+        match self {
+            Size::Chat => Layout {
+                words: [16.0, 10.0, 608.0, 154.0],
+                letters: [21.0, 17.0],
+                stage: [0.0, 158.0, 640.0, 306.0],
+                diagram: [0.0, 464.0, 640.0, 176.0],
+            },
+            Size::Slide => Layout {
+                words: [32.0, 36.0, 338.0, 690.0],
+                letters: [30.0, 22.0],
+                stage: [400.0, 0.0, 880.0, 450.0],
+                diagram: [400.0, 450.0, 880.0, 270.0],
+            },
+        }
+    }
+}
+
+/// Renders frames of one run.
+pub struct Renderer {
+    session: Rc<Session>,
+    size: Size,
+    css: String,
+    /// The CSS for the caption only.
+    words: String,
+    /// The font family.
+    fonts: String,
+    /// The stage's zoom factor.
+    zoom: f64,
+    diagram: SpacetimeOptions,
+    /// The canvas that frames are drawn on.
+    pub canvas: HtmlCanvasElement,
+    context: CanvasRenderingContext2d,
+}
+
+impl Renderer {
+    /// Creates a renderer for the events `from` to `to`.
+    pub fn new(session: &Rc<Session>, size: Size, from: u32, to: u32) -> Result<Renderer, JsValue> {
+        let document = window().document().ok_or(JsValue::NULL)?;
+        let canvas = document.create_element("canvas")?.unchecked_into::<HtmlCanvasElement>();
+        let (width, height) = size.pixels();
+        canvas.set_width(width);
+        canvas.set_height(height);
+        // Every frame is read back.
+        let options = Object::new();
+        Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
+        let context = canvas.get_context_with_context_options("2d", &options)?;
+        let context = context.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
+        let layout = size.layout();
+        let [title, text] = layout.letters;
+        let css = drawing_css();
+        let fonts = css.split_once("--sans:").and_then(|(_, rest)| rest.split(';').next());
+        let fonts = fonts.unwrap_or("sans-serif").trim().to_string();
+        let palette = css.split_inclusive('}').next().unwrap_or_default();
+        let words = format!(
+            "{palette}
+             .drawing {{ font-family: var(--sans); }}
+             .paper {{ fill: var(--panel); }}
+             .film-name {{ font-size: {}px; fill: var(--soft); }}
+             .film-title {{ font-size: {title}px; font-weight: 700; fill: var(--ink); }}
+             .film-text {{ font-size: {text}px; fill: var(--ink); }}",
+            text - 3.0
+        );
+        let trace = &session.trace;
+        let [_, _, wide, high] = layout.stage;
+        let least = if trace.cast.len() <= FEW { (wide / USUAL).max(1.0) } else { 1.0 };
+        Ok(Renderer {
+            zoom: enlarged(trace, (wide, high), LARGEST).max(least),
+            diagram: diagram(session, layout.diagram, from, to),
+            session: session.clone(),
+            size,
+            css,
+            words,
+            fonts,
+            canvas,
+            context,
+        })
+    }
+
+    /// Applies the page's selection, comparison and cut to the frames.
+    pub fn like_page(mut self) -> Renderer {
+        let session = &self.session;
+        self.diagram = SpacetimeOptions {
+            selected: session.selected,
+            until: session.until(),
+            discreet: session.asked(),
+            clocks: session.clocks(),
+            compared: session.compared,
+            cut: session.cut.clone(),
+            differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
+            ..self.diagram
+        };
+        self
+    }
+
+    /// Draws a frame on the canvas, yielding between its parts.
+    pub async fn draw(&self, shot: Frame, caption: &Caption) -> Result<(), JsValue> {
+        let stage = self.scene(shot, caption).unwrap_or_else(|| self.stage(shot));
+        pause(0.0).await;
+        let diagram = self.diagram(shot);
+        pause(0.0).await;
+        let mut text = svg(&self.words(caption), Sheet::Diagram, &self.words);
+        text.truncate(text.rfind("</svg>").unwrap_or(text.len()));
+        let image = load(&format!("{text}{stage}{diagram}</svg>")).await?;
+        self.context.draw_image_with_html_image_element(&image, 0.0, 0.0)
+    }
+
+    /// Redraws the current frame, because a recorder only captures when something is drawn.
+    pub fn again(&self) -> Result<(), JsValue> {
+        self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
+    }
+
+    /// Returns pixels in every theme color, since samples can miss colors that are rare or come
+    /// late.
+    pub fn inks(&self) -> Vec<u8> {
+        const OFTEN: usize = 1_000;
+        let colors = self.words.split('#').skip(1).filter_map(|rest| rest.get(..6));
+        let colors = colors.filter_map(|digits| u32::from_str_radix(digits, 16).ok());
+        colors.flat_map(|color| (color << 8).to_be_bytes().repeat(OFTEN)).collect()
+    }
+
+    /// Returns the canvas's RGBA pixels.
+    pub fn pixels(&self) -> Result<Vec<u8>, JsValue> {
+        let (width, height) = self.size.pixels();
+        let data = self.context.get_image_data(0.0, 0.0, width.into(), height.into())?;
+        Ok(data.data().0)
+    }
+
+    /// Returns the pattern's own scene, if it draws one that can be read at this size.
+    fn scene(&self, shot: Frame, caption: &Caption) -> Option<String> {
+        let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
+        let at = |event: u32, room: Room| {
+            stage::scene(&session.trace, event, room, &session.direction_at(event, caption.part))
+        };
+        let rooms = Room::fitting(wide, high, MIN_SIZE);
+        let mut scene = rooms.into_iter().find_map(|room| at(shot.event, room))?;
+        if shot.percent > 0 {
+            let next = at(shot.event + 1, scene.room)?;
+            scene = stage::frame(&scene, &next, f64::from(shot.percent) / 100.0);
+        }
+        let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
+        let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
+        let ground = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
+        Some(format!(
+            "<g transform=\"translate({left} {top})\">\
+             <rect width=\"{wide}\" height=\"{high}\" fill=\"{ground}\"/>\
+             <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
+            stage::to_svg(&scene, &self.css)
+        ))
+    }
+
+    fn stage(&self, shot: Frame) -> String {
+        let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
+        let options = TopologyOptions {
+            width: wide / self.zoom,
+            height: high / self.zoom,
+            selected: self.diagram.selected,
+            whole: !session.follows(),
+            ..TopologyOptions::default()
+        };
+        let scene = topology(&session.trace, shot.event, &options);
+        self.placed(scene, shot, Sheet::Stage, [left, top, self.zoom])
+    }
+
+    fn diagram(&self, shot: Frame) -> String {
+        let [left, top, _, high] = self.size.layout().diagram;
+        // Later events would give answers away.
+        let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
+        let options = SpacetimeOptions { until, ..self.diagram.clone() };
+        let scene = spacetime(&self.session.trace, shot.event, &options);
+        let closer = closer(&self.session).min(high / scene.height);
+        self.placed(scene, shot, Sheet::Diagram, [left, top, closer])
+    }
+
+    /// Returns a drawing as SVG, translated and scaled by `place`.
+    fn placed(&self, mut scene: Scene, shot: Frame, sheet: Sheet, place: [f64; 3]) -> String {
+        move_to(&mut scene.shapes, shot.time);
+        let ([left, top, times], drawn) = (place, svg(&scene, sheet, &self.css));
+        format!("<g transform=\"translate({left} {top}) scale({times:.3})\">{drawn}</g>")
+    }
+
+    /// Returns the background with the caption on it.
+    fn words(&self, caption: &Caption) -> Scene {
+        let layout = self.size.layout();
+        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.letters);
+        let (width, height) = self.size.pixels();
+        let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
+        let mut y = top;
+        for (class, size, weight, words) in [
+            ("film-name", text - 3.0, 400, self.session.declared.about.title),
+            ("film-title", title, 700, &caption.title),
+            ("film-text", text, 400, &caption.text),
+            ("film-name", text - 3.0, 400, &caption.below),
+        ] {
+            self.context.set_font(&format!("{weight} {size}px {}", self.fonts));
+            let measured = |text: &str| {
+                self.context.measure_text(text).map_or(f64::INFINITY, |measured| measured.width())
+            };
+            let room = ((foot - y) / (size * 1.32)).max(0.0) as usize;
+            for line in lines(words, wide, room, &measured) {
+                y += size * 1.32;
+                let at = Point::new(left, y - size * 0.3);
+                scene.shapes.push(Shape::text(at, Anchor::Start, line, class));
+            }
+            y += size * 0.25;
+        }
+        scene
+    }
+}
+
+/// Returns the diagram's options: the whole run, or the film's range if the run is long.
+fn diagram(
+    session: &Session,
+    [_, _, wide, high]: [f64; 4],
+    from: u32,
+    to: u32,
+) -> SpacetimeOptions {
+    let trace = &session.trace;
+    let window = match trace.last() {
+        last if last <= WHOLE => (0.0, 1.0),
+        _ => {
+            let at = |event| share_of(trace, Axis::Time, event);
+            let margin = ((at(to) - at(from)) * MARGIN).max(0.002);
+            ((at(from) - margin).max(0.0), (at(to) + margin).min(1.0))
+        }
+    };
+    let closer = closer(session);
+    let (width, height) = (wide / closer, high / closer);
+    let options =
+        SpacetimeOptions { width, from: window.0, to: window.1, ..SpacetimeOptions::default() };
+    match trace.cast.len() {
+        few if few <= fold::LANES_MAX => {
+            SpacetimeOptions { lane_height: lane_height(few, height), ..options }
+        }
+        _ => {
+            let lanes = Rc::from(fold::telling(trace, &options, None, LANES));
+            let lane_height = lane_height(LANES, height - fold::BAND);
+            SpacetimeOptions { lanes: Some(lanes), lane_height, ..options }
+        }
+    }
+}
+
+/// Returns the diagram's zoom factor.
+fn closer(session: &Session) -> f64 {
+    if session.trace.cast.len() <= LANES { CLOSER } else { 1.0 }
+}
+
+/// Positions every moving shape at time `now`.
+fn move_to(shapes: &mut [Shape], now: Time) {
+    for shape in shapes {
+        match shape {
+            Shape::Dial(dial) => dial.now = now,
+            Shape::Group(group) => {
+                if let Some(motion) = group.motion {
+                    group.at = motion.at(now);
+                    let behind = Point::new(motion.from.x - group.at.x, motion.from.y - group.at.y);
+                    for shape in &mut group.shapes {
+                        if let Shape::Line { from, class, .. } = shape
+                            && class == "trail"
+                        {
+                            *from = behind;
+                        }
+                    }
+                }
+                move_to(&mut group.shapes, now);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Decodes an SVG into an image element.
+async fn load(text: &str) -> Result<HtmlImageElement, JsValue> {
+    let url = Url::create_object_url_with_blob(&blob("image/svg+xml", text)?)?;
+    let image = HtmlImageElement::new()?;
+    let read = Promise::new(&mut |done, failed| {
+        image.set_onload(Some(&done));
+        image.set_onerror(Some(&failed));
+        image.set_src(&url);
+    });
+    let read = JsFuture::from(read).await;
+    let _ = Url::revoke_object_url(&url);
+    read.map(|_| image)
+}

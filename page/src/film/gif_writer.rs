@@ -1,0 +1,248 @@
+//! Writes an animated GIF with one global palette. Each frame stores only the rectangle that
+//! changed, with its unchanged pixels transparent.
+
+use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
+
+/// Number of palette colors, not counting the transparent index.
+const COLORS: usize = 63;
+/// The transparent index, which marks an unchanged pixel.
+const SAME: u8 = 0;
+/// Bits per channel to which colors are quantized.
+const BITS: u32 = 6;
+
+/// A color histogram.
+pub struct Histogram(Vec<(u64, [u8; 3])>);
+
+/// Returns a color's histogram bucket.
+fn place([red, green, blue]: [u8; 3]) -> usize {
+    let part = |part: u8| usize::from(part >> (8 - BITS));
+    (part(red) << (2 * BITS)) | (part(green) << BITS) | part(blue)
+}
+
+/// Returns the squared RGB distance between two colors.
+fn distance(one: [u8; 3], other: [u8; 3]) -> u64 {
+    one.iter().zip(other).map(|(one, other)| u64::from(one.abs_diff(other)).pow(2)).sum()
+}
+
+/// Returns the RGB values of RGBA pixels.
+fn colors(rgba: &[u8]) -> impl Iterator<Item = [u8; 3]> {
+    rgba.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]])
+}
+
+impl Default for Histogram {
+    fn default() -> Histogram {
+        Histogram(vec![(0, [0; 3]); 1 << (3 * BITS)])
+    }
+}
+
+impl Histogram {
+    /// Counts the colors of a frame.
+    pub fn add(&mut self, rgba: &[u8]) {
+        for color in colors(rgba) {
+            let known = &mut self.0[place(color)];
+            if known.0 == 0 {
+                known.1 = color;
+            }
+            known.0 += 1;
+        }
+    }
+
+    /// Builds a palette greedily, always adding the color with the largest frequency-weighted
+    /// error.
+    pub fn palette(self) -> Palette {
+        let mut all: Vec<(u64, [u8; 3], u64)> = Vec::new();
+        all.extend(
+            self.0.into_iter().filter(|it| it.0 > 0).map(|(count, it)| (count, it, 1 << 20)),
+        );
+        let mut chosen = Vec::new();
+        while chosen.len() < COLORS {
+            let missed = all.iter().max_by_key(|(count, _, far)| count * far);
+            let Some((_, color, _)) = missed.copied().filter(|(_, _, far)| *far > 0) else {
+                break;
+            };
+            for (_, other, far) in &mut all {
+                *far = distance(color, *other).min(*far);
+            }
+            chosen.push(color);
+        }
+        Palette { colors: chosen, known: vec![SAME; 1 << (3 * BITS)] }
+    }
+}
+
+/// The palette of a film.
+#[derive(Clone)]
+pub struct Palette {
+    /// The colors. Their indices start at 1.
+    colors: Vec<[u8; 3]>,
+    /// Memoized palette index of each histogram bucket.
+    known: Vec<u8>,
+}
+
+impl Palette {
+    fn number(&mut self, color: [u8; 3]) -> u8 {
+        let place = place(color);
+        if self.known[place] == SAME {
+            let numbers = (1..).zip(&self.colors);
+            let nearest = numbers.min_by_key(|(_, other)| distance(color, **other));
+            self.known[place] = nearest.map_or(1, |(number, _)| number);
+        }
+        self.known[place]
+    }
+}
+
+/// A GIF being written.
+pub struct GifWriter {
+    encoder: Encoder<Vec<u8>>,
+    palette: Palette,
+    width: usize,
+    /// The previous frame, as palette indices.
+    before: Vec<u8>,
+    /// The frame that is not yet written, and its duration.
+    waiting: Option<(Frame<'static>, u32)>,
+}
+
+impl GifWriter {
+    /// Starts a looping GIF of this size.
+    pub fn new(palette: Palette, (width, height): (u16, u16)) -> Result<GifWriter, EncodingError> {
+        let colors = [[0; 3]].iter().chain(&palette.colors).flatten().copied();
+        let mut encoder = Encoder::new(Vec::new(), width, height, &colors.collect::<Vec<u8>>())?;
+        encoder.set_repeat(Repeat::Infinite)?;
+        Ok(GifWriter { encoder, palette, width: width.into(), before: Vec::new(), waiting: None })
+    }
+
+    /// Adds a frame that lasts `ms`. An unchanged frame extends the previous one instead.
+    pub fn add(&mut self, rgba: &[u8], ms: u32) -> Result<(), EncodingError> {
+        let now: Vec<u8> = colors(rgba).map(|color| self.palette.number(color)).collect();
+        if self.before.is_empty() {
+            self.before = vec![SAME; now.len()];
+        }
+        match (changes(&self.before, &now, self.width), &mut self.waiting) {
+            (Some(frame), _) => {
+                self.write()?;
+                self.waiting = Some((frame, ms));
+            }
+            (None, Some((_, stands))) => *stands += ms,
+            (None, None) => {}
+        }
+        self.before = now;
+        Ok(())
+    }
+
+    /// Returns the file size so far.
+    pub fn bytes(&self) -> usize {
+        let waiting = self.waiting.as_ref().map_or(0, |(frame, _)| frame.buffer.len());
+        self.encoder.get_ref().len() + waiting
+    }
+
+    /// Finishes the file and returns its bytes.
+    pub fn end(mut self) -> Result<Vec<u8>, EncodingError> {
+        self.write()?;
+        self.encoder.into_inner()
+    }
+
+    fn write(&mut self) -> Result<(), EncodingError> {
+        let Some((mut frame, ms)) = self.waiting.take() else { return Ok(()) };
+        frame.delay = (ms / 10).min(u32::from(u16::MAX)) as u16;
+        self.encoder.write_lzw_pre_encoded_frame(&frame)
+    }
+}
+
+/// Returns the delta frame between two images, or `None` if they are equal.
+fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
+    let rows = || before.chunks_exact(width).zip(now.chunks_exact(width));
+    let differ = |(one, other): (&u8, &u8)| one != other;
+    let top = rows().position(|(one, other)| one != other)?;
+    let bottom = rows().rposition(|(one, other)| one != other)?;
+    let left = rows().filter_map(|(one, other)| one.iter().zip(other).position(differ)).min()?;
+    let right = rows().filter_map(|(one, other)| one.iter().zip(other).rposition(differ)).max()?;
+    let mut buffer = Vec::with_capacity((bottom - top + 1) * (right - left + 1));
+    let mut last = SAME;
+    for (one, other) in rows().take(bottom + 1).skip(top) {
+        for (one, other) in one[left..=right].iter().zip(&other[left..=right]) {
+            // Runs of one index compress well, so an unchanged pixel may continue the current run.
+            last = if one == other && *other != last { SAME } else { *other };
+            buffer.push(last);
+        }
+    }
+    let mut frame = Frame {
+        dispose: DisposalMethod::Keep,
+        transparent: Some(SAME),
+        top: top as u16,
+        left: left as u16,
+        width: (right - left + 1) as u16,
+        height: (bottom - top + 1) as u16,
+        buffer: buffer.into(),
+        ..Frame::default()
+    };
+    frame.make_lzw_pre_encoded();
+    Some(frame)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use gif::{ColorOutput, DecodeOptions};
+
+    const SIZE: (u16, u16) = (40, 30);
+
+    /// A background with a square that has one antialiased edge.
+    fn picture(at: usize) -> Vec<u8> {
+        let pixel = |place: usize| {
+            let (x, y) = (place % 40, place / 40);
+            let inside = (at..at + 5).contains(&x) && (10..15).contains(&y);
+            match inside {
+                true if x == at => [128, 179, 210, 255],
+                true => [0, 103, 168, 255],
+                false => [255, 254, 251, 255],
+            }
+        };
+        (0..40 * 30).flat_map(pixel).collect()
+    }
+
+    #[test]
+    fn a_film_shows_its_pictures() {
+        let pictures = [picture(3), picture(4), picture(4), picture(20)];
+        let mut colors = Histogram::default();
+        colors.add(&pictures[0]);
+        let mut writer = GifWriter::new(colors.palette(), SIZE).expect("a palette");
+        for picture in &pictures {
+            writer.add(picture, 300).expect("a picture");
+        }
+        let bytes = writer.bytes();
+        let file = writer.end().expect("a file");
+        assert!(file.starts_with(b"GIF89a") && file.len().abs_diff(bytes) < 80, "{bytes}");
+        let mut options = DecodeOptions::new();
+        options.set_color_output(ColorOutput::RGBA);
+        let mut decoder = options.read_info(&file[..]).expect("a GIF");
+        let (mut seen, mut stands) = (vec![0; 40 * 30 * 4], Vec::new());
+        for picture in [&pictures[0], &pictures[1], &pictures[3]] {
+            let frame = decoder.read_next_frame().expect("a frame").expect("as many as differ");
+            let (left, top) = (usize::from(frame.left), usize::from(frame.top));
+            for (at, pixel) in frame.buffer.chunks(4).enumerate().filter(|(_, it)| it[3] > 0) {
+                let width = usize::from(frame.width);
+                let place = ((top + at / width) * 40 + left + at % width) * 4;
+                seen[place..place + 4].copy_from_slice(pixel);
+            }
+            assert_eq!(&seen, picture);
+            stands.push((frame.delay, frame.width));
+        }
+        assert_eq!(stands, [(30, 40), (60, 6), (30, 21)]);
+        assert!(decoder.read_next_frame().expect("an end").is_none());
+    }
+
+    #[test]
+    fn a_palette_has_what_is_there_often_and_what_stands_out() {
+        let mut colors = Histogram::default();
+        let shade = |at: u32| [(at % 256) as u8, (at / 256) as u8, 40, 255];
+        colors.add(&(0..65_536).flat_map(shade).collect::<Vec<u8>>());
+        colors.add(&[247, 246, 242, 255].repeat(5_000));
+        colors.add(&[184, 35, 227, 255].repeat(60));
+        let mut palette = colors.palette();
+        assert_eq!(palette.colors.len(), COLORS);
+        for color in [[247, 246, 242], [184, 35, 227]] {
+            let number = palette.number(color);
+            let found = palette.colors[usize::from(number) - 1];
+            assert!(distance(found, color) < 50, "{color:?}: {found:?}");
+        }
+    }
+}

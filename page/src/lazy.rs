@@ -1,0 +1,144 @@
+//! Lazily loaded views. In a release build they form their own wasm chunk (xtask/split), which
+//! static/boot.js loads as soon as the first run is shown.
+//!
+//! ```text
+//! Lazy ──▶ is it loaded? yes ───────────────────▶ draw
+//!              └ no ─▶ "Loading…" ─┬─ loaded ─────▶┘
+//!                                  └─ failed ──────▶ error, "Try again"
+//! ```
+
+use crate::chunks::{is_loaded, when_loaded};
+use crate::context::AppContext;
+use crate::logs::save::Logged;
+use crate::panel::Panel;
+use patternscope::link::Link;
+use patternscope::run::imported;
+use patternscope::session::Session;
+use patternscope::view::ring::overlay::Side;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+thread_local! {
+    static RENDERER: Cell<Option<fn(&Part) -> Html>> = const { Cell::new(None) };
+}
+
+/// Sets the function that renders loaded views. It is injected at startup, so that a region can
+/// use this module without importing every other region.
+pub fn set_renderer(render: fn(&Part) -> Html) {
+    RENDERER.set(Some(render));
+}
+
+/// The chunk's name in static/boot.js.
+pub const NAME: &str = "later";
+
+/// A lazily loaded view.
+#[derive(Clone, PartialEq)]
+pub enum Part {
+    /// The guide page at this address, or the home page.
+    Read(AppContext, Link),
+    /// The end of the story.
+    Closing(Panel),
+    /// The exercises of the pattern.
+    Exercises(Panel),
+    /// The exercise that is being solved.
+    Solve(Panel),
+    /// Parameters, network settings and interventions.
+    Settings(Panel),
+    /// The guarantees and their verdicts.
+    Guarantees(Panel),
+    /// The state of a node.
+    State(Panel),
+    /// The tree of a run, such as the plan of a query.
+    Tree(Panel),
+    /// Surveys, comparisons and model checks.
+    Measure(Panel),
+    /// The menu for the selection on the stage.
+    Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
+    /// The analysis of the selected event or the cut.
+    Findings(Panel),
+    /// The section below the story at the last event.
+    End(Panel),
+    /// The list of experiments.
+    Experiments(Panel),
+    /// The effect of switched-off rules.
+    Without(Panel),
+    /// The keyboard shortcuts.
+    Keys,
+    /// An invisible component that saves the reader's progress.
+    Progress(Rc<Session>),
+    /// Content that is only printed.
+    Print(Panel),
+    /// The share dialog.
+    Share(Panel),
+    /// The log viewer, which is a separate chunk (page/src/logs).
+    Log(AppContext),
+    /// The log viewer's export buttons.
+    SaveLog(Logged),
+}
+
+impl Part {
+    /// Returns the name of the chunk that this view needs.
+    fn name(&self) -> &'static str {
+        if let Part::Log(_) = self { imported::NAME } else { NAME }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub part: Part,
+}
+
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum LoadState {
+    Loaded,
+    Loading,
+    Failed,
+}
+
+/// Renders a view once its chunk is loaded, and a placeholder until then.
+#[component]
+pub fn Lazy(Props { part }: &Props) -> Html {
+    let name = part.name();
+    let first = || if is_loaded(name) { LoadState::Loaded } else { LoadState::Loading };
+    let state = use_state_eq(first);
+    {
+        let (now, state) = (*state, state.setter());
+        use_effect_with(now, move |now| {
+            if *now == LoadState::Loading {
+                when_loaded(name, move |loaded| {
+                    state.set(if loaded { LoadState::Loaded } else { LoadState::Failed });
+                });
+            }
+        });
+    }
+    // The stage has no room for a placeholder, so it floats above the page.
+    let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
+    match (*state, part) {
+        (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
+        // The user has not asked for these, so they need no placeholder.
+        (_, Part::Print(_) | Part::Progress(_)) => html! {},
+        (_, Part::Share(_)) => html! {
+            <button class="button primary" disabled=true>{ "Share" }</button>
+        },
+        (LoadState::Loading, _) => html! {
+            <p class={classes!(class, "soft")} role="status">{ "Loading…" }</p>
+        },
+        (LoadState::Failed, _) => {
+            let again = state.setter();
+            html! {
+                <p {class} role="alert">
+                    { "This part of the page did not arrive. " }
+                    <button class="button small"
+                        onclick={move |_: MouseEvent| again.set(LoadState::Loading)}>
+                        { "Try again" }</button>
+                </p>
+            }
+        }
+    }
+}
+
+/// Renders a lazily loaded view that takes a panel.
+pub fn lazy(part: fn(Panel) -> Part, panel: &Panel) -> Html {
+    html! { <Lazy part={part(panel.clone())} /> }
+}

@@ -1,0 +1,141 @@
+//! The form for opening a log: a file or pasted text, and optional expressions to parse it.
+
+use super::{Msg, LogViewer};
+use crate::browser::window;
+use patternscope::logs::Expressions;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The expression field being edited.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Typed {
+    Event,
+    Between,
+}
+
+/// An example log: two orders for one bicycle, with the bank's clock running behind.
+const EXAMPLE: &str = "time,host,event,message
+09:00:00.000,shop,sends order 7 to the stock,order-7
+09:00:00.012,stock,receives order 7,order-7
+09:00:00.015,stock,reserves the last bicycle,
+09:00:00.018,stock,sends “reserved” to the shop,reserved-7
+09:00:00.021,shop,sends order 8 to the stock,order-8
+09:00:00.030,shop,receives “reserved”,reserved-7
+09:00:00.033,stock,receives order 8,order-8
+09:00:00.034,shop,sends the amount to the bank,pay-7
+09:00:00.029,bank,receives the amount,pay-7
+09:00:00.036,stock,sends “sold out” to the shop,sold-8
+09:00:00.041,bank,sends “paid” to the shop,paid-7
+09:00:00.050,shop,receives “sold out”,sold-8
+09:00:00.058,shop,receives “paid”,paid-7
+";
+
+/// Accepts files dropped anywhere on the page, until this value is dropped.
+pub struct Drops([(&'static str, Handler); 2]);
+
+type Handler = Closure<dyn FnMut(DragEvent)>;
+
+impl Drops {
+    pub fn new(files: Callback<Vec<File>>) -> Drops {
+        let over = Closure::new(|event: DragEvent| event.prevent_default());
+        let dropped = Closure::new(move |event: DragEvent| {
+            event.prevent_default();
+            let all = event.data_transfer().and_then(|data| data.files());
+            let all = all.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at)));
+            files.emit(all.collect());
+        });
+        let drops = Drops([("dragover", over), ("drop", dropped)]);
+        for (name, closure) in &drops.0 {
+            let function = closure.as_ref().unchecked_ref();
+            let _ = window().add_event_listener_with_callback(name, function);
+        }
+        drops
+    }
+}
+
+impl Drop for Drops {
+    fn drop(&mut self) {
+        for (name, closure) in &self.0 {
+            let function = closure.as_ref().unchecked_ref();
+            let _ = window().remove_event_listener_with_callback(name, function);
+        }
+    }
+}
+
+/// The form for opening a log.
+pub fn intake(link: &Scope<LogViewer>, typed: &Expressions, has_text: bool) -> Html {
+    let chosen = link.callback(|event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let files = field.files();
+        let files = files.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at)));
+        let files = files.collect();
+        // Clear the input, so that the same file can be chosen again.
+        field.set_value("");
+        Msg::Files(files)
+    });
+    // The field is uncontrolled, because a log is too long to re-render on every keystroke.
+    let pasted = link.batch_callback(|event: MouseEvent| {
+        let button: web_sys::Element = event.target_unchecked_into();
+        let form = button.closest(".taking").ok()??;
+        let field = form.query_selector("textarea").ok()??;
+        Some(Msg::Pasted(field.dyn_into::<HtmlTextAreaElement>().ok()?.value()))
+    });
+    let field = |which: Typed, label: &'static str, value: &str, hint: &'static str, test| {
+        let oninput = link.callback(move |event: InputEvent| {
+            Msg::Typed(which, event.target_unchecked_into::<HtmlInputElement>().value())
+        });
+        html! {
+            <label class="own">{ label }
+                <input class="text mono" data-test={test} placeholder={hint} spellcheck="false"
+                    value={value.to_string()} {oninput} /></label>
+        }
+    };
+    html! {
+        <div class="taking">
+            <p class="row">
+                <label class="button primary">{ "Choose a file" }
+                    <input class="hidden" type="file" data-test="log-file" onchange={chosen} />
+                </label>
+                <span>{ "or drop one anywhere on this page. It stays in your browser." }</span>
+                <button class="button" data-test="log-example"
+                    onclick={link.callback(|_: MouseEvent| Msg::Pasted(EXAMPLE.to_string()))}>
+                    { "Show an example" }</button>
+            </p>
+            <label class="own">{ "Or paste the log" }
+                <textarea class="mono" rows="6" data-test="log-text" spellcheck="false"
+                    placeholder={"time,host,event,message\n09:00:00,shop,sends order 7,order-7"} />
+            </label>
+            <p class="row">
+                <button class="button" data-test="log-open" onclick={pasted}>
+                    { "Show the diagram" }</button>
+            </p>
+            <details>
+                <summary>{ "How to read it" }</summary>
+                <ul class="said">
+                    <li>{ "A table has a line for each event. Its first line names the columns: \
+                        host and event, and if you have them time, message and clock. Events with \
+                        the same message are its sending and its receipts. A request ID, or the \
+                        columns from and to, give arrows too." }</li>
+                    <li>{ "In a structured log every event is a JSON object. Its fields have the \
+                        same names." }</li>
+                    <li>{ "A ShiViz log may say its expression in the first line. For other logs, \
+                        type one here, with the groups event and host, and if you have them time, \
+                        clock and message." }</li>
+                    <li>{ "A run of this lab is read from its JSON document." }</li>
+                </ul>
+                { field(Typed::Event, "ShiViz expression for an event", &typed.event,
+                    r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
+                { field(Typed::Between, "Expression between two executions", &typed.between,
+                    r"^=== (?<trace>.*) ===$", "log-between") }
+                if has_text {
+                    <button class="button" data-test="log-again"
+                        onclick={link.callback(|_: MouseEvent| Msg::Again)}>
+                        { "Read the last log again" }</button>
+                }
+            </details>
+        </div>
+    }
+}

@@ -1,0 +1,49 @@
+//! The contents of the Settings, Inspect and Measure panels.
+
+use super::compare::Compare;
+use super::costs::costs;
+use super::faults::faults;
+use super::inspector::inspector;
+use super::model_checks::Checks;
+use super::settings::parameters;
+use super::survey::Surveys;
+use crate::panel::{Panel, Memo};
+use yew::prelude::*;
+
+/// The Settings panel: parameters, network settings and interventions.
+pub fn set(panel: &Panel) -> Html {
+    html! {
+        <>
+            <Memo panel={panel.clone()} part={parameters as fn(&Panel) -> Html} />
+            { faults(panel) }
+        </>
+    }
+}
+
+/// The Inspect panel: a node's state and the run's costs.
+pub fn state(panel: &Panel) -> Html {
+    html! {
+        <>
+            { inspector(panel) }
+            // The whole run would give the answer away.
+            if !panel.session.asked() && panel.session.until().is_none() {
+                <Memo panel={panel.clone()} part={costs as fn(&Panel) -> Html} />
+            }
+        </>
+    }
+}
+
+/// The Measure panel: surveys, comparisons and model checks.
+#[component]
+pub fn Measured(panel: &Panel) -> Html {
+    let session = &panel.session;
+    html! {
+        <div class="measure">
+            <Surveys session={session.clone()} />
+            <div>
+                <Compare ..panel.clone() />
+                <Checks session={session.clone()} />
+            </div>
+        </div>
+    }
+}

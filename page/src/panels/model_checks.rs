@@ -1,0 +1,287 @@
+//! "All orderings": runs the pattern's bounded model checks and shows their results.
+
+use crate::browser::href;
+use crate::widgets::progress_bar::ProgressBar;
+use crate::text::{capital, prose};
+use crate::workers::{self, Job};
+use patternscope::lesson::SortedMap;
+use patternscope::lesson::{
+    AnyLesson, Bounds, Check, Checked, Counterexample, Expected, Found, Mail, Pace, Timers, figure,
+};
+use patternscope::link::Link;
+use patternscope::session::Session;
+use patternscope::session::jobs::{News, Order};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, Clone)]
+pub struct Props {
+    pub session: Rc<Session>,
+}
+
+/// The panel depends only on the pattern.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        self.session.trace.pattern == other.session.trace.pattern
+    }
+}
+
+pub enum Msg {
+    /// Begin this check, or stop it.
+    Toggle(usize),
+    /// Progress of this check, and whether it has finished.
+    Progress(usize, News, bool),
+}
+
+/// The verdict of a check for each of its outcomes.
+struct Headlines {
+    broken: String,
+    held: String,
+    /// The settings that the check covers, as a sentence.
+    settings: String,
+}
+
+impl Headlines {
+    fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
+        let (statements, guarantee) = (lesson.statements(), check.property);
+        Headlines {
+            broken: capital(&statements.violation(guarantee, lesson.title_of(guarantee))),
+            held: capital(statements.absent(guarantee).unwrap_or("nothing was broken")),
+            settings: settings(lesson, check),
+        }
+    }
+}
+
+/// Returns a sentence with the settings of a check, which are not those of the current run.
+fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
+    let params = lesson.params();
+    let link = Link::parse(&format!("{}?{}", lesson.about().name, check.params));
+    let (values, _) = params.resolve(&link.params);
+    let named = params.iter().filter(|param| link.param(param.name).is_some());
+    let named = named.map(|it| format!("{} = {}, ", it.label, it.text(values.get(it.name))));
+    match named.collect::<String>() {
+        named if named.is_empty() => "It covers the default settings only.".to_string(),
+        named => format!("It covers only these settings: {named}and defaults for the rest."),
+    }
+}
+
+/// The panel of model checks.
+pub struct Checks {
+    /// Every check, with its two possible verdicts and its bounds in words.
+    all: Vec<(&'static Check, Headlines, AttrValue)>,
+    running: SortedMap<usize, Job>,
+    checked: SortedMap<usize, Checked>,
+}
+
+impl Component for Checks {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Checks {
+        let lesson = patternscope::patterns::catalog().get(ctx.props().session.trace.pattern);
+        let all = lesson.into_iter().flat_map(|lesson| {
+            lesson.checks().iter().map(|check| {
+                (check, Headlines::new(lesson, check), bounds(check, &lesson.asked(check)).into())
+            })
+        });
+        Checks { all: all.collect(), running: SortedMap::new(), checked: SortedMap::new() }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        *self = <Checks as Component>::create(ctx);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Toggle(at) => {
+                self.checked.remove(&at);
+                if self.running.remove(&at).is_none() {
+                    let pattern = ctx.props().session.trace.pattern.to_string();
+                    let notify = ctx.link().callback(move |(news, over)| Msg::Progress(at, news, over));
+                    self.running.insert(at, workers::begin(Order::Check(pattern, at), notify));
+                }
+            }
+            Msg::Progress(at, news, is_over) => {
+                if let News::Checked(checked) = news {
+                    self.checked.insert(at, checked);
+                }
+                if is_over {
+                    self.running.remove(&at);
+                }
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        if self.all.is_empty() {
+            return html! {};
+        }
+        html! {
+            <section class="block" aria-labelledby="checks-title" data-test="checks">
+                <h2 id="checks-title">{ "All orderings" }</h2>
+                <p class="hint">
+                    { "Not one run but all of them: every order of messages, within bounds. \
+                       What breaks comes back as the shortest run." }
+                </p>
+                <ul class="checks">{ for (0..self.all.len()).map(|at| self.item(ctx, at)) }</ul>
+            </section>
+        }
+    }
+}
+
+impl Checks {
+    fn item(&self, ctx: &Context<Self>, at: usize) -> Html {
+        let (check, headlines, bounds) = &self.all[at];
+        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(at));
+        let running = self.running.get(&at).is_some();
+        let states = self.checked.get(&at).map_or(0, |checked| checked.states);
+        let word = if running { "Stop" } else { "Try all" };
+        html! {
+            <li data-test="check">
+                <div class="row">
+                    <span>{ check.title }</span>
+                    <button class="button small" data-test="check-run" {onclick}
+                        aria-label={format!("{word}: {}", check.title)}>{ word }</button>
+                </div>
+                // Progress is unknown for a check that is expected to find a violation.
+                if let (true, Expected::Holds(all)) = (running, check.expected) {
+                    <ProgressBar label="States tried" share={f64::from(states) / f64::from(all)} />
+                }
+                <div role="status">
+                    if let Some(checked) = self.checked.get(&at) {
+                        { result(headlines, check, checked) }
+                    }
+                </div>
+                <details data-test="check-bounds">
+                    <summary>{ "What is tried" }</summary>
+                    <p class="hint">{ bounds }{ ". " }{ &headlines.settings }</p>
+                </details>
+            </li>
+        }
+    }
+}
+
+/// Describes a check's bounds, such as "Clinic B: read the record; up to 1 message lost".
+fn bounds(check: &Check, asked: &[String]) -> String {
+    let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
+    let some = [
+        (crashes, "crash", "crashes"),
+        (restarts, "restart", "restarts"),
+        (drops, "message lost", "messages lost"),
+        (duplicates, "message twice", "messages twice"),
+    ];
+    let some = some.into_iter().filter(|(count, ..)| *count > 0);
+    let mut words: Vec<String> = some
+        .map(|(count, one, many)| format!("{count} {}", if count == 1 { one } else { many }))
+        .collect();
+    if mail == Mail::Kept {
+        words.push("messages lost, late and repeated at will".to_string());
+    }
+    match timers {
+        Timers::Never => {}
+        Timers::Any => words.push("timers at any moment".to_string()),
+        Timers::AtMost(1) => words.push("1 timer at any moment".to_string()),
+        Timers::AtMost(most) => words.push(format!("{most} timers at any moment")),
+        Timers::Counted(pace) => words.extend(counted(pace)),
+    }
+    let begins = match opening.len() {
+        0 => String::new(),
+        moves => format!("begins after {moves} moves that are given"),
+    };
+    let bounds = match words.is_empty() {
+        true => String::new(),
+        false => format!("up to {}", words.join(", ")),
+    };
+    let all = [asked.join(" · "), begins, bounds];
+    all.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
+}
+
+/// Describes the bounds of a check with discrete time.
+fn counted(pace: &Pace) -> Vec<String> {
+    let Pace { tick, ticks, longest, rates, failing, pauses } = pace;
+    let mut words = vec![format!("{ticks} ticks of {tick}")];
+    words.push(match longest {
+        0 => "messages within their tick".to_string(),
+        longest => format!("messages {longest} late"),
+    });
+    let percent = |rate: &u32| format!("{}%", f64::from(*rate) / 10_000.0);
+    for (code, rates) in *rates {
+        let rates: Vec<String> = rates.iter().map(percent).collect();
+        words.push(format!("the clock of {code} at {}", rates.join(" or ")));
+    }
+    if *pauses > 0 {
+        words.push(format!("{pauses} pause{}", if *pauses == 1 { "" } else { "s" }));
+    }
+    if !failing.is_empty() {
+        words.push(format!("only {} fails", failing.join(", ")));
+    }
+    words
+}
+
+fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
+    let states = figure(Some(f64::from(checked.states)));
+    match &checked.found {
+        None => html! { <p class="soft">{ format!("{states} states so far …") }</p> },
+        Some(Found::Holds) => html! {
+            <p class="pinned good" data-test="proved">
+                <b>{ &headlines.held }{ ". " }</b>
+                { format!("The search covered all {states} states, up to {} moves deep.",
+                    checked.depth) }
+                { " " }{ &headlines.settings }
+            </p>
+        },
+        Some(Found::TooMany) => html! {
+            <p class="pinned">
+                <b>{ &headlines.held }{ ". " }</b>
+                { format!("The search stopped after {states} states, and there are more.") }
+                { " " }{ &headlines.settings }
+            </p>
+        },
+        Some(Found::Broken(shown)) => broken(&headlines.broken, check, shown),
+    }
+}
+
+fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
+    let Counterexample { why, moves, run } = shown;
+    let given = check.bounds.opening.len();
+    let (count, then) = (moves.len() - given, if given > 0 { " more" } else { "" });
+    let list = |moves: &[String]| {
+        html! {
+            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ prose(way) }</li> }) }
+            </ol>
+        }
+    };
+    let noun = if count == 1 { "move" } else { "moves" };
+    html! {
+        <>
+            <p class="pinned bad" data-test="refuted">
+                <b>{ headline }{ ". " }</b>{ prose(&capital(why)) }
+                { format!(". The shortest such run takes {count}{then} {noun}.") }
+            </p>
+            if given > 0 {
+                <details>
+                    <summary>{ "The moves that are given" }</summary>
+                    { list(&moves[..given]) }
+                </details>
+                <p class="hint">{ "After them:" }</p>
+            }
+            { list(&moves[given..]) }
+            if let Some((link, event)) = run {
+                <p class="row">
+                    <a class="button small" data-test="counterexample" href={href(link)}>
+                        { "Open this run" }
+                    </a>
+                    <a class="button small" href={href(&at(link, *event))}>
+                        { "Where it breaks" }
+                    </a>
+                </p>
+            }
+        </>
+    }
+}
+
+fn at(link: &Link, event: u32) -> Link {
+    Link { at: Some(event.to_string()), ..link.clone() }
+}

@@ -1,0 +1,51 @@
+//! Extra content for printing: the story so far, the guarantees and a node's state. On screen, each
+//! of these is behind a click.
+
+use super::guarantees::guarantees;
+use super::inspector::inspector;
+use crate::browser::window;
+use crate::panel::Panel;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use yew::prelude::*;
+
+/// Returns whether the page is laid out for print, and re-renders when that changes.
+#[hook]
+fn use_printing() -> bool {
+    let paper = use_state(|| false);
+    let setter = paper.setter();
+    use_effect_with((), move |()| {
+        let query = window().match_media("print").ok().flatten();
+        let handler = query.map(|query| {
+            let asked = query.clone();
+            let closure = Closure::<dyn FnMut()>::new(move || setter.set(asked.matches()));
+            query.set_onchange(Some(closure.as_ref().unchecked_ref()));
+            (query, closure)
+        });
+        move || {
+            if let Some((query, _)) = handler {
+                query.set_onchange(None);
+            }
+        }
+    });
+    *paper
+}
+
+/// The section printed below the run.
+#[component]
+pub fn Print(panel: &Panel) -> Html {
+    let printing = use_printing();
+    let session = &panel.session;
+    let told = session.stops().into_iter().filter(|stop| stop.at <= session.cursor);
+    html! {
+        if printing {
+            <section class="printed" data-test="printed">
+                { for told.flat_map(|stop| stop.parts).map(|part| html! {
+                    <div class="block"><h3>{ part.title }</h3><p>{ &part.text }</p></div>
+                }) }
+                { guarantees(panel) }
+                { inspector(panel) }
+            </section>
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! Interview practice: the reader answers a question, compares with the guide's answer, and rates
+//! the attempt. Poorly answered questions come up again.
+
+pub mod folds;
+
+use crate::context::AppContext;
+use crate::text::raw;
+use crate::progress::{change, progress};
+use folds::use_open_answers;
+use patternscope::guide::closing;
+use patternscope::guide::home::entries;
+use patternscope::guide::read::Section;
+use patternscope::guide::write::{Place, question, sentences};
+use patternscope::lesson::Listed;
+use std::cell::RefCell;
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The state of the page, which is restored when the reader comes back from a run.
+#[derive(Clone)]
+struct Visit {
+    /// The topic in the address that the page was opened with.
+    address: String,
+    /// The topic that the filter is set to.
+    topic: String,
+    /// The id of the question.
+    question: String,
+    /// Whether its answer is shown.
+    is_open: bool,
+}
+
+thread_local! {
+    /// The latest visit. It lasts until the reader goes home.
+    static ASKED: RefCell<Option<Visit>> = const { RefCell::new(None) };
+    /// The reader's answers by question id, kept until the page is reloaded.
+    static WRITTEN: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Ends the practice visit.
+pub fn leave() {
+    ASKED.take();
+}
+
+/// A link back to the question whose run is shown, if any.
+pub fn way_back() -> Html {
+    let is_asked = ASKED.with_borrow(Option::is_some);
+    html! {
+        if is_asked {
+            <p class="way-back">
+                <a class="button small" data-test="to-question" href="#/interview">
+                    { "Back to your question" }</a>
+            </p>
+        }
+    }
+}
+
+fn written(id: &str) -> String {
+    let own = |all: &Vec<(String, String)>| {
+        all.iter().find(|(known, _)| known == id).map(|(_, text)| text.clone())
+    };
+    WRITTEN.with_borrow(own).unwrap_or_default()
+}
+
+fn write(id: &str, text: String) {
+    WRITTEN.with_borrow_mut(|all| {
+        all.retain(|(known, _)| known != id);
+        all.push((id.to_string(), text));
+    });
+}
+
+/// A question and its pattern.
+struct Asked {
+    pattern: &'static str,
+    section: Section<'static>,
+}
+
+impl Asked {
+    /// Returns the question's key in the saved progress.
+    fn id(&self) -> String {
+        format!("{}.{}", self.pattern, self.section.id)
+    }
+}
+
+/// Returns the questions of one pattern, or of all patterns interleaved if `topic` is empty.
+fn questions(topic: &str) -> Vec<Asked> {
+    let of = |pattern: &'static str| {
+        let all = closing(pattern).into_iter().filter(|section| section.kind == "ask");
+        all.map(move |section| Asked { pattern, section }).collect::<Vec<_>>()
+    };
+    let is_topic = |name: &str| topic.is_empty() || name == topic;
+    let all = entries().into_iter().map(|it| it.pattern).filter(|name| is_topic(name));
+    let mut patterns: Vec<_> = all.map(|name| of(name).into_iter()).collect();
+    let mut mixed = Vec::new();
+    loop {
+        let before = mixed.len();
+        mixed.extend(patterns.iter_mut().filter_map(Iterator::next));
+        if mixed.len() == before {
+            return mixed;
+        }
+    }
+}
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub context: AppContext,
+    /// The pattern to practice, or empty for all.
+    pub topic: String,
+}
+
+/// The practice page, which shows one question at a time.
+#[component]
+pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Props) -> Html {
+    // An address that asks for another topic starts afresh.
+    let earlier = ASKED.with_borrow(Clone::clone);
+    let earlier = earlier.filter(|visit| address.is_empty() || visit.address == *address);
+    let earlier = earlier.as_ref();
+    let topic = use_state(|| earlier.map_or(address, |visit| &visit.topic).clone());
+    let all = use_memo((*topic).clone(), |topic| questions(topic));
+    let ids: Vec<String> = all.iter().map(Asked::id).collect();
+    let now = use_state(|| {
+        let asked = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
+        asked.or_else(|| progress().next(&ids)).unwrap_or(0)
+    });
+    let is_open = use_state(|| earlier.is_some_and(|visit| visit.is_open));
+    let root = use_node_ref();
+    let onclick = use_open_answers(&root);
+    let Some(asked) = all.get(*now).or(all.first()) else { return html! {} };
+    ASKED.replace(Some(Visit {
+        address: earlier.map_or(address, |visit| &visit.address).clone(),
+        topic: (*topic).clone(),
+        question: asked.id(),
+        is_open: *is_open,
+    }));
+    let title = catalog.listed().iter().find(|it| it.about.name == asked.pattern);
+    let went = |well: bool| {
+        let (id, ids, now, is_open) = (asked.id(), ids.clone(), now.clone(), is_open.clone());
+        Callback::from(move |_: MouseEvent| {
+            change(|progress| progress.answered(&id, well));
+            now.set(progress().next(&ids).unwrap_or(0));
+            is_open.set(false);
+        })
+    };
+    let open = {
+        let is_open = is_open.clone();
+        move |_: MouseEvent| is_open.set(true)
+    };
+    let choose = {
+        let (topic, now, is_open) = (topic.clone(), now.clone(), is_open.clone());
+        move |event: Event| {
+            let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
+            let ids: Vec<String> = questions(&chosen).iter().map(Asked::id).collect();
+            now.set(progress().next(&ids).unwrap_or(0));
+            is_open.set(false);
+            topic.set(chosen);
+        }
+    };
+    let id = asked.id();
+    let typed = {
+        let id = id.clone();
+        move |event: InputEvent| {
+            write(&id, event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        }
+    };
+    let option = |listed: &Listed| {
+        let name = listed.about.name;
+        html! { <option value={name} selected={*topic == name}>{ listed.about.title }</option> }
+    };
+    let known = progress().answers;
+    let well = ids.iter().filter(|id| known.iter().any(|it| it.question == **id && it.well));
+    let senior = closing(asked.pattern).into_iter().find(|section| section.kind == "senior");
+    html! {
+        <main ref={root} {onclick}>
+            <article class="guide practice" data-test="practice">
+                <h1>{ "Practise for an interview" }</h1>
+                <p class="soft">
+                    { format!("{} of {} questions went well", well.count(), all.len()) }</p>
+                <label class="topic">{ "Questions about " }
+                    <select data-test="topic" onchange={choose}>
+                        <option value="" selected={topic.is_empty()}>{ "all patterns" }</option>
+                        { for catalog.listed().iter().map(option) }
+                    </select></label>
+                <section class="card asked" key={asked.id()}>
+                    <p class="eyebrow">{ title.map_or("", |listed| listed.about.title) }</p>
+                    <h2 data-test="asked">{ format!("“{}”", asked.section.title) }</h2>
+                    <label class="own">
+                        { "Say your answer aloud, or write it down. It stays on this page." }
+                        <textarea rows="4" data-test="own-answer" value={written(&id)}
+                            oninput={typed} />
+                    </label>
+                    if *is_open {
+                        <div class="answer" data-test="one-minute">
+                            <h3>{ "A one-minute answer" }</h3>
+                            { raw(sentences(Place::Lab, &asked.section).into_string()) }
+                            <p class="hint">{ "▷ shows a run in which this happens." }</p>
+                            if let Some(senior) = senior {
+                                <h3>{ "A senior is also asked" }</h3>
+                                { raw(question(Place::Lab, &senior).into_string()) }
+                            }
+                            <h3>{ "How did your answer go?" }</h3>
+                            <div class="verdicts">
+                                <button class="button primary" data-test="went-well"
+                                    onclick={went(true)}>{ "I had the main points" }</button>
+                                <button class="button" data-test="went-badly"
+                                    onclick={went(false)}>{ "Ask me again later" }</button>
+                            </div>
+                        </div>
+                    } else {
+                        <button class="button primary" data-test="compare" onclick={open}>
+                            { "Compare with an answer" }</button>
+                    }
+                </section>
+            </article>
+        </main>
+    }
+}

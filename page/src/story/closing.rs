@@ -1,0 +1,103 @@
+//! The closing page of a story: a recap of this run, interview questions, and next steps.
+
+use crate::context::AppContext;
+use crate::exercise::list::next;
+use crate::text::raw;
+use crate::panel::{Panel, Memo};
+use crate::practice::folds::use_open_answers;
+use crate::story::{about, experiments};
+use patternscope::guide::closing::{Seen, asked, more, onward, seen_parts, when};
+use patternscope::guide::write::Place;
+use patternscope::guide::{pictures, recap};
+use patternscope::session::{Action, Session};
+use yew::prelude::*;
+
+/// Number of story parts in the recap.
+const SEEN: usize = 3;
+
+/// Returns the parts to look back at in a run that is not a chapter, in that run's own words.
+fn seen(session: &Session) -> Vec<Seen> {
+    let parts = seen_parts(session.declared.about.name);
+    let told = |part: &patternscope::run::trace::NarratedPart| {
+        let (title, text) = (part.title.to_string(), part.text.clone());
+        Some(Seen { title, text, at: part.at? })
+    };
+    let beats = || session.trace.beats.iter();
+    let same: Vec<Seen> = parts
+        .iter()
+        .filter_map(|(_, name)| told(beats().find(|beat| beat.name == *name)?))
+        .collect();
+    if same.len() == SEEN {
+        return same;
+    }
+    let all: Vec<Seen> = beats().filter_map(told).collect();
+    all[all.len().saturating_sub(SEEN)..].to_vec()
+}
+
+/// The closing page.
+#[component]
+pub fn Closing(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let AppContext { catalog } = use_context::<AppContext>().expect("the page has a catalog");
+    let pattern = session.declared.about.name;
+    let page = session.page();
+    let (extent, judged) = match session.chapter().and(session.storyboard()) {
+        Some(story) => (format!("{} chapters", story.chapters.len()), session.chapter_answers()),
+        None => {
+            let all = page.earlier.iter().chain(&page.judged);
+            let judged = all.map(|one| one.question.verdict() == Some(true)).collect();
+            (format!("{} of {} parts", page.number, page.of), judged)
+        }
+    };
+    let right = judged.iter().filter(|is_right| **is_right).count();
+    let card = |seen: Seen| {
+        let direction = session.direction_at(seen.at, "");
+        html! {
+            <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(seen.at))}>
+                { raw(pictures::still(&session.trace, seen.at, &direction).into_string()) }
+                <span class="lesson">
+                    <strong>{ seen.title }</strong>
+                    <span>{ seen.text }</span>
+                </span>
+            </button>
+        }
+    };
+    let chapters = use_memo((pattern, session.chapter().is_some()), |(pattern, is_chapter)| {
+        is_chapter.then(|| raw(recap::cards(&catalog, pattern, Place::Lab).into_string()))
+    });
+    let cards =
+        (*chapters).clone().unwrap_or_else(|| seen(session).into_iter().map(card).collect());
+    let root = use_node_ref();
+    let onclick = use_open_answers(&root);
+    html! {
+        <main class="closing" data-test="closing" ref={root} {onclick}>
+            <div class="closing-top">
+                <h2>{ "What you have seen" }</h2>
+                <span class="soft">
+                    { extent }
+                    if !judged.is_empty() {
+                        { format!(", {right} of {} predictions right", judged.len()) }
+                    }
+                </span>
+                <button class="button" data-test="again" onclick={panel.on(Action::Home)}>
+                    { "See it again" }</button>
+            </div>
+            <div class="seen-parts">{ cards }</div>
+            <div class="after">
+                <div>{ raw(asked(pattern, Place::Lab).into_string()) }</div>
+                <div>{ raw(when(&catalog, pattern, Place::Lab).into_string()) }</div>
+                <div>
+                    { next(pattern) }
+                    <section class="card try">
+                        <h2>{ "Experiments" }</h2>
+                        <Memo panel={panel.clone()}
+                            part={experiments::best as fn(&Panel) -> Html} />
+                    </section>
+                    { raw(onward(&catalog, pattern, Place::Lab).into_string()) }
+                </div>
+            </div>
+            <div class="further">{ raw(more(pattern, Place::Lab).into_string()) }</div>
+            <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
+        </main>
+    }
+}

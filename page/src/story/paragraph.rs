@@ -1,0 +1,74 @@
+//! A story paragraph whose glossary terms expand into a definition and a link to an example.
+
+use crate::panel::{Panel, Highlight};
+use patternscope::draw::Color;
+use patternscope::guide::terms::{Piece, Term, pieces};
+use patternscope::guide::write::Place;
+use patternscope::lesson::storyboard::Word;
+use patternscope::view::Target;
+use yew::prelude::*;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub text: String,
+    pub panel: Panel,
+}
+
+/// The paragraph, followed by the definition of the term that was clicked last.
+#[component]
+pub fn Paragraph(Props { text, panel }: &Props) -> Html {
+    let open = use_state(|| None::<&'static Term>);
+    {
+        let open = open.setter();
+        use_effect_with(text.clone(), move |_| open.set(None));
+    }
+    let piece = |piece: Piece| match piece {
+        Piece::Words(words) => crate::text::prose(words),
+        Piece::Term(words, term) => {
+            let is_open = open.is_some_and(|open| open.name == term.name);
+            let setter = open.setter();
+            let onclick = move |_: MouseEvent| setter.set((!is_open).then_some(term));
+            html! {
+                <button class="term" data-test="term" aria-expanded={is_open.to_string()} {onclick}>
+                    { words }</button>
+            }
+        }
+    };
+    let plain = |text: &str| html! { <>{ for pieces(text).into_iter().map(&piece) }</> };
+    let body = match panel.session.part().zip(panel.session.storyboard()) {
+        Some((part, storyboard)) => {
+            let marked = |(text, is_marked): (&str, bool)| {
+                let word = storyboard.word(text).filter(|_| is_marked);
+                word.map_or_else(|| plain(text), |word| colored(panel, word))
+            };
+            part.pieces().map(marked).collect()
+        }
+        None => plain(text),
+    };
+    html! {
+        <>
+            <p data-test="beat-text">{ body }</p>
+            if let Some(term) = *open {
+                <p class="meaning" role="status" data-test="meaning">
+                    <b>{ term.name }</b>{ ": " }{ term.meaning }
+                    if !term.link.is_empty() {
+                        { " " }<a href={Place::Lab.run(term.link)}>{ "See it happen" }</a>
+                    }
+                </p>
+            }
+        </>
+    }
+}
+
+/// A word in the color of the object it names. Hovering over a node's name highlights the node, and
+/// vice versa.
+fn colored(panel: &Panel, word: &Word) -> Html {
+    let target = panel.session.trace.node(word.node).map(Target::Node);
+    let Highlight { enter, leave, class } = panel.highlight(target);
+    let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
+    let (ink, tint) = (word.color.variable(), tint.variable());
+    html! {
+        <span class={classes!("word", class)} onpointerenter={enter} onpointerleave={leave}
+            style={format!("color:var({ink});background:var({tint})")}>{ word.text }</span>
+    }
+}

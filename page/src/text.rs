@@ -1,0 +1,42 @@
+//! Text and time formatting that all panels share.
+
+pub use patternscope::lesson::text::capital;
+use patternscope::lesson::text::split_vectors;
+use patternscope::session::{LocalTime, Time};
+use yew::prelude::*;
+
+/// Renders text so that no vector, such as `[1, 0]`, breaks across lines.
+pub fn prose(text: &str) -> Html {
+    let piece = |(piece, is_vector): (&str, bool)| {
+        if is_vector {
+            html! { <span class="unbroken">{ piece }</span> }
+        } else {
+            html! { piece }
+        }
+    };
+    split_vectors(text).into_iter().map(piece).collect()
+}
+
+/// Formats a time with a space before its unit: `20.6 ms`.
+pub fn time(time: Time) -> String {
+    if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
+}
+
+/// Formats a node's local time to the microsecond, so that clocks can be compared.
+pub fn local_time(time: LocalTime) -> String {
+    let sign = if time.0 < 0 { "−" } else { "" };
+    let text = Time(time.0.unsigned_abs()).exact().to_string();
+    if text == "0" {
+        return "0\u{a0}ms".to_string();
+    }
+    let unit = text.find(|c: char| c.is_ascii_alphabetic());
+    let (number, unit) = text.split_at(unit.unwrap_or(text.len()));
+    let unit = if unit == "us" { "µs" } else { unit };
+    format!("{sign}{number}\u{a0}{unit}")
+}
+
+/// Inserts markup that its producer has already escaped.
+pub fn raw(markup: String) -> Html {
+    Html::from_html_unchecked(AttrValue::from(markup))
+}
+

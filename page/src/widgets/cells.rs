@@ -1,0 +1,204 @@
+//! The inspector's rows of cells, such as a log or a vector clock, with changes highlighted and
+//! position markers between cells. Also compares two rows entry by entry.
+
+use crate::widgets::size::use_size;
+use crate::text::prose;
+use patternscope::lesson::inspect::{Beside, beside, grouped, mark_names};
+use patternscope::lesson::{Durability, Mark, Row, Tone};
+use patternscope::session::{Column, NodeId};
+use patternscope::view::group_class;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// Number of cells from which a row may scroll and is therefore focusable.
+const MANY: usize = 24;
+
+#[derive(Properties)]
+pub struct Props {
+    /// The node that owns the row.
+    pub node: NodeId,
+    /// The row's accessible name, including its value.
+    pub label: String,
+    pub row: Row,
+    /// The row before this step, if it existed.
+    pub old: Option<Row>,
+    /// Receives the label of a clicked cell, to look up where its value came from.
+    pub asked: Callback<String>,
+}
+
+/// Ignores the callback, which is new on every render.
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        let own = |props: &Props| (props.node, props.label.clone());
+        own(self) == own(other) && self.row == other.row && self.old == other.old
+    }
+}
+
+/// A row of cells.
+#[component]
+pub fn Cells(props: &Props) -> Html {
+    let list = use_node_ref();
+    let row = &props.row;
+    // There is nothing to compare at the start, or for a new row.
+    let old = props.old.as_ref().unwrap_or(row);
+    let all = beside(&old.cells, &row.cells);
+    let first = all.iter().position(Beside::changed);
+    // A row in a hidden tab has no size yet.
+    let seen = use_size(&list).0 > 0.0;
+    {
+        let (list, log) = (list.clone(), grouped(&row.cells));
+        use_effect_with((first, all.len(), seen), move |_| show_changed(&list, log));
+    }
+    let tab = (all.len() >= MANY).then_some("0");
+    let mut items = Vec::with_capacity(all.len());
+    for (at, one) in (1..).zip(&all) {
+        if at == 1 {
+            items.extend(post(&row.marks, &old.marks, 0));
+        }
+        items.push(cell(one, &props.asked));
+        if at <= row.cells.len() as u32 {
+            items.extend(post(&row.marks, &old.marks, at));
+        }
+        if at == row.cells.len() as u32 {
+            items.extend(post(&row.marks, &old.marks, at + 1));
+        }
+    }
+    html! {
+        <ul ref={list} class="cells" aria-label={props.label.clone()} tabindex={tab}
+            data-test="cells">
+            { for items }
+        </ul>
+    }
+}
+
+/// The markers at cell `at`, grouped by name, as in "match B C".
+fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
+    let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
+    let names = mark_names(here.iter().copied());
+    let one = |name: &&str| {
+        let mine: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
+        let whose: Vec<&str> = mine.iter().map(|mark| mark.whose.as_str()).collect();
+        html! { <span>{ name.to_string() }{ " " }<b>{ whose.join(" ") }</b></span> }
+    };
+    let moved = here.iter().any(|mark| mark.moved(old));
+    let said: Vec<String> =
+        here.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
+    (!here.is_empty()).then(|| {
+        html! {
+            <li class={classes!("post", moved.then_some("changed"))} title={said.join(", ")}
+                data-test="post">
+                { for names.iter().map(one) }
+                if moved {
+                    <span class="hidden">{ " (moved in this step)" }</span>
+                }
+            </li>
+        }
+    })
+}
+
+/// Scrolls a long row to its first changed cell. A `log` without changes scrolls to its end.
+fn show_changed(list: &NodeRef, log: bool) {
+    let Some(list) = list.cast::<HtmlElement>() else { return };
+    if list.scroll_height() <= list.client_height() {
+        return;
+    }
+    let found = list.query_selector(".box.changed").ok().flatten();
+    if let Some(found) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        list.set_scroll_top(found.offset_top() - list.client_height() / 2);
+    } else if log {
+        list.set_scroll_top(list.scroll_height());
+    }
+}
+
+fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
+    let Some(shown) = one.is.or(one.was) else { return html! {} };
+    let keep = match shown.keep {
+        Durability::Durable => "durable",
+        Durability::Volatile => "volatile",
+    };
+    let changed = one.changed().then_some("changed");
+    let gone = one.is.is_none().then_some("gone");
+    let old = one.was.filter(|was| one.is.is_none_or(|is| is.value != was.value));
+    let said = match (one.changed(), one.is) {
+        (false, _) => "",
+        (true, Some(_)) => " (changed in this step)",
+        (true, None) => " (gone in this step)",
+    };
+    let onclick = {
+        let label = shown.label.clone();
+        asked.reform(move |_: MouseEvent| label.clone())
+    };
+    let title = match shown.about.is_empty() {
+        true => "Where does it come from?".to_string(),
+        false => shown.about.clone(),
+    };
+    html! {
+        <li>
+            <button class={classes!("box", keep, tone(shown.tone), changed, gone)} {title} {onclick}
+                data-test={changed.map_or("cell", |_| "changed-cell")} disabled={one.is.is_none()}>
+                <span class="of">{ &shown.label }</span>
+                if let Some(group) = shown.group {
+                    <span class={classes!("group", group_class(shown.group))}>{ group }</span>
+                }
+                <span class="says">
+                    if let Some(old) = old.filter(|_| one.changed()) {
+                        <del>{ prose(&old.value) }</del>{ " " }
+                    }
+                    { prose(one.is.map_or("", |is| &is.value)) }
+                </span>
+                if !said.is_empty() || !shown.about.is_empty() {
+                    <span class="hidden">{ format!("{said} {}", shown.about) }</span>
+                }
+            </button>
+        </li>
+    }
+}
+
+/// Returns the CSS class of a tone.
+pub fn tone(tone: Tone) -> Option<&'static str> {
+    match tone {
+        Tone::Plain => None,
+        Tone::Active => Some("tone-active"),
+        Tone::Good => Some("tone-good"),
+        Tone::Warn => Some("tone-warn"),
+        Tone::Bad => Some("tone-bad"),
+    }
+}
+
+/// Compares two rows entry by entry. `first` and `second` are their labels.
+pub fn columns(all: &[Column], first: &str, second: &str) -> Html {
+    let line = |name: &str, value: fn(&Column) -> String| {
+        html! {
+            <tr>
+                <th scope="row">{ name.to_string() }</th>
+                { for all.iter().map(|column| html! { <td>{ value(column) }</td> }) }
+            </tr>
+        }
+    };
+    html! {
+        <div class="aligned" tabindex={(all.len() > 5).then_some("0")} role="group"
+            aria-label={format!("{first} and {second}, entry by entry")}>
+            <table data-test="columns">
+                <thead><tr>
+                    <td></td>
+                    { for all.iter().map(|column| html! {
+                        <th scope="col">{ &column.label }</th>
+                    }) }
+                </tr></thead>
+                <tbody>
+                    { line(first, |column| column.first.to_string()) }
+                    <tr class="signs">
+                        <th scope="row"><span class="hidden">{ "to one another" }</span></th>
+                        { for all.iter().map(|column| html! {
+                            <td class={(column.first != column.second).then_some("apart")}>
+                                { column.sign() }
+                            </td>
+                        }) }
+                    </tr>
+                    { line(second, |column| column.second.to_string()) }
+                </tbody>
+            </table>
+        </div>
+    }
+}

@@ -1,0 +1,275 @@
+//! The editor of one parameter: a slider, list, switch or text field, with a reset button.
+
+use crate::panel::Panel;
+use crate::widgets::icon::icon;
+use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
+use patternscope::session::{Action, Session};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// Maximum number of slider steps that can still be set by touch.
+pub const STOPS_MAX: i64 = 1_000;
+
+/// A parameter and what is needed to change it.
+#[derive(Clone)]
+pub struct Editor {
+    pub panel: Panel,
+    pub param: Param,
+}
+
+impl Editor {
+    pub fn values(&self) -> &Values {
+        &self.panel.session.declared.values
+    }
+
+    fn send(&self, text: Option<String>) {
+        self.panel.send.emit(Action::SetParam(self.param.name, text));
+    }
+
+    /// Sets the parameter. A default value is omitted from the link.
+    fn set(&self, value: Value) {
+        let default = self.param.default_for(self.values());
+        self.send((value != default).then(|| self.param.text(value)));
+    }
+
+    /// Sets the parameter to typed text, even if the text is invalid.
+    pub fn set_text(&self, text: String) {
+        match self.param.parse(&text, self.values()) {
+            Ok(value) => self.set(value),
+            Err(_) => self.send(Some(text)),
+        }
+    }
+}
+
+/// The field of one parameter. It is keyed, because the set of fields depends on the values and a
+/// field must not inherit text typed into another.
+pub fn field(panel: &Panel, param: &Param) -> Html {
+    let declared = &panel.session.declared;
+    let editor = Editor { panel: panel.clone(), param: param.clone() };
+    let value = declared.values.get(param.name);
+    let idle = !param.applies(&declared.values) || !param.offers(&declared.values, value);
+    let id = format!("param-{}", param.name);
+    let input = match param.kind {
+        Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
+        Kind::Choice(words) => choice(editor, words, value, &id, &[]),
+        Kind::Number { .. } | Kind::Span => amount(&editor, value, &id),
+        // The switches are in the algorithm.
+        Kind::Several(_) => html! { <output>{ param.text(value) }</output> },
+    };
+    let meaning = match param.kind {
+        Kind::Choice(words) if words != Switch::WORDS => {
+            words.iter().find(|(word, _)| value == Value::Choice(word))
+        }
+        _ => None,
+    };
+    html! {
+        <div class="field" key={param.name} data-test={id.clone()}>
+            <label for={id.clone()}>{ label(param.label) }</label>
+            { input }
+            <p class="hint" id={format!("{id}-hint")}>
+                if idle {
+                    <b>{ "Does nothing here. " }</b>
+                }
+                { param.about }
+                if let Some((_, meaning)) = meaning {
+                    { ": " }{ *meaning }
+                }
+                if let Some((words, text)) = reset(&panel.session, param) {
+                    <button class="inline" data-test={format!("{id}-default")}
+                        onclick={panel.on(Action::SetParam(param.name, text))}>
+                        { words }
+                    </button>
+                }
+            </p>
+        </div>
+    }
+}
+
+/// Returns the label of the button that resets a changed parameter, and the text that it sets.
+fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
+    let values = &session.declared.values;
+    if let Some(start) = session.starting_value(param) {
+        let text = param.text(start);
+        return (start != values.get(param.name)).then(|| (format!("back to {text}"), Some(text)));
+    }
+    let default = param.text(param.default_for(values));
+    session.link.param(param.name).map(|_| (format!("default {default}"), None))
+}
+
+/// Renders a label with its leading symbol in bold, as in "**N** replicas".
+fn label(text: &'static str) -> Html {
+    match text.split_once(' ') {
+        Some((letter, rest)) if letter.len() == 1 => {
+            html! { <><b>{ letter }</b>{ " " }{ rest }</> }
+        }
+        _ => html! { text },
+    }
+}
+
+/// A switch for a parameter that is on or off.
+pub fn switch(editor: Editor, value: Value, id: &str) -> Html {
+    let on = value == Value::Choice("on");
+    let onchange = Callback::from(move |_: Event| {
+        editor.set(Value::Choice(if on { "off" } else { "on" }));
+    });
+    html! {
+        <input type="checkbox" role="switch" class="switch" id={id.to_string()} checked={on}
+            {onchange} />
+    }
+}
+
+/// A list to choose from, described by the element `{id}-hint`. `names` renames some of its words.
+pub fn choice(
+    editor: Editor,
+    words: &'static [(&'static str, &'static str)],
+    value: Value,
+    id: &str,
+    names: &[(&str, &str)],
+) -> Html {
+    let change = editor.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        change.set_text(select.value());
+    });
+    let (param, values) = (&editor.param, editor.values());
+    let offered = |word: &'static str| {
+        param.offers(values, Value::Choice(word)) || value == Value::Choice(word)
+    };
+    let offered: Vec<&'static str> =
+        words.iter().map(|(word, _)| *word).filter(|word| offered(word)).collect();
+    let option = |word: &'static str| {
+        let selected = value == Value::Choice(word);
+        let name = names.iter().find(|(of, _)| *of == word);
+        let name = name.map_or_else(|| word.replace('-', " "), |(_, name)| name.to_string());
+        html! { <option value={word} {selected}>{ name }</option> }
+    };
+    html! {
+        <select id={id.to_string()} aria-describedby={format!("{id}-hint")} {onchange}>
+            { for offered.into_iter().map(option) }
+        </select>
+    }
+}
+
+/// The editor of a number or a duration, with a switch if it can be off.
+fn amount(editor: &Editor, value: Value, id: &str) -> Html {
+    let param = &editor.param;
+    let (least, most) = param.range_for(editor.values());
+    let onchange = {
+        let editor = editor.clone();
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            editor.set_text(input.value());
+        })
+    };
+    let off = value == Value::Off;
+    let slides = param.kind != Kind::Span && most.saturating_sub(least) <= STOPS_MAX;
+    html! {
+        <>
+            <div class="amount">
+                if param.can_be_off {
+                    { off_switch(editor.clone(), value, id) }
+                }
+                if !off {
+                    if !slides {
+                        { nudge(editor, value, false) }
+                    }
+                    <input type="text" class="text mono" id={id.to_string()} autocomplete="off"
+                        aria-describedby={format!("{id}-hint")} value={param.text(value)}
+                        {onchange} />
+                    if !slides {
+                        { nudge(editor, value, true) }
+                    }
+                }
+            </div>
+            if slides && !off {
+                { slider(editor.clone(), value, (least, most)) }
+            }
+        </>
+    }
+}
+
+/// A switch for an amount that can be off. It carries `id` only while the amount is off.
+pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
+    let off = value == Value::Off;
+    let label = format!("{}: on", editor.param.label);
+    let onchange = Callback::from(move |_: Event| {
+        let param = &editor.param;
+        let (least, most) = param.range_for(editor.values());
+        let middle = ((least.max(1) as f64) * (most.max(1) as f64)).sqrt() as i64;
+        let on = match param.default_for(editor.values()) {
+            Value::Off => param.of(nice(middle).clamp(least, most)),
+            default => default,
+        };
+        editor.set(if off { on } else { Value::Off });
+    });
+    let id = off.then(|| id.to_string());
+    html! {
+        <input type="checkbox" role="switch" class="switch" {id} aria-label={label}
+            checked={!off} {onchange} />
+    }
+}
+
+/// A slider for a number. It is empty for any other value.
+pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
+    let Value::Number(amount) = value else {
+        return html! {};
+    };
+    let (whole, part) = ((most - least).max(1), amount - least);
+    let style = format!("--done:{}%", part * 100 / whole);
+    let (label, text) = (editor.param.label, editor.param.text(value));
+    let oninput = Callback::from(move |event: InputEvent| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if let Ok(amount) = input.value().parse() {
+            editor.set(Value::Number(amount));
+        }
+    });
+    html! {
+        <input type="range" class="slider" {style} min={least.to_string()} max={most.to_string()}
+            value={amount.to_string()} aria-label={label} aria-valuetext={text}
+            disabled={least == most} {oninput} />
+    }
+}
+
+/// A button that steps a duration to the next round value, or a number such as a seed by one.
+fn nudge(editor: &Editor, value: Value, up: bool) -> Html {
+    let param = &editor.param;
+    let (least, most) = param.range_for(editor.values());
+    let now = match value {
+        Value::Number(amount) => amount,
+        Value::Span(span) => i64::try_from(span.0).unwrap_or(i64::MAX),
+        _ => return html! {},
+    };
+    let next = match (param.kind, up) {
+        (Kind::Span, true) => nicer(now),
+        (Kind::Span, false) => nice(now - 1),
+        (_, true) => now.saturating_add(1),
+        (_, false) => now.saturating_sub(1),
+    };
+    let next = next.clamp(least, most);
+    let (sign, word) = if up { ("plus", "more") } else { ("bar", "less") };
+    let label = format!("{}: {word}", param.label);
+    let editor = editor.clone();
+    let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));
+    html! {
+        <button class="button square small" aria-label={label} disabled={next == now} {onclick}>
+            { icon(sign) }
+        </button>
+    }
+}
+
+/// The smallest of 1, 2, 5, 10, 20, 50, … that is above `amount`.
+fn nicer(amount: i64) -> i64 {
+    let below = nice(amount).max(1);
+    let all = [1, 2, 5, 10].map(|step| below.saturating_mul(step));
+    all.into_iter().find(|next| *next > amount && nice(*next) == *next).unwrap_or(amount)
+}
+
+/// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`; 0 below 1.
+fn nice(amount: i64) -> i64 {
+    let mut ten = 1_i64;
+    while ten.checked_mul(10).is_some_and(|next| next <= amount) {
+        ten *= 10;
+    }
+    let steps = [5, 2, 1].into_iter().map(|step| step * ten);
+    steps.filter(|step| *step <= amount).max().unwrap_or(0)
+}

@@ -1,0 +1,26 @@
+//! A progress bar with an estimate of the remaining time.
+
+use js_sys::Date;
+use patternscope::session::time_left::time_left;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// The accessible name of the task.
+    pub label: &'static str,
+    /// The fraction that is done, from 0 to 1.
+    pub share: f64,
+}
+
+/// A progress bar with the remaining time, estimated from the rate since it was mounted.
+#[component]
+pub fn ProgressBar(Props { label, share }: &Props) -> Html {
+    let (first, begun_ms) = *use_memo((), |()| (*share, Date::now()));
+    let left = time_left(first, *share, (Date::now() - begun_ms) / 1e3);
+    html! {
+        <span class="underway">
+            <progress max="1" value={format!("{share:.3}")} aria-label={*label}></progress>
+            <span aria-live="off" data-test="time-left">{ left.unwrap_or_default() }</span>
+        </span>
+    }
+}

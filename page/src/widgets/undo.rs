@@ -1,0 +1,37 @@
+//! Undo and redo, which are the browser's Back and Forward within the current pattern.
+
+use crate::widgets::icon::icon;
+use yew::prelude::*;
+
+/// The available history moves.
+#[derive(Clone, PartialEq)]
+pub struct History {
+    /// Whether the previous entry belongs to this pattern.
+    pub back: bool,
+    /// Whether the next entry belongs to this pattern.
+    pub forward: bool,
+    /// Moves through the history by this many entries.
+    pub travel: Callback<i32>,
+}
+
+/// The undo and redo buttons.
+#[component]
+pub fn Undo() -> Html {
+    let Some(history) = use_context::<History>() else {
+        return html! {};
+    };
+    let button =
+        |label: &'static str, name: &'static str, keys: &'static str, by: i32, on: bool| {
+            let onclick = history.travel.reform(move |_: MouseEvent| by);
+            html! {
+                <button class="round" aria-label={label} title={format!("{label}: {keys}")}
+                    data-test={name} disabled={!on} {onclick}>{ icon(name) }</button>
+            }
+        };
+    html! {
+        <div class="buttons history" role="group" aria-label="Changes">
+            { button("Undo the last change", "undo", "ctrl Z", -1, history.back) }
+            { button("Redo it", "redo", "ctrl shift Z", 1, history.forward) }
+        </div>
+    }
+}

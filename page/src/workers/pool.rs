@@ -1,0 +1,174 @@
+//! The worker pool, which assigns jobs to workers and falls back to the main thread.
+
+use super::{OnProgress, max_workers, hire};
+use crate::chunks::when_loaded;
+use gloo_timers::callback::Timeout;
+use js_sys::Function;
+use patternscope::lesson::Catalog;
+use patternscope::session::jobs::{Desk, News, Order};
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
+
+/// Main-thread time slice, in ms.
+const PAGE_MS: f64 = 10.0;
+
+/// Starts `order` as job `number`.
+pub fn begin(number: u32, order: Order, notify: OnProgress) {
+    POOL.with_borrow_mut(|pool| {
+        let worker = pool.least_busy();
+        pool.tasks.push(Task { number, order, notify, worker });
+        pool.give(number);
+    });
+}
+
+/// Cancels job `number`.
+pub fn cancel(number: u32) {
+    POOL.with_borrow_mut(|pool| pool.cancel(number));
+}
+
+struct Task {
+    number: u32,
+    /// The remaining work.
+    order: Order,
+    notify: OnProgress,
+    /// Index of the worker, or `None` for the main thread.
+    worker: Option<usize>,
+}
+
+struct Pool {
+    tasks: Vec<Task>,
+    /// The send function of each worker.
+    workers: Vec<Function>,
+    /// Whether a worker was refused or has failed.
+    is_main_thread_only: bool,
+    /// The scheduler for jobs on the main thread.
+    desk: Desk,
+    catalog: Catalog,
+    timer: Option<Timeout>,
+}
+
+thread_local! {
+    static POOL: RefCell<Pool> = RefCell::new(Pool {
+        tasks: Vec::new(),
+        workers: Vec::new(),
+        is_main_thread_only: false,
+        desk: Desk::default(),
+        catalog: patternscope::patterns::catalog(),
+        timer: None,
+    });
+}
+
+impl Pool {
+    /// Returns the least busy worker, spawning one if all are busy, or `None` without workers.
+    fn least_busy(&mut self) -> Option<usize> {
+        let busy = |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
+        let least = (0..self.workers.len()).min_by_key(|at| busy(*at));
+        if self.is_main_thread_only || least.is_some_and(|at| busy(at) == 0) || self.workers.len() >= max_workers() {
+            return least.filter(|_| !self.is_main_thread_only);
+        }
+        let at = self.workers.len();
+        let handler = Closure::<dyn FnMut(String)>::new(|text: String| handler(&text));
+        match hire(&handler.into_js_value(), &Closure::once_into_js(lost)) {
+            Ok(worker) => self.workers.push(worker),
+            Err(_) => {
+                self.is_main_thread_only = true;
+                return None;
+            }
+        }
+        Some(at)
+    }
+
+    /// Sends job `number` to its worker, or schedules it on the main thread.
+    fn give(&mut self, number: u32) {
+        let Some(task) = self.tasks.iter().find(|task| task.number == number) else { return };
+        match task.worker {
+            Some(at) => self.send(at, task.order.pattern(), &(number, Some(&task.order))),
+            None => {
+                // Defer, because a loaded chunk would call back while the pool is still borrowed.
+                let checks = format!("{}-checks", task.order.pattern());
+                let ask = move || when_loaded(&checks, move |loaded| begin_here(number, loaded));
+                Timeout::new(0, ask).forget();
+            }
+        }
+    }
+
+    fn send(&self, worker: usize, pattern: &str, what: &(u32, Option<&Order>)) {
+        let text = serde_json::to_string(what).unwrap_or_default();
+        let _ = self.workers[worker].call2(&JsValue::NULL, &pattern.into(), &text.into());
+    }
+
+    fn cancel(&mut self, number: u32) {
+        let Some(at) = self.tasks.iter().position(|task| task.number == number) else { return };
+        match self.tasks.remove(at).worker {
+            Some(worker) => self.send(worker, "", &(number, None)),
+            None => self.desk.stop(number),
+        }
+    }
+
+    /// Records a job's progress and returns its callback.
+    fn note(&mut self, (number, news, is_over): &(u32, News, bool)) -> Option<OnProgress> {
+        let at = self.tasks.iter().position(|task| task.number == *number)?;
+        if *is_over {
+            return Some(self.tasks.remove(at).notify);
+        }
+        self.tasks[at].order.go_on_after(news);
+        Some(self.tasks[at].notify.clone())
+    }
+
+    /// Schedules the next main-thread slice, if there is work left.
+    fn go_on(&mut self) {
+        self.timer = (!self.desk.is_empty()).then(|| Timeout::new(0, slice));
+    }
+}
+
+fn pass_on(notify: (u32, News, bool)) {
+    if let Some(callback) = POOL.with_borrow_mut(|pool| pool.note(&notify)) {
+        callback.emit((notify.1, notify.2));
+    }
+}
+
+/// Handles a worker's reply. After any worker has failed, replies are ignored and the work is
+/// redone.
+fn handler(text: &str) {
+    let is_main_thread_only = POOL.with_borrow(|pool| pool.is_main_thread_only);
+    if let (false, Ok(report)) = (is_main_thread_only, serde_json::from_str(text)) {
+        pass_on(report);
+    }
+}
+
+/// Handles a worker's failure by moving all jobs to the main thread for good.
+fn lost() {
+    POOL.with_borrow_mut(|pool| {
+        pool.is_main_thread_only = true;
+        let theirs = pool.tasks.iter_mut();
+        let theirs = theirs.filter_map(|task| task.worker.take().map(|_| task.number));
+        let numbers: Vec<u32> = theirs.collect();
+        numbers.into_iter().for_each(|number| pool.give(number));
+    });
+}
+
+/// Starts a job on the main thread, or fails it if its chunk did not load.
+fn begin_here(number: u32, can: bool) {
+    if !can {
+        return pass_on((number, News::Unknown, true));
+    }
+    POOL.with_borrow_mut(|pool| {
+        if let Some(task) = pool.tasks.iter().find(|task| task.number == number) {
+            pool.desk.begin(number, task.order.clone(), &pool.catalog);
+            pool.go_on();
+        }
+    });
+}
+
+/// Runs one time slice on the main thread.
+fn slice() {
+    let until = js_sys::Date::now() + PAGE_MS;
+    let report = POOL.with_borrow_mut(|pool| {
+        let report = pool.desk.turn(&|| js_sys::Date::now() < until);
+        pool.go_on();
+        report
+    });
+    if let Some(report) = report {
+        pass_on(report);
+    }
+}

@@ -61,4 +61,3 @@ pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Vec<u8>) + 'static) {
         let _ = then.call2(&read, &done, &failed);
     }
 }
-

@@ -22,4 +22,3 @@ pub fn when_loaded(pattern: &str, notify: impl FnOnce(bool) + 'static) {
         false => bring(pattern, &Closure::once_into_js(notify)),
     }
 }
-

@@ -15,4 +15,3 @@ impl PartialEq for AppContext {
         Rc::ptr_eq(&self.catalog, &other.catalog)
     }
 }
-

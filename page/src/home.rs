@@ -3,17 +3,17 @@
 //! A release build serves a static home page with pictures of real runs before the engine loads.
 //! The pictures are cached for when the reader returns. Missing ones are drawn one at a time.
 
-use crate::text::raw;
-use crate::context::AppContext;
+use crate::browser::set_title;
 use crate::browser::window;
-use crate::exercise::list::All;
+use crate::context::AppContext;
 use crate::exercise::grading::Grading;
+use crate::exercise::list::All;
 use crate::header::brand;
 use crate::lazy::{Lazy, Part};
 use crate::practice::{self, Practice};
 use crate::progress::progress;
+use crate::text::raw;
 use crate::theme::ThemeButton;
-use crate::browser::set_title;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,

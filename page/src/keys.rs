@@ -128,7 +128,7 @@ pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
     })
 }
 
-/// Intercepts shortcuts before the main session gets them. `handler` returns whether it handled one.
+/// Intercepts shortcuts before the main session does. `handler` returns `true` if handled.
 pub fn listen_first(handler: Callback<Action, bool>) -> Listener {
     let listener = move |event: KeyboardEvent| {
         let action = free(&event).and_then(|key| meaning(&key, event.shift_key()));

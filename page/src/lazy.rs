@@ -4,7 +4,7 @@
 //! ```text
 //! Lazy ──▶ is it loaded? yes ───────────────────▶ draw
 //!              └ no ─▶ "Loading…" ─┬─ loaded ─────▶┘
-//!                                  └─ failed ──────▶ error, "Try again"
+//!                                  └─ failed ─▶ error, "Try again"
 //! ```
 
 use crate::chunks::{is_loaded, when_loaded};

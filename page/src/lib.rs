@@ -50,4 +50,3 @@ pub fn begin() {
         None => workers::serve_jobs(),
     }
 }
-

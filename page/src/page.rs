@@ -15,8 +15,7 @@
 use super::algorithm::Listing;
 use super::diagram::Diagram;
 use super::header::{Choice, Modes, header};
-use crate::lazy::{Part, lazy};
-use super::panel::{Panel, Memo};
+use super::panel::{Memo, Panel};
 use super::panels::{Base, Panels, Which};
 use super::present::Present;
 use super::stage::caption::{caption, caption_with};
@@ -25,6 +24,7 @@ use super::story::{self, Column};
 use super::transport::transport;
 use super::widgets::forms::node_lists;
 use super::widgets::icon::icon;
+use crate::lazy::{Part, lazy};
 use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
 

@@ -4,16 +4,16 @@
 //! switches between the scene, the diagram and both, and Escape leaves. A pattern without a scene
 //! has its stage and diagram on the left and the text on the right.
 
-use crate::browser::{href, window};
 use super::diagram::Diagram;
 use super::keys::{listen_first, use_keys};
-use crate::lazy::{Part, lazy};
-use crate::stage::{hides_mechanism, lanes};
 use super::stage::caption::caption;
 use super::stage::{Props as Run, Stage};
-use super::story::{onward, progress, current_part};
+use super::story::{current_part, onward, progress};
 use super::widgets::scroll::show;
 use super::widgets::size::use_size;
+use crate::browser::{href, window};
+use crate::lazy::{Part, lazy};
+use crate::stage::{hides_mechanism, lanes};
 use patternscope::link::Link;
 use patternscope::session::Action;
 use web_sys::Element;

@@ -25,7 +25,7 @@ struct Open {
     /// The session at the time the dialog was opened.
     session: Rc<Session>,
     /// The kind of link that is shown.
-    link: What,
+    link: CopyKind,
     /// The view that an embed shows beside the stage.
     part: Embed,
     /// The status message of the last action.
@@ -34,27 +34,29 @@ struct Open {
 
 /// A text that can be copied.
 #[derive(Copy, Clone, PartialEq)]
-enum What {
+enum CopyKind {
     Moment,
     Start,
     Embed,
 }
 
-impl What {
+impl CopyKind {
     fn words(self) -> &'static str {
         match self {
-            What::Moment => "link to this moment",
-            What::Start => "link to the start",
-            What::Embed => "embed code",
+            CopyKind::Moment => "link to this moment",
+            CopyKind::Start => "link to the start",
+            CopyKind::Embed => "embed code",
         }
     }
 
     fn text(self, session: &Session, part: Embed) -> String {
         let link = session.share();
         match self {
-            What::Moment => address(&link.address()),
-            What::Start => address(&Link { at: None, select: None, with: None, ..link }.address()),
-            What::Embed => embed(session, link, part),
+            CopyKind::Moment => address(&link.address()),
+            CopyKind::Start => {
+                address(&Link { at: None, select: None, with: None, ..link }.address())
+            }
+            CopyKind::Embed => embed(session, link, part),
         }
     }
 }
@@ -64,13 +66,15 @@ type Button = (Effect, &'static str);
 
 #[derive(Copy, Clone, PartialEq)]
 enum Effect {
-    Copy(What),
+    Copy(CopyKind),
     Save(File),
 }
 
-const LINKS: &[Button] =
-    &[(Effect::Copy(What::Moment), "copy-moment"), (Effect::Copy(What::Start), "copy-start")];
-const EMBED: &[Button] = &[(Effect::Copy(What::Embed), "copy-embed")];
+const LINKS: &[Button] = &[
+    (Effect::Copy(CopyKind::Moment), "copy-moment"),
+    (Effect::Copy(CopyKind::Start), "copy-start"),
+];
+const EMBED: &[Button] = &[(Effect::Copy(CopyKind::Embed), "copy-embed")];
 const FILES: &[(&str, &[Button])] = &[
     (
         "Diagram",
@@ -116,7 +120,7 @@ pub fn Share(panel: &Panel) -> Html {
         let (open, session) = (open.clone(), panel.session.clone());
         move |_: MouseEvent| {
             let session = session.clone();
-            let (link, part) = (What::Moment, Embed::Run);
+            let (link, part) = (CopyKind::Moment, Embed::Run);
             open.set(Some(Open { session, link, part, status: String::new() }));
         }
     };
@@ -206,7 +210,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
             </div>
             { field("share-link", "shared-link", open.link, open) }
             { row(state, open, "", LINKS) }
-            { field("share-embed", "embed-code", What::Embed, open) }
+            { field("share-embed", "embed-code", CopyKind::Embed, open) }
             { parts(state, open) }
             { row(state, open, "", EMBED) }
             <h3>{ "For a course" }</h3>
@@ -231,17 +235,17 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
 }
 
 /// A read-only field that selects its text on focus, for copying by hand.
-fn field(id: &'static str, test: &'static str, what: What, open: &Open) -> Html {
+fn field(id: &'static str, test: &'static str, what: CopyKind, open: &Open) -> Html {
     let label = match what {
-        What::Embed => "Embed code, for another page",
-        What::Moment => "Link to this moment",
-        What::Start => "Link to the start",
+        CopyKind::Embed => "Embed code, for another page",
+        CopyKind::Moment => "Link to this moment",
+        CopyKind::Start => "Link to the start",
     };
     html! {
         <>
             <label for={id}>{ label }</label>
             <input {id} class="text mono" readonly=true onfocus={select_all}
-                autofocus={what != What::Embed} value={what.text(&open.session, open.part)}
+                autofocus={what != CopyKind::Embed} value={what.text(&open.session, open.part)}
                 data-test={test} />
         </>
     }
@@ -310,7 +314,7 @@ fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
             return save::save(&open.session, file, Callback::from(notify));
         }
     };
-    if what != What::Embed {
+    if what != CopyKind::Embed {
         next.link = what;
     }
     let text = what.text(&open.session, open.part);
@@ -333,8 +337,8 @@ fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
 
 /// Selects text that the browser refused to copy. Sets the value directly, ahead of the next
 /// render.
-fn select(what: What, text: &str) {
-    let id = if what == What::Embed { "share-embed" } else { "share-link" };
+fn select(what: CopyKind, text: &str) {
+    let id = if what == CopyKind::Embed { "share-embed" } else { "share-link" };
     let element = window().document().and_then(|document| document.get_element_by_id(id));
     if let Some(field) = element.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
         field.set_value(text);

@@ -39,4 +39,3 @@ pub fn local_time(time: LocalTime) -> String {
 pub fn raw(markup: String) -> Html {
     Html::from_html_unchecked(AttrValue::from(markup))
 }
-

@@ -1,11 +1,11 @@
 //! The playback controls: play, pause, step, scrub and speed.
 
 use crate::browser::href;
-use crate::widgets::undo::Undo;
 use crate::panel::Panel;
 use crate::story::onward;
-use crate::widgets::icon::icon;
 use crate::text;
+use crate::widgets::icon::icon;
+use crate::widgets::undo::Undo;
 use patternscope::link::Link;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, SPEEDS, Session};

@@ -3,9 +3,9 @@
 
 #[path = "../src/film/encoder.rs"]
 mod encoder;
-#[path = "../src/film/wrap.rs"]
-mod wrap;
-#[path = "../src/film/plan.rs"]
-mod plan;
 #[path = "../src/film/gif_writer.rs"]
 mod gif_writer;
+#[path = "../src/film/plan.rs"]
+mod plan;
+#[path = "../src/film/wrap.rs"]
+mod wrap;

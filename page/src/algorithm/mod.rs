@@ -7,7 +7,7 @@ pub mod tree;
 pub mod without;
 
 use crate::deferred::{Region, use_deferred};
-use crate::lazy::{Part as Late, lazy};
+use crate::lazy::{Part as View, lazy};
 use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
 use line::{Listed, Progress};
@@ -43,7 +43,7 @@ enum Msg {
     /// Toggle the display of optional rules.
     Optional,
     /// Layout is done, so the running line can be scrolled into view.
-    Sight,
+    Reveal,
     /// Scroll to the role whose heading is this row.
     Role(usize),
 }
@@ -77,9 +77,9 @@ impl Component for Code {
                 self.scroll_to_row(row);
                 return false;
             }
-            Msg::Sight => {
+            Msg::Reveal => {
                 self.sight = None;
-                self.bring_into_sight(ctx.props().panel.session.line_now());
+                self.reveal(ctx.props().panel.session.line_now());
                 return false;
             }
         }
@@ -91,7 +91,7 @@ impl Component for Code {
         let now = ctx.props().panel.session.line_now().map(|line| &line.number);
         if now != self.in_sight.as_ref() && self.sight.is_none() {
             // Wait for layout: reading a position now would force a second reflow.
-            let notify = ctx.link().callback(|()| Msg::Sight);
+            let notify = ctx.link().callback(|()| Msg::Reveal);
             self.sight = Some(Timeout::new(0, move || notify.emit(())));
         }
     }
@@ -154,7 +154,7 @@ impl Component for Code {
                     if off.is_empty() {
                         { remark(panel, self.asked) }
                     } else if !panel.session.embedded() {
-                        { lazy(Late::Without, panel) }
+                        { lazy(View::Without, panel) }
                     }
                 </div>
             </section>
@@ -211,7 +211,7 @@ impl Code {
     }
 
     /// Scrolls to the running line, unless it is already in view or the list is hidden.
-    fn bring_into_sight(&mut self, now: Option<&Line>) {
+    fn reveal(&mut self, now: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
         self.in_sight = now.map(|line| line.number.clone());

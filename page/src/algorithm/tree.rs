@@ -2,7 +2,7 @@
 //! the cost of alternative trees with the same seed.
 
 use crate::browser::href;
-use crate::panel::{Panel, Highlight};
+use crate::panel::{Highlight, Panel};
 use crate::widgets::cells::tone;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;

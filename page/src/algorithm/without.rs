@@ -4,8 +4,8 @@
 use super::{is_named, off};
 use crate::browser::href;
 use crate::panel::{Panel, go_to};
-use crate::widgets::scroll::show;
 use crate::text::{capital, prose};
+use crate::widgets::scroll::show;
 use crate::workers::{self, Job};
 use patternscope::lesson::algorithm::{Line, Rule};
 use patternscope::lesson::{Checked, Counterexample, Found, many};
@@ -69,7 +69,8 @@ impl Component for Without {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Find(rule) => {
-                let notify = ctx.link().callback(move |(news, over)| Msg::Progress(rule, news, over));
+                let notify =
+                    ctx.link().callback(move |(news, over)| Msg::Progress(rule, news, over));
                 let order = Order::Shortest(self.link.clone(), rule.line.to_string());
                 (self.search, self.found) = (Some(workers::begin(order, notify)), None);
             }

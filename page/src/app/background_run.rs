@@ -47,12 +47,13 @@ impl App {
         self.pending = None;
         let Some(lesson) = self.catalog.get(&link.pattern) else { return true };
         let (run, link, action) = (lesson.derive(&link), link.clone(), action.clone());
-        let pending = PendingRun { link, run, action, queue, drawn: js_sys::Date::now(), timer: None };
-        self.go_on(ctx, pending).is_some()
+        let pending =
+            PendingRun { link, run, action, queue, drawn: js_sys::Date::now(), timer: None };
+        self.advance_run(ctx, pending).is_some()
     }
 
     /// Computes one slice. Returns the pending action if the run is complete.
-    fn go_on(&mut self, ctx: &Context<App>, mut pending: PendingRun) -> Option<Action> {
+    fn advance_run(&mut self, ctx: &Context<App>, mut pending: PendingRun) -> Option<Action> {
         let until = js_sys::Date::now() + SLICE_MS;
         if let Some(trace) = pending.run.advance(|| js_sys::Date::now() < until) {
             self.catalog.keep(&pending.link, trace);
@@ -61,23 +62,23 @@ impl App {
             }
             return Some(pending.action);
         }
-        let more = ctx.link().clone();
-        pending.timer = Some(Timeout::new(0, move || more.send_message(Msg::More)));
+        let next_slice = ctx.link().clone();
+        pending.timer = Some(Timeout::new(0, move || next_slice.send_message(Msg::NextSlice)));
         self.pending = Some(pending);
         None
     }
 
     /// Computes the next slice, and applies the pending action after the last one.
-    pub(super) fn more(&mut self, ctx: &Context<Self>) -> bool {
+    pub(super) fn next_slice(&mut self, ctx: &Context<Self>) -> bool {
         let Some(mut pending) = self.pending.take() else { return false };
         let now = js_sys::Date::now();
         let moves = now > pending.drawn + BAR_MS;
         if moves {
             pending.drawn = now;
         }
-        match self.go_on(ctx, pending) {
+        match self.advance_run(ctx, pending) {
             Some(action) => {
-                self.done(action);
+                self.apply(action);
                 true
             }
             None => moves,
@@ -85,7 +86,7 @@ impl App {
     }
 
     /// The progress bar of the run being computed.
-    pub(super) fn coming(&self) -> Html {
+    pub(super) fn progress_bar(&self) -> Html {
         let Some(pending) = &self.pending else { return Html::default() };
         html! {
             <div class="coming" role="status" data-test="coming">

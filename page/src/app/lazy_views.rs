@@ -1,26 +1,26 @@
 //! Maps each lazily loaded view to its component, behind the split point of the lazy chunk.
 
-use crate::lazy::Part;
 use crate::algorithm::tree::TreePanel;
 use crate::algorithm::without::Without;
-use crate::story::closing::Closing;
 use crate::diagram::findings::findings;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::help;
 use crate::home::Read;
+use crate::lazy::Part;
 use crate::logs;
 use crate::logs::save::SaveLog;
-use crate::panel::{Panel, Memo};
-use crate::panels::guarantees::guarantees;
+use crate::panel::{Memo, Panel};
 use crate::panels::contents::{Measured, set, state};
+use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
-use patternscope::split_point;
 use crate::progress::SaveProgress;
 use crate::share::Share;
 use crate::stage::toolbar::toolbar;
+use crate::story::closing::Closing;
 use crate::story::end;
 use crate::story::experiments::experiments;
+use patternscope::split_point;
 use yew::prelude::*;
 
 /// Renders a view whose chunk is loaded.
@@ -34,7 +34,9 @@ pub fn render(part: &Part) -> Html {
 /// Renders a view. Nothing else in the main chunk may call these views, or they would move into it.
 fn inside(part: &Part) -> Html {
     match part {
-        Part::Read(context, link) => html! { <Read context={context.clone()} link={link.clone()} /> },
+        Part::Read(context, link) => {
+            html! { <Read context={context.clone()} link={link.clone()} /> }
+        }
         Part::Closing(panel) => html! { <Closing ..panel.clone() /> },
         Part::Exercises(panel) => of_pattern(panel),
         Part::Solve(panel) => html! { <Solve ..panel.clone() /> },
@@ -60,4 +62,3 @@ fn inside(part: &Part) -> Html {
 }
 
 split_point!("later", fn draw(part: &Part) -> Html = inside);
-

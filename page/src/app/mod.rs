@@ -9,9 +9,9 @@ mod pointer;
 
 use crate::browser::set_title;
 use crate::context::AppContext;
-use crate::widgets::undo::History;
 use crate::lazy::{self, Lazy, Part};
 use crate::widgets::player::Player;
+use crate::widgets::undo::History;
 use crate::{home, keys, page};
 use address::Address;
 use patternscope::lesson::Catalog;
@@ -44,13 +44,13 @@ pub enum Msg {
     /// Move through the history by this many entries.
     Travel(i32),
     /// Compute the next slice of the pending run.
-    More,
+    NextSlice,
     /// The run of this link has been computed.
-    Known(Link, Box<Trace>),
+    Computed(Link, Box<Trace>),
     /// The pattern with this name has loaded, or failed to load.
     Loaded(String, bool),
     /// Retry loading the pattern.
-    Again,
+    Retry,
 }
 
 /// The root component.
@@ -102,11 +102,11 @@ impl Component for App {
         match msg {
             // The address already points to the next page.
             Msg::Do(_) if self.awaited.is_some() => false,
-            Msg::Do(action) => !self.is_ready(ctx, &action) || self.done(action),
-            Msg::More => self.more(ctx),
-            Msg::Known(link, trace) => self.known(link, *trace),
+            Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
+            Msg::NextSlice => self.next_slice(ctx),
+            Msg::Computed(link, trace) => self.computed(link, *trace),
             Msg::Loaded(pattern, loaded) => self.loaded(ctx, &pattern, loaded),
-            Msg::Again => self.again(ctx),
+            Msg::Retry => self.retry(ctx),
             Msg::Address => self.follow_address(ctx),
             Msg::Pointer(down) => {
                 self.address.held(down);
@@ -128,7 +128,7 @@ impl Component for App {
             Place::Lesson(session) => html! {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
-                    { self.coming() }
+                    { self.progress_bar() }
                     <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
                     if !session.embedded() {
@@ -166,7 +166,7 @@ impl App {
     }
 
     /// Applies an action to the session and updates the address. Returns whether to re-render.
-    fn done(&mut self, action: Action) -> bool {
+    fn apply(&mut self, action: Action) -> bool {
         let Place::Lesson(session) = &self.place else {
             return false;
         };
@@ -199,7 +199,7 @@ impl App {
             Place::Lesson(session) if session.link.pattern == link.pattern => {
                 let open = Action::Open(Box::new(self.catalog.meant(link)));
                 if self.is_ready(ctx, &open) {
-                    self.done(open);
+                    self.apply(open);
                 }
             }
             _ => self.open(ctx, link),

@@ -3,12 +3,12 @@
 //! ```text
 //! link ─▶ is its pattern here? ─ yes ──────────▶ run, slice by slice ─▶ Place::open
 //!                └ no ─▶ bar ─┬─ loaded ────────▶┘
-//!                             └─ failed ──────▶ error, "Try again"
+//!                             └─ failed ─▶ error, "Try again"
 //! ```
 
-use crate::chunks::{bring, is_loaded, when_loaded};
-use crate::app::{App, Msg};
 use crate::app::background_run::derive;
+use crate::app::{App, Msg};
+use crate::chunks::{bring, is_loaded, when_loaded};
 use crate::lazy;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -62,9 +62,11 @@ impl App {
                 self.place = Place::open(&self.catalog, link);
                 return;
             };
-            let (run, known) = (lesson.derive(&link), link.clone());
+            let (run, computed) = (lesson.derive(&link), link.clone());
             self.awaited = Some(Loading { link, lost: false });
-            return derive(run, move |trace| page.send_message(Msg::Known(known, trace.into())));
+            return derive(run, move |trace| {
+                page.send_message(Msg::Computed(computed, trace.into()))
+            });
         }
         let pattern = link.pattern.clone();
         let notify = move |loaded: bool| page.send_message(Msg::Loaded(pattern, loaded));
@@ -83,7 +85,7 @@ impl App {
     }
 
     /// Shows the computed run, unless the user has navigated elsewhere.
-    pub(super) fn known(&mut self, link: Link, trace: Trace) -> bool {
+    pub(super) fn computed(&mut self, link: Link, trace: Trace) -> bool {
         if self.awaited.take_if(|awaited| awaited.link == link).is_none() {
             return false;
         }
@@ -93,7 +95,7 @@ impl App {
     }
 
     /// Retries loading the pattern.
-    pub(super) fn again(&mut self, ctx: &Context<App>) -> bool {
+    pub(super) fn retry(&mut self, ctx: &Context<App>) -> bool {
         let Some(awaited) = self.awaited.take() else { return false };
         self.open(ctx, awaited.link);
         true
@@ -113,7 +115,7 @@ impl App {
                 <div class="coming" role="alert" data-test="lost">
                     <span>{ "The pattern did not arrive. Nothing is wrong with your link." }</span>
                     <button class="button primary" data-test="try-again"
-                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Again)}>
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Retry)}>
                         { "Try again" }</button>
                 </div>
             },

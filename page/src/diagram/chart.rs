@@ -1,11 +1,11 @@
 //! Charts below the diagram, on the same time axis: draggable thresholds, the values at the
 //! playhead or under the pointer, and their distribution.
 
-use crate::widgets::player::Layer;
 use crate::panel::Panel;
-use crate::widgets::field::Editor;
 use crate::stage;
+use crate::widgets::field::Editor;
 use crate::widgets::gesture::{Gestures, within};
+use crate::widgets::player::Layer;
 use crate::widgets::svg::{Drawing, number, picture};
 use patternscope::draw::{Room, Subject};
 use patternscope::lesson::chart::{Chart, Level, Line};

@@ -8,17 +8,16 @@ mod viewport;
 use crate::deferred::{Region, use_deferred};
 use crate::keys::use_keys;
 use crate::lazy::{Part, lazy};
-use crate::widgets::player::Layer;
-use crate::panel::{Panel, Memo};
+use crate::panel::{Memo, Panel};
 use crate::stage::Props;
-use crate::widgets::gesture::{Drag, Phase, Pick, Pinch, Gestures};
+use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::icon::icon;
+use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::{Turn, use_wheel};
 use chart::{Beside, RunChart};
 use legend::signs;
-use viewport::Viewport;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
@@ -29,6 +28,7 @@ use patternscope::view::{
     sides, time_at,
 };
 use std::rc::Rc;
+use viewport::Viewport;
 use yew::prelude::*;
 
 /// Height of the axis. A drag that starts on it moves the playhead.
@@ -71,9 +71,9 @@ fn Lanes(props: &Props) -> Html {
     let pane = memory.borrow().following(session);
     *memory.borrow_mut() = pane;
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
-    let everybody = use_state(|| false);
+    let show_all = use_state(|| false);
     let (lanes, room_for) = match trace.cast.len() {
-        few if few <= fold::LANES_MAX || *everybody => (None, few),
+        few if few <= fold::LANES_MAX || *show_all => (None, few),
         _ => {
             let most = ((height - fold::BAND - 60.0) / LANE).clamp(4.0, 12.0) as usize;
             (Some(most), most)
@@ -96,7 +96,7 @@ fn Lanes(props: &Props) -> Html {
     });
     let in_play = (*in_play).clone().filter(|_| lanes.is_none());
     let can_fold = in_play.is_some() || trace.cast.len() > fold::LANES_MAX;
-    let asked = props.lanes.clone().or(in_play.filter(|_| !*everybody));
+    let asked = props.lanes.clone().or(in_play.filter(|_| !*show_all));
     let room_for = asked.as_ref().map_or(room_for, |lanes| lanes.len());
     let lanes = asked.or_else(|| Some(with_playhead((*telling).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
@@ -152,7 +152,7 @@ fn Lanes(props: &Props) -> Html {
                 <Beside panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
-            { render.tools(can_fold.then_some(&everybody)) }
+            { render.tools(can_fold.then_some(&show_all)) }
         </section>
     }
 }
@@ -288,8 +288,8 @@ impl Render {
         self.pane.zoomed(self.trace(), factor, here)
     }
 
-    /// The toolbar. `everybody` is the state of "All lanes", if any lanes can be folded.
-    fn tools(&self, everybody: Option<&UseStateHandle<bool>>) -> Html {
+    /// The toolbar. `show_all` is the state of "All lanes", if any lanes can be folded.
+    fn tools(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
             let (show, off) = (self.show.clone(), next == self.pane);
@@ -308,12 +308,12 @@ impl Render {
         let title = "The distance between events: the time between them, or the same for all";
         let panel = self.props.panel();
         let cut = session.cut.is_some();
-        let all_lanes = everybody.filter(|_| self.props.lanes.is_none()).map(|everybody| {
-            let (is_on, everybody) = (**everybody, everybody.setter());
+        let all_lanes = show_all.filter(|_| self.props.lanes.is_none()).map(|show_all| {
+            let (is_on, show_all) = (**show_all, show_all.setter());
             html! {
                 <button class="button small" data-test="lanes" aria-pressed={is_on.to_string()}
                     title="Show every node, or only those in play"
-                    onclick={move |_: MouseEvent| everybody.set(!is_on)}>{ "All lanes" }</button>
+                    onclick={move |_: MouseEvent| show_all.set(!is_on)}>{ "All lanes" }</button>
             }
         });
         html! {

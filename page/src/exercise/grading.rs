@@ -1,11 +1,11 @@
 //! The grading page: turns pasted hand-ins into a table that can be saved. Nothing is uploaded.
 
-use crate::context::AppContext;
 use crate::browser::href;
 use crate::chunks::when_loaded;
+use crate::context::AppContext;
 use crate::save::save_text;
-use crate::widgets::icon::icon;
 use crate::text::capital;
+use crate::widgets::icon::icon;
 use gloo_timers::callback::Timeout;
 use patternscope::encoding::text_of;
 use patternscope::exercise::hand_in::{HandIn, LINES_MAX, Marker, Row, csv};
@@ -32,7 +32,7 @@ pub enum Msg {
     /// The list was typed, or read from a file.
     List(String),
     /// Start grading.
-    Grading,
+    Grade,
     /// The pattern has loaded, or failed to load.
     There(bool),
     /// Grade the next batch, starting at this index.
@@ -68,10 +68,10 @@ impl Component for Grading {
         match msg {
             Msg::Exercise(text) => self.exercise = text,
             Msg::List(text) => self.list = text,
-            Msg::Grading if self.exercise.trim().is_empty() => {
+            Msg::Grade if self.exercise.trim().is_empty() => {
                 self.status = "First say which exercise it is: paste its link above.".to_string();
             }
-            Msg::Grading => {
+            Msg::Grade => {
                 let link = self.catalog.called_by_name(Link::parse(&self.exercise));
                 self.rows.clear();
                 (self.status, self.timer) = ("Marking…".to_string(), None);
@@ -119,7 +119,7 @@ impl Component for Grading {
                                 oninput={listed} /></label>
                         <p class="row">
                             <button class="button primary" data-test="mark"
-                                onclick={link.callback(|_: MouseEvent| Msg::Grading)}>{ "Mark them" }
+                                onclick={link.callback(|_: MouseEvent| Msg::Grade)}>{ "Mark them" }
                             </button>
                             <label class="button">{ "Read a file" }
                                 <input class="hidden" type="file" data-test="mark-file"

@@ -1,12 +1,12 @@
 //! Exercises: listing, solving, authoring and grading them.
 
-mod fewer;
-pub mod list;
 pub mod editor;
+mod fewer;
 pub mod grading;
-mod variant;
-mod solver;
+pub mod list;
 pub mod solve;
+mod solver;
+mod variant;
 
 use crate::browser::read_file;
 use web_sys::HtmlInputElement;

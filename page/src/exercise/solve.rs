@@ -4,11 +4,11 @@
 use super::fewer::Fewer;
 use crate::browser::{href, window};
 use crate::panel::Panel;
-use crate::widgets::field::field;
 use crate::progress::{change, progress};
 use crate::save::copy;
-use crate::widgets::icon::icon;
 use crate::text::{capital, prose, time};
+use crate::widgets::field::field;
+use crate::widgets::icon::icon;
 use patternscope::exercise;
 use patternscope::exercise::{Allowed, Attempt, Exercise, Least, noun};
 use patternscope::link::Link;

@@ -4,7 +4,7 @@
 //! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: same palette, new file
 //! ```
 
-use super::gif_writer::{Histogram, Palette, GifWriter};
+use super::gif_writer::{GifWriter, Histogram, Palette};
 
 /// A command for an [`Encoder`]. Frames are RGBA pixels.
 #[derive(Copy, Clone, Debug)]
@@ -85,7 +85,7 @@ impl Encoder {
 
 #[cfg(test)]
 mod tests {
-    use super::{Histogram, Encoder, GifWriter, Step, length};
+    use super::{Encoder, GifWriter, Histogram, Step, length};
 
     #[test]
     fn steps_make_the_same_file_as_a_reel_whatever_was_tried_before() {

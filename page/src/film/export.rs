@@ -7,10 +7,10 @@
 
 use super::encoder::{Step, length};
 use super::encoder_client::Encoding;
-use super::frame::{Size, Renderer};
-use super::plan::{self, Caption, Plan, Frame};
+use super::frame::{Renderer, Size};
+use super::plan::{self, Caption, Frame, Plan};
+use super::settings::{CancelFlag, Format, Settings};
 use super::video;
-use super::settings::{Format, Settings, CancelFlag};
 use crate::save::{blob_of, download, outcome};
 use js_sys::{Array, Promise, Uint8Array};
 use patternscope::session::Session;

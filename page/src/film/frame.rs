@@ -8,9 +8,9 @@
 //!        diagram
 //! ```
 
-use super::wrap::wrap;
-use crate::browser::pause;
 use super::plan::{Caption, Frame};
+use super::wrap::lines;
+use crate::browser::pause;
 use crate::browser::window;
 use crate::save::{blob, drawing_css};
 use js_sys::{Object, Promise, Reflect};

@@ -6,7 +6,7 @@ use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 /// Number of palette colors, not counting the transparent index.
 const COLORS: usize = 63;
 /// The transparent index, which marks an unchanged pixel.
-const SAME: u8 = 0;
+const TRANSPARENT: u8 = 0;
 /// Bits per channel to which colors are quantized.
 const BITS: u32 = 6;
 
@@ -65,7 +65,7 @@ impl Histogram {
             }
             chosen.push(color);
         }
-        Palette { colors: chosen, known: vec![SAME; 1 << (3 * BITS)] }
+        Palette { colors: chosen, known: vec![TRANSPARENT; 1 << (3 * BITS)] }
     }
 }
 
@@ -81,7 +81,7 @@ pub struct Palette {
 impl Palette {
     fn number(&mut self, color: [u8; 3]) -> u8 {
         let place = place(color);
-        if self.known[place] == SAME {
+        if self.known[place] == TRANSPARENT {
             let numbers = (1..).zip(&self.colors);
             let nearest = numbers.min_by_key(|(_, other)| distance(color, **other));
             self.known[place] = nearest.map_or(1, |(number, _)| number);
@@ -114,7 +114,7 @@ impl GifWriter {
     pub fn add(&mut self, rgba: &[u8], ms: u32) -> Result<(), EncodingError> {
         let now: Vec<u8> = colors(rgba).map(|color| self.palette.number(color)).collect();
         if self.before.is_empty() {
-            self.before = vec![SAME; now.len()];
+            self.before = vec![TRANSPARENT; now.len()];
         }
         match (changes(&self.before, &now, self.width), &mut self.waiting) {
             (Some(frame), _) => {
@@ -156,17 +156,17 @@ fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
     let left = rows().filter_map(|(one, other)| one.iter().zip(other).position(differ)).min()?;
     let right = rows().filter_map(|(one, other)| one.iter().zip(other).rposition(differ)).max()?;
     let mut buffer = Vec::with_capacity((bottom - top + 1) * (right - left + 1));
-    let mut last = SAME;
+    let mut last = TRANSPARENT;
     for (one, other) in rows().take(bottom + 1).skip(top) {
         for (one, other) in one[left..=right].iter().zip(&other[left..=right]) {
             // Runs of one index compress well, so an unchanged pixel may continue the current run.
-            last = if one == other && *other != last { SAME } else { *other };
+            last = if one == other && *other != last { TRANSPARENT } else { *other };
             buffer.push(last);
         }
     }
     let mut frame = Frame {
         dispose: DisposalMethod::Keep,
-        transparent: Some(SAME),
+        transparent: Some(TRANSPARENT),
         top: top as u16,
         left: left as u16,
         width: (right - left + 1) as u16,

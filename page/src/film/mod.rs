@@ -2,22 +2,22 @@
 
 pub mod encoder;
 mod encoder_client;
-mod wrap;
 mod export;
 mod frame;
+mod gif_writer;
 mod plan;
 mod recording;
-mod gif_writer;
 mod settings;
 mod video;
+mod wrap;
 
-use crate::widgets::scroll;
 use crate::widgets::progress_bar::ProgressBar;
-use settings::{Format, Settings};
-use export::{Export, Progress, bytes, make, still, estimate_size};
-use patternscope::session::Session;
+use crate::widgets::scroll;
+use export::{Export, Progress, bytes, estimate_size, make, still};
 use frame::Size;
+use patternscope::session::Session;
 use plan::LONGEST_MS;
+use settings::{Format, Settings};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -54,7 +54,7 @@ pub struct Film {
     /// The estimated file size, in bytes.
     about: Option<usize>,
     /// Whether the size is being estimated. Starting the export cancels the estimate.
-    is_weighed: bool,
+    is_estimating: bool,
     /// The fraction of the export that is done.
     share: Option<f64>,
     status: String,
@@ -77,7 +77,7 @@ impl Component for Film {
             settings,
             ms: 0,
             about: None,
-            is_weighed: false,
+            is_estimating: false,
             share: None,
             status,
             making: None,
@@ -96,7 +96,7 @@ impl Component for Film {
                 self.look(ctx);
             }
             Msg::Make => {
-                (self.share, self.status, self.is_weighed) = (Some(0.0), String::new(), false);
+                (self.share, self.status, self.is_estimating) = (Some(0.0), String::new(), false);
                 self.making = Some(make(self.settings.clone(), ctx.link().callback(Msg::Report)));
             }
             Msg::Stop => self.look(ctx),
@@ -150,10 +150,11 @@ impl Film {
         (self.making, self.share, self.about) = (None, None, None);
         self.status.clear();
         self.ms = self.settings.plan().ms();
-        self.is_weighed =
+        self.is_estimating =
             self.is_open && self.refused().is_none() && self.settings.format == Format::Gif;
-        if self.is_weighed {
-            self.making = Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
+        if self.is_estimating {
+            self.making =
+                Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
         }
     }
 
@@ -195,8 +196,8 @@ impl Film {
         html! {
             <div class="film" role="group" aria-label="A GIF or a video">
                 <div class="row">
-                    { event("From event", "film-from", settings.from, |settings, at| settings.from = at) }
-                    { event("to event", "film-to", settings.to, |settings, at| settings.to = at) }
+                    { event("From event", "film-from", settings.from, |it, at| it.from = at) }
+                    { event("to event", "film-to", settings.to, |it, at| it.to = at) }
                 </div>
                 <div class="row">
                     if follows {
@@ -212,7 +213,7 @@ impl Film {
                     { chip("GIF", "film-gif", saved(Format::Gif)) }
                     { chip("Video", "film-video", saved(Format::Video)) }
                 </div>
-                { self.what_comes(ctx) }
+                { self.summary(ctx) }
             </div>
         }
     }
@@ -236,13 +237,13 @@ impl Film {
     }
 
     /// The film's duration, size and export button, or the reason why it cannot be made.
-    fn what_comes(&self, ctx: &Context<Film>) -> Html {
+    fn summary(&self, ctx: &Context<Film>) -> Html {
         if let Some(refused) = self.refused() {
             return html! { <p class="hint" data-test="film-refused">{ refused }</p> };
         }
         let (settings, seconds) = (&self.settings, (self.ms + 500) / 1_000);
         let about = match (settings.format, self.about) {
-            (Format::Gif, None) if !self.is_weighed => String::new(),
+            (Format::Gif, None) if !self.is_estimating => String::new(),
             (Format::Gif, None) => "Its size is being estimated…".to_string(),
             (Format::Gif, Some(size)) => format!("It will have about {}.", bytes(size as f64)),
             (Format::Video, _) => {

@@ -42,4 +42,3 @@ impl Settings {
 
 /// A cancellation flag.
 pub type CancelFlag = Rc<Cell<bool>>;
-

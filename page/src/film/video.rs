@@ -1,10 +1,10 @@
 //! Exports a film as a video by recording the canvas while the film plays on it.
 
-use super::settings::{Settings, CancelFlag};
-use crate::browser::{pause, visible};
 use super::frame::Renderer;
 use super::plan::Plan;
 use super::recording::Recording;
+use super::settings::{CancelFlag, Settings};
+use crate::browser::{pause, visible};
 use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};

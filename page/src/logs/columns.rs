@@ -1,6 +1,6 @@
 //! The column mapping of the current log, with controls to change it.
 
-use super::{Msg, LogViewer};
+use super::{LogViewer, Msg};
 use patternscope::logs::{Columns, Meaning};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;

@@ -1,6 +1,6 @@
 //! Event lists: the differences between two executions, and an event's causal past and future.
 
-use super::{Msg, LogViewer};
+use super::{LogViewer, Msg};
 use patternscope::lesson::many;
 use patternscope::logs::Execution;
 use patternscope::run::trace::Relation;

@@ -7,21 +7,19 @@
 //! ```
 
 mod columns;
-mod regex_search;
-mod open_form;
 mod lists;
+mod open_form;
+mod regex_search;
 pub mod save;
 mod side;
 
-use crate::context::AppContext;
 use crate::browser::read_file;
-use crate::keys::{Listener, listen_first};
-use patternscope::split_point;
 use crate::browser::set_title;
-use regex_search::RegexSearch;
+use crate::context::AppContext;
+use crate::keys::{Listener, listen_first};
 use gloo_timers::callback::Timeout;
-use open_form::{Drops, Typed, intake};
 use lists::{Compared, compared};
+use open_form::{Drops, Typed, intake};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
@@ -30,13 +28,15 @@ use patternscope::logs::{
     refusal, text_of,
 };
 use patternscope::session::{Action, NodeId, Session};
+use patternscope::split_point;
 use patternscope::view::Target;
+use regex_search::RegexSearch;
 use side::Side;
 use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
-fn inside(begin: &AppContext) -> Html {
+fn inside(context: &AppContext) -> Html {
     html! { <LogViewer ..context.clone() /> }
 }
 
@@ -156,7 +156,7 @@ impl Component for LogViewer {
                 self.act(side, Action::Select(Some(Target::Event(event))));
                 // Wait until the lists below are rendered, so that the page is long enough to
                 // scroll.
-                Timeout::new(0, move || side::bring_up(side)).forget();
+                Timeout::new(0, move || side::reveal(side)).forget();
             }
             Msg::Search(side, words) => {
                 if let Some(event) = self.sides.get_mut(side).and_then(|side| side.seek(words)) {

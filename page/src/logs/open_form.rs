@@ -1,6 +1,6 @@
 //! The form for opening a log: a file or pasted text, and optional expressions to parse it.
 
-use super::{Msg, LogViewer};
+use super::{LogViewer, Msg};
 use crate::browser::window;
 use patternscope::logs::Expressions;
 use wasm_bindgen::JsCast;

@@ -6,9 +6,9 @@ use super::save::Logged;
 use crate::browser::window;
 use crate::diagram::Diagram;
 use crate::lazy::{Lazy, Part};
-use crate::widgets::player::Player;
 use crate::stage::{Props, TEXT_PX};
 use crate::widgets::icon::icon;
+use crate::widgets::player::Player;
 use patternscope::lesson::many;
 use patternscope::logs::search::{found, next};
 use patternscope::logs::{Execution, Note};
@@ -282,7 +282,7 @@ impl Side {
 }
 
 /// Scrolls a side's diagram into view.
-pub fn bring_up(side: usize) {
+pub fn reveal(side: usize) {
     let diagram = format!("[data-test=side-{side}] .frame");
     let diagram = window().document().and_then(|it| it.query_selector(&diagram).ok().flatten());
     diagram.into_iter().for_each(|it| it.scroll_into_view_with_bool(true));

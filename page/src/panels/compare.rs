@@ -3,8 +3,8 @@
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::panels::survey::value;
-use crate::widgets::icon::icon;
 use crate::text::prose;
+use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use patternscope::lesson::{Catalog, Tone};
 use patternscope::link::Link;

@@ -7,7 +7,7 @@ use super::inspector::inspector;
 use super::model_checks::Checks;
 use super::settings::parameters;
 use super::survey::Surveys;
-use crate::panel::{Panel, Memo};
+use crate::panel::{Memo, Panel};
 use yew::prelude::*;
 
 /// The Settings panel: parameters, network settings and interventions.

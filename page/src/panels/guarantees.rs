@@ -1,8 +1,8 @@
 //! The guarantees panel: which hold so far, which are broken and where, and which do not apply.
 
-use crate::panel::{Panel, Highlight, go_to};
-use crate::widgets::icon::icon;
+use crate::panel::{Highlight, Panel, go_to};
 use crate::text;
+use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
 use patternscope::session::verdict::Sign;
 use patternscope::view::Target;

@@ -1,10 +1,10 @@
 //! The inspector: a node's state after this event, with what this step changed.
 
-use crate::panel::{Panel, Highlight};
-use crate::widgets::cells::{Cells, columns, tone};
+use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;
-use crate::widgets::forms::{many, node_field, nodes};
 use crate::text;
+use crate::widgets::cells::{Cells, columns, tone};
+use crate::widgets::forms::{many, node_field, nodes};
 use patternscope::lesson::inspect::changed;
 use patternscope::lesson::{Card, Durability, Row};
 use patternscope::session::{Action, NodeId, Session, Status};

@@ -1,8 +1,8 @@
 //! The list of scripted and manual interventions, with buttons to edit or remove them.
 
-use crate::panel::{Panel, Highlight};
-use crate::widgets::icon::icon;
+use crate::panel::{Highlight, Panel};
 use crate::text;
+use crate::widgets::icon::icon;
 use patternscope::lesson::sort_by_key;
 use patternscope::link::intervention::split_time;
 use patternscope::run::trace::{Planned, Source};

@@ -1,6 +1,6 @@
 //! The details of one message, with the faults that can be applied to it.
 
-use crate::panel::{Panel, Highlight, go_to};
+use crate::panel::{Highlight, Panel, go_to};
 use crate::stage::toolbar::message_buttons;
 use crate::text;
 use patternscope::run::trace::{Ending, Message};

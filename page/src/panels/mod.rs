@@ -2,17 +2,17 @@
 //! measurements and proofs. The same button closes a panel again.
 
 mod compare;
+pub mod contents;
 mod costs;
 mod faults;
 pub mod guarantees;
 mod inspector;
 mod interventions;
 mod message_card;
-pub mod contents;
 mod model_checks;
-pub mod print;
 mod partition;
 mod plot;
+pub mod print;
 mod settings;
 mod survey;
 

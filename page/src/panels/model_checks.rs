@@ -1,8 +1,8 @@
 //! "All orderings": runs the pattern's bounded model checks and shows their results.
 
 use crate::browser::href;
-use crate::widgets::progress_bar::ProgressBar;
 use crate::text::{capital, prose};
+use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
@@ -98,7 +98,8 @@ impl Component for Checks {
                 self.checked.remove(&at);
                 if self.running.remove(&at).is_none() {
                     let pattern = ctx.props().session.trace.pattern.to_string();
-                    let notify = ctx.link().callback(move |(news, over)| Msg::Progress(at, news, over));
+                    let notify =
+                        ctx.link().callback(move |(news, over)| Msg::Progress(at, news, over));
                     self.running.insert(at, workers::begin(Order::Check(pattern, at), notify));
                 }
             }

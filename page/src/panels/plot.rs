@@ -17,7 +17,7 @@ const HEIGHT: f64 = 160.0;
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
     Declared,
-    AtHand,
+    AdHoc,
 }
 
 #[derive(Properties)]

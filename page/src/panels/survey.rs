@@ -370,7 +370,7 @@ impl Surveys {
         html! {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
-                <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AtHand} />
+                <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AdHoc} />
                 { self.broken(survey) }
             </div>
         }

@@ -4,8 +4,8 @@
 pub mod folds;
 
 use crate::context::AppContext;
-use crate::text::raw;
 use crate::progress::{change, progress};
+use crate::text::raw;
 use folds::use_open_answers;
 use patternscope::guide::closing;
 use patternscope::guide::home::entries;

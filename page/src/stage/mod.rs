@@ -15,9 +15,9 @@ pub mod toolbar;
 mod verdict;
 
 use crate::lazy::{Lazy, Part};
-use crate::widgets::player::{Layer, Player};
 use crate::panel::Panel;
-use crate::widgets::gesture::{Drag, Phase, Pick, Gestures};
+use crate::widgets::gesture::{Drag, Gestures, Phase, Pick};
+use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use key_settings::key_settings;
@@ -188,4 +188,3 @@ pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
 pub fn lanes(session: &Session) -> String {
     format!("--lanes:{}", session.trace.cast.len())
 }
-

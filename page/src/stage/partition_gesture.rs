@@ -30,7 +30,12 @@ pub fn drawn(line: &CutLine, (width, height): (f64, f64)) -> Html {
 }
 
 /// The menu that chooses which directions to cut.
-pub fn choice(panel: &Panel, line: &CutLine, at: Side, set: UseStateSetter<Option<CutLine>>) -> Html {
+pub fn choice(
+    panel: &Panel,
+    line: &CutLine,
+    at: Side,
+    set: UseStateSetter<Option<CutLine>>,
+) -> Html {
     let trace = &panel.session.trace;
     let codes = |ids: &[NodeId]| {
         let codes: Vec<&str> = ids.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();

@@ -2,7 +2,7 @@
 
 use super::animation::Animation;
 use super::patch::Handle;
-use crate::widgets::gesture::{Phase, Gestures, use_handlers};
+use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};
 use patternscope::session::{Lit, NodeId, Session, Status};

@@ -2,8 +2,8 @@
 
 use crate::algorithm::off;
 use crate::panel::{Panel, go_to};
-use crate::widgets::icon::icon;
 use crate::text::{capital, prose};
+use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;

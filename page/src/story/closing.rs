@@ -2,10 +2,10 @@
 
 use crate::context::AppContext;
 use crate::exercise::list::next;
-use crate::text::raw;
-use crate::panel::{Panel, Memo};
+use crate::panel::{Memo, Panel};
 use crate::practice::folds::use_open_answers;
 use crate::story::{about, experiments};
+use crate::text::raw;
 use patternscope::guide::closing::{Seen, asked, more, onward, seen_parts, when};
 use patternscope::guide::write::Place;
 use patternscope::guide::{pictures, recap};

@@ -5,16 +5,17 @@ mod chapters;
 pub mod closing;
 pub mod experiments;
 mod notices;
-pub mod question;
 mod paragraph;
+pub mod question;
 
 use crate::deferred::{Region, use_deferred};
 use crate::keys::listen_first;
 use crate::lazy::{Part, lazy};
-use crate::panel::{Panel, Highlight, Memo};
+use crate::panel::{Highlight, Memo, Panel};
 use crate::practice::way_back;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;
+use paragraph::Paragraph;
 use patternscope::run::trace::NarratedPart;
 use patternscope::run::trace::Source;
 use patternscope::session::tour::{Page, Stop};
@@ -22,7 +23,6 @@ use patternscope::session::{Action, Guess};
 use patternscope::view::Target;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use paragraph::Paragraph;
 use yew::prelude::*;
 
 /// Height of the progress bars above a part on a phone, in pixels.

@@ -1,6 +1,6 @@
 //! A story paragraph whose glossary terms expand into a definition and a link to an example.
 
-use crate::panel::{Panel, Highlight};
+use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
 use patternscope::guide::terms::{Piece, Term, pieces};
 use patternscope::guide::write::Place;

@@ -1,8 +1,8 @@
 //! The inspector's rows of cells, such as a log or a vector clock, with changes highlighted and
 //! position markers between cells. Also compares two rows entry by entry.
 
-use crate::widgets::size::use_size;
 use crate::text::prose;
+use crate::widgets::size::use_size;
 use patternscope::lesson::inspect::{Beside, beside, grouped, mark_names};
 use patternscope::lesson::{Durability, Mark, Row, Tone};
 use patternscope::session::{Column, NodeId};

@@ -1,14 +1,14 @@
 //! Widgets that every region uses: drawings, gestures, icons and small forms.
 
-pub mod forms;
-pub mod gesture;
 pub mod cells;
 pub mod field;
-pub mod player;
-pub mod undo;
+pub mod forms;
+pub mod gesture;
 pub mod icon;
+pub mod player;
+pub mod progress_bar;
 pub mod scroll;
 pub mod size;
 pub mod svg;
-pub mod progress_bar;
+pub mod undo;
 pub mod wheel;

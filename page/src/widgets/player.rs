@@ -4,9 +4,9 @@
 //! event and registers its moving groups with the player, which moves them.
 
 use crate::browser::window;
-use patternscope::view::number;
 use patternscope::run::Trace;
 use patternscope::session::{Session, Time};
+use patternscope::view::number;
 use patternscope::view::{Dial, Motion};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -27,7 +27,7 @@ pub enum Layer {
 }
 
 /// The kind of animation.
-pub enum Moves {
+pub enum Animation {
     /// Movement between two points.
     Way(Motion),
     /// A shrinking arc.
@@ -38,14 +38,14 @@ pub enum Moves {
 pub struct Mover {
     pub element: Element,
     pub trail: Option<Element>,
-    pub moves: Moves,
+    pub moves: Animation,
 }
 
 impl Mover {
     fn place(&self, now: Time) {
         let motion = match &self.moves {
-            Moves::Way(motion) => motion,
-            Moves::Dial(dial) => {
+            Animation::Way(motion) => motion,
+            Animation::Dial(dial) => {
                 let gone = number(dial.gone(now));
                 let _ = self.element.set_attribute("stroke-dashoffset", &gone);
                 return;

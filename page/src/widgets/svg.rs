@@ -4,8 +4,8 @@
 //! Few shapes change from one event to the next. Each is its own component, so that only the
 //! changed ones are rebuilt and diffed.
 
-use crate::widgets::player::{Layer, Mover, Moves, Player};
-use crate::widgets::gesture::{Phase, Gestures, use_handlers, write_grip, write_target};
+use crate::widgets::gesture::{Gestures, Phase, use_handlers, write_grip, write_target};
+use crate::widgets::player::{Animation, Layer, Mover, Player};
 use patternscope::view::svg::anchor_word;
 use patternscope::view::{Dial, Group, Point, Scene, Shape, Target, Track};
 use std::rc::Rc;
@@ -206,24 +206,24 @@ pub fn number(x: f64) -> AttrValue {
 }
 
 /// Collects a shape's animations in document order.
-fn collect(shape: &Shape, moves: &mut Vec<Moves>) {
+fn collect(shape: &Shape, moves: &mut Vec<Animation>) {
     match shape {
         Shape::Group(group) => {
-            moves.extend(group.motion.map(Moves::Way));
+            moves.extend(group.motion.map(Animation::Way));
             group.shapes.iter().for_each(|shape| collect(shape, moves));
         }
-        Shape::Dial(dial) => moves.push(Moves::Dial(dial.clone())),
+        Shape::Dial(dial) => moves.push(Animation::Dial(dial.clone())),
         _ => {}
     }
 }
 
-fn pair(root: &Element, moves: Vec<Moves>) -> Vec<Mover> {
+fn pair(root: &Element, moves: Vec<Animation>) -> Vec<Mover> {
     let Ok(found) = root.query_selector_all("[data-motion]") else {
         return Vec::new();
     };
     let elements = (0..found.length()).filter_map(|at| found.item(at));
     let elements = elements.filter_map(|node| node.dyn_into::<Element>().ok());
-    let mover = |(element, moves): (Element, Moves)| {
+    let mover = |(element, moves): (Element, Animation)| {
         let trail = element.query_selector(":scope > .trail").ok().flatten();
         Mover { element, trail, moves }
     };

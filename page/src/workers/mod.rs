@@ -13,11 +13,11 @@ mod worker;
 
 use crate::browser::window;
 use crate::chunks::{is_loaded, when_loaded};
-use patternscope::split_point;
 use js_sys::Function;
 use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order};
 use patternscope::session::variants::{Outcome, Variants};
+use patternscope::split_point;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
@@ -28,7 +28,7 @@ const NAME: &str = "search";
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// Spawns a worker (static/boot.js) that calls `handler` with each reply and `lost` if it fails.
+    /// Spawns a worker (static/boot.js) that calls `handler` with each reply and `lost` on failure.
     /// Call the returned function with a pattern and a message to send it, or with no arguments to
     /// terminate the worker.
     #[wasm_bindgen(catch)]

@@ -1,6 +1,6 @@
 //! The worker pool, which assigns jobs to workers and falls back to the main thread.
 
-use super::{OnProgress, max_workers, hire};
+use super::{OnProgress, hire, max_workers};
 use crate::chunks::when_loaded;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
@@ -17,7 +17,7 @@ pub fn begin(number: u32, order: Order, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
         let worker = pool.least_busy();
         pool.tasks.push(Task { number, order, notify, worker });
-        pool.give(number);
+        pool.dispatch(number);
     });
 }
 
@@ -63,7 +63,10 @@ impl Pool {
     fn least_busy(&mut self) -> Option<usize> {
         let busy = |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
         let least = (0..self.workers.len()).min_by_key(|at| busy(*at));
-        if self.is_main_thread_only || least.is_some_and(|at| busy(at) == 0) || self.workers.len() >= max_workers() {
+        if self.is_main_thread_only
+            || least.is_some_and(|at| busy(at) == 0)
+            || self.workers.len() >= max_workers()
+        {
             return least.filter(|_| !self.is_main_thread_only);
         }
         let at = self.workers.len();
@@ -79,7 +82,7 @@ impl Pool {
     }
 
     /// Sends job `number` to its worker, or schedules it on the main thread.
-    fn give(&mut self, number: u32) {
+    fn dispatch(&mut self, number: u32) {
         let Some(task) = self.tasks.iter().find(|task| task.number == number) else { return };
         match task.worker {
             Some(at) => self.send(at, task.order.pattern(), &(number, Some(&task.order))),
@@ -116,7 +119,7 @@ impl Pool {
     }
 
     /// Schedules the next main-thread slice, if there is work left.
-    fn go_on(&mut self) {
+    fn schedule(&mut self) {
         self.timer = (!self.desk.is_empty()).then(|| Timeout::new(0, slice));
     }
 }
@@ -143,7 +146,7 @@ fn lost() {
         let theirs = pool.tasks.iter_mut();
         let theirs = theirs.filter_map(|task| task.worker.take().map(|_| task.number));
         let numbers: Vec<u32> = theirs.collect();
-        numbers.into_iter().for_each(|number| pool.give(number));
+        numbers.into_iter().for_each(|number| pool.dispatch(number));
     });
 }
 
@@ -155,7 +158,7 @@ fn begin_here(number: u32, can: bool) {
     POOL.with_borrow_mut(|pool| {
         if let Some(task) = pool.tasks.iter().find(|task| task.number == number) {
             pool.desk.begin(number, task.order.clone(), &pool.catalog);
-            pool.go_on();
+            pool.schedule();
         }
     });
 }
@@ -165,7 +168,7 @@ fn slice() {
     let until = js_sys::Date::now() + PAGE_MS;
     let report = POOL.with_borrow_mut(|pool| {
         let report = pool.desk.turn(&|| js_sys::Date::now() < until);
-        pool.go_on();
+        pool.schedule();
         report
     });
     if let Some(report) = report {

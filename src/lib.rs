@@ -61,4 +61,5 @@ pub mod run;
 #[doc(hidden)]
 pub mod session;
 pub mod sim;
+mod split;
 pub mod view;

@@ -1,14 +1,14 @@
-//! Guarantees: what holds so far, what is broken and where, what is not promised and why.
+//! The guarantees panel: which hold so far, which are broken and where, and which do not apply.
 
-use crate::panel::{Panel, Stands, go_to};
+use crate::panel::{Highlight, Panel, go_to};
+use crate::text;
 use crate::widgets::icon::icon;
-use crate::words;
 use patternscope::run::trace::Verdict;
 use patternscope::session::verdict::Sign;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// Every property and how it stands at this event.
+/// Lists every guarantee with its status at the current event.
 pub fn guarantees(panel: &Panel) -> Html {
     html! {
         <section class="block" aria-labelledby="guarantees-title" data-test="guarantees">
@@ -33,7 +33,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
         Sign::Holds | Sign::Open => ("unpromised", "bar"),
     };
     let place = now.event.map(|event| html! { <>{ " " }{ go_to(panel, event) }</> });
-    let Stands { enter, leave, class: lit } = panel.stands_for(now.event.map(Target::Event));
+    let Highlight { enter, leave, class: lit } = panel.highlight(now.event.map(Target::Event));
     html! {
         <li class={classes!(class, lit)} data-test="guarantee" onpointerenter={enter}
             onpointerleave={leave}>
@@ -50,7 +50,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                     if now.sign == Sign::Broken {
                         <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
                     }
-                    { words::prose(&ended(words::capital(&now.words))) }
+                    { text::prose(&ended(text::capital(&now.words))) }
                     { place.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {
@@ -64,7 +64,7 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
     }
 }
 
-/// The words with a full stop.
+/// Appends a period if there is none.
 fn ended(words: String) -> String {
     if words.ends_with('.') { words } else { format!("{words}.") }
 }

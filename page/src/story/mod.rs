@@ -1,19 +1,21 @@
-//! The story: the part that is told now, the question it asks, and the one button that goes on.
+//! The story column: the current part, its question, and the button that advances.
 
 pub mod about;
 mod chapters;
+pub mod closing;
 pub mod experiments;
 mod notices;
+mod paragraph;
 pub mod question;
-mod worded;
 
 use crate::deferred::{Region, use_deferred};
 use crate::keys::listen_first;
-use crate::later::{Part, later};
-use crate::panel::{Panel, Stands, Steady};
+use crate::lazy::{Part, lazy};
+use crate::panel::{Highlight, Memo, Panel};
 use crate::practice::way_back;
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::show;
+use paragraph::Paragraph;
 use patternscope::run::trace::NarratedPart;
 use patternscope::run::trace::Source;
 use patternscope::session::tour::{Page, Stop};
@@ -21,13 +23,12 @@ use patternscope::session::{Action, Guess};
 use patternscope::view::Target;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use worded::Worded;
 use yew::prelude::*;
 
-/// Pixels above a part that its bars take, on a phone.
+/// Height of the progress bars above a part on a phone, in pixels.
 const PROGRESS: f64 = 64.0;
 
-/// The column of the story; in free play the way back to it.
+/// The story column. In free play it offers a way back to the story.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
     let session = use_deferred(&panel.session, Region::Story);
@@ -42,7 +43,7 @@ fn Story(panel: &Panel) -> Html {
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
-        // On a low screen the part is below its experiment, and the verdict below the part.
+        // On a short screen, the part and the verdict can be below the fold.
         if part > 1 || asks {
             show(".column > .telling", (PROGRESS, 0.0));
         }
@@ -51,7 +52,7 @@ fn Story(panel: &Panel) -> Html {
             show(".verdict", (0.0, 12.0));
         }
     });
-    // What comes of a change is said above the story.
+    // Notices about a change appear above the story.
     use_effect_with(session.link.experiment(), |_| show(".notice", (0.0, 0.0)));
     html! {
         <>
@@ -59,21 +60,21 @@ fn Story(panel: &Panel) -> Html {
                 { way_back() }
                 { notices::notices(panel) }
                 if session.exercise.is_none() {
-                    <Steady panel={panel.clone()}
-                        part={experiments::what_if as fn(&Panel) -> Html} />
+                    <Memo panel={panel.clone()}
+                        part={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
                 if session.story.is_some() {
                     { free(panel, &page) }
                     { notes(panel) }
                 } else if session.exercise.is_some() {
                     { notes(panel) }
-                    { later(Part::Solve, panel) }
+                    { lazy(Part::Solve, panel) }
                 } else {
                     { progress(panel, &page) }
-                    { told(panel, &page) }
+                    { current_part(panel, &page) }
                     { question::earlier(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
-                        { later(Part::End, panel) }
+                        { lazy(Part::End, panel) }
                     }
                 }
             </div>
@@ -84,7 +85,7 @@ fn Story(panel: &Panel) -> Html {
     }
 }
 
-/// Free play: the story waits, with the experiment it was told of.
+/// The column in free play, with buttons that return to the story.
 fn free(panel: &Panel, page: &Page) -> Html {
     let mut acts = panel.session.trace.acts.iter();
     let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
@@ -121,7 +122,7 @@ fn free(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// What somebody wrote for this moment. It is a text like any other, and says whose it is.
+/// The link author's notes for the current event, as plain text with an attribution.
 pub fn notes(panel: &Panel) -> Html {
     let notes = panel.session.notes_now();
     html! {
@@ -134,8 +135,8 @@ pub fn notes(panel: &Panel) -> Html {
     }
 }
 
-/// What is told now, with its question and what came of answers; of an exercise the task.
-pub fn told(panel: &Panel, page: &Page) -> Html {
+/// The current part with its question and verdicts, or the task during an exercise.
+pub fn current_part(panel: &Panel, page: &Page) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
             <section class="telling" aria-label="Exercise">
@@ -150,7 +151,7 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
         html! {
             <>
                 <h2>{ part.title }</h2>
-                <Worded text={part.text.clone()} panel={panel.clone()} />
+                <Paragraph text={part.text.clone()} panel={panel.clone()} />
                 { for panel.session.part().map(|part| chapters::extras(panel, part)) }
             </>
         }
@@ -179,7 +180,7 @@ pub fn told(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// A bar for every stop, and the list of those that have come.
+/// A bar for each stop, and the list of the parts reached so far.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let stops = session.stops();
@@ -189,13 +190,13 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
             std::cmp::Ordering::Equal => "bar now",
             std::cmp::Ordering::Greater => "bar",
         };
-        let Stands { enter, leave, class: lit } = panel.stands_for(Some(Target::Event(stop.at)));
+        let Highlight { enter, leave, class: lit } = panel.highlight(Some(Target::Event(stop.at)));
         html! {
             <i class={classes!(class, lit)} data-test="beat" onpointerenter={enter}
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
-    // The list beside them leads to the same places.
+    // Hidden from screen readers, because the list of parts has the same links.
     let bars =
         html! { <div class="bars" aria-hidden="true">{ for (1..).zip(&stops).map(bar) }</div> };
     html! {
@@ -221,17 +222,16 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     }
 }
 
-/// Which part is told, and behind that a list of those that have come. It closes when one of them
-/// is chosen, and on escape.
+/// The part counter, which expands into the parts reached so far. It closes on a choice or Escape.
 #[component]
 fn Parts(panel: &Panel) -> Html {
     let list = use_node_ref();
     {
         let list = list.clone();
         use_effect_with((), move |()| {
-            // Before the others: escape leaves the selection and the projector view as they are.
-            let heard = move |action: Action| action == Action::Escape && fold(&list);
-            let listener = listen_first(Callback::from(heard));
+            // Intercept Escape, so that it does not also clear the selection or end a presentation.
+            let handler = move |action: Action| action == Action::Escape && fold(&list);
+            let listener = listen_first(Callback::from(handler));
             move || drop(listener)
         });
     }
@@ -259,7 +259,7 @@ fn Parts(panel: &Panel) -> Html {
     }
 }
 
-/// Closes a list and gives the focus back to what opened it; `false` when it was not open.
+/// Closes a list and refocuses its summary. Returns `false` if it was not open.
 fn fold(list: &NodeRef) -> bool {
     let Some(list) = list.cast::<Element>().filter(|list| list.has_attribute("open")) else {
         return false;
@@ -272,7 +272,7 @@ fn fold(list: &NodeRef) -> bool {
     true
 }
 
-/// Back, and on: always in the same place.
+/// The Back and Next buttons, which always stay in the same place.
 pub fn steps(panel: &Panel) -> Html {
     let is_first = panel.session.cursor <= panel.session.trace.opening;
     html! {
@@ -284,7 +284,7 @@ pub fn steps(panel: &Panel) -> Html {
     }
 }
 
-/// The button that goes on. While a question waits, an answer is what is to be pressed.
+/// The button that advances the story. It is not the primary button while a question is open.
 pub fn onward(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
@@ -313,7 +313,7 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
     }
 }
 
-/// The end of a run: what to try next, what did not come, and what the pattern is for.
+/// The section at the end of a run: experiments to try, parts that did not occur, and "About".
 pub fn end(panel: &Panel) -> Html {
     let session = &panel.session;
     let missed: Vec<&NarratedPart> =
@@ -326,7 +326,7 @@ pub fn end(panel: &Panel) -> Html {
     html! {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
-            <Steady panel={panel.clone()} part={experiments::best as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} part={experiments::best as fn(&Panel) -> Html} />
             <p><button class="inline" data-test="again" onclick={panel.on(Action::Home)}>
                 { "Play the story again" }</button></p>
             if !missed.is_empty() {
@@ -336,7 +336,7 @@ pub fn end(panel: &Panel) -> Html {
                     <ul class="missed">{ for missed.iter().map(part) }</ul>
                 </details>
             }
-            <Steady panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
         </section>
     }
 }

@@ -1,11 +1,14 @@
-//! Parts that every region uses: drawings, hands on them, icons, small forms.
+//! Widgets that every region uses: drawings, gestures, icons and small forms.
 
+pub mod cells;
+pub mod field;
 pub mod forms;
 pub mod gesture;
-pub mod hand;
 pub mod icon;
+pub mod player;
+pub mod progress_bar;
 pub mod scroll;
 pub mod size;
 pub mod svg;
-pub mod underway;
+pub mod undo;
 pub mod wheel;

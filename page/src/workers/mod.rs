@@ -1,82 +1,81 @@
-//! Who works out what takes long: workers beside the page, each the same program without a page
-//! (static/worker.js). Where a browser refuses them, the page does it itself between two frames.
+//! Runs long jobs in web workers, each of which is this program without a page (static/worker.js).
+//! If the browser refuses workers, jobs run on the main thread in time slices.
 //!
 //! ```text
-//! panel ─ Order ─▶ office ─┬─ text ─▶ worker ─ text ─▶ office ─ News ─▶ panel
-//!                          └─ no worker: Desk, 10 ms at a time ─ News ─▶ panel
+//! panel ─ Order ─▶ pool ─┬─ text ─▶ worker ─ text ─▶ pool ─ News ─▶ panel
+//!                        └─ no worker: Desk, 10 ms at a time ─ News ─▶ panel
 //! ```
 //!
-//! In a released page office and worker are a part of the program that no visit waits for.
+//! In a release build, the pool and the worker are a separate chunk that is loaded on demand.
 
-mod office;
+mod pool;
 mod worker;
 
-use crate::address::window;
-use crate::arrival::{is_here, when_there};
-use crate::part::part;
+use crate::browser::window;
+use crate::chunks::{is_loaded, when_loaded};
 use js_sys::Function;
 use patternscope::link::Link;
 use patternscope::session::jobs::{News, Order};
 use patternscope::session::variants::{Outcome, Variants};
+use patternscope::split_point;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-/// How static/boot.js calls that part.
+/// The chunk's name in static/boot.js.
 const NAME: &str = "search";
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// In a page (static/boot.js): begins a worker that calls `heard` with every answer and `lost`
-    /// when it fails. The result is called with a pattern and a message for the worker, or with
-    /// nothing to end it.
+    /// Spawns a worker (static/boot.js) that calls `handler` with each reply and `lost` on failure.
+    /// Call the returned function with a pattern and a message to send it, or with no arguments to
+    /// terminate the worker.
     #[wasm_bindgen(catch)]
-    pub fn hire(heard: &JsValue, lost: &JsValue) -> Result<Function, JsValue>;
-    /// In a worker (static/worker.js): `take` gets every message from now on.
+    pub fn hire(handler: &JsValue, lost: &JsValue) -> Result<Function, JsValue>;
+    /// Registers a worker's message handler (static/worker.js).
     fn serve(take: &JsValue);
 }
 
-/// Gets all news of an order, and whether it is the last.
-type Told = Callback<(News, bool)>;
+/// Receives each progress report of a job, and whether it is the last.
+type OnProgress = Callback<(News, bool)>;
 
-/// Something that is being worked out, by its number. Dropped, it is given up.
+/// A handle to a running job. Dropping it cancels the job.
 pub struct Job(Rc<u32>);
 
 impl Drop for Job {
     fn drop(&mut self) {
-        if is_here(NAME) {
-            call(&Call::GiveUp(*self.0));
+        if is_loaded(NAME) {
+            call(&Call::Cancel(*self.0));
         }
     }
 }
 
-/// Has `order` worked out.
-pub fn begin(order: Order, told: Told) -> Job {
+/// Starts a job.
+pub fn begin(order: Order, notify: OnProgress) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
     let job = Job(Rc::new(NEXT.fetch_add(1, Ordering::Relaxed)));
     let wanted = Rc::downgrade(&job.0);
-    when_there(NAME, move |came| match wanted.upgrade() {
-        Some(number) if came => call(&Call::Begin(*number, &order, &told)),
-        Some(_) => told.emit((News::Unknown, true)),
+    when_loaded(NAME, move |loaded| match wanted.upgrade() {
+        Some(number) if loaded => call(&Call::Begin(*number, &order, &notify)),
+        Some(_) => notify.emit((News::Unknown, true)),
         None => {}
     });
     job
 }
 
-/// Has the runs made that a comparison still lacks. `told` gets the place of each and what it
-/// says.
-pub fn compare(variants: &Variants, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
-    outcomes(variants.open(), told)
+/// Starts the runs that a comparison still lacks. `notify` gets the index and the outcome of each.
+pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
+    outcomes(variants.open(), notify)
 }
 
-/// Has these runs made. `told` gets the index and the outcome of each.
-pub fn outcomes(runs: Vec<(usize, Link)>, told: &Callback<(usize, Outcome)>) -> Vec<Job> {
+/// Starts these runs. `notify` gets the index and the outcome of each.
+pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
-        let told = told.clone();
+        let notify = notify.clone();
         let news = Callback::from(move |(news, _)| {
             if let News::Compared(outcome) = news {
-                told.emit((at, outcome));
+                notify.emit((at, outcome));
             }
         });
         begin(Order::Compare(link), news)
@@ -84,31 +83,31 @@ pub fn outcomes(runs: Vec<(usize, Link)>, told: &Callback<(usize, Outcome)>) -> 
     runs.into_iter().map(job).collect()
 }
 
-/// How many can work at the same time: one for each core but one, which is the page's.
-pub fn hands() -> usize {
+/// Returns the maximum number of workers: one per core, leaving one core for the page.
+pub fn max_workers() -> usize {
     (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
 }
 
-/// What a worker does instead of showing a page.
-pub fn serve_orders() {
+/// The entry point of a worker.
+pub fn serve_jobs() {
     let take = Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Take(&message)));
     serve(&take.into_js_value());
 }
 
-/// The only ways into the part.
+/// The only calls into the chunk.
 #[derive(Copy, Clone)]
 enum Call<'c> {
-    Begin(u32, &'c Order, &'c Told),
-    GiveUp(u32),
+    Begin(u32, &'c Order, &'c OnProgress),
+    Cancel(u32),
     Take(&'c JsValue),
 }
 
 fn inside(call: &Call<'_>) {
     match *call {
-        Call::Begin(number, order, told) => office::begin(number, order.clone(), told.clone()),
-        Call::GiveUp(number) => office::give_up(number),
+        Call::Begin(number, order, notify) => pool::begin(number, order.clone(), notify.clone()),
+        Call::Cancel(number) => pool::cancel(number),
         Call::Take(message) => worker::take(message),
     }
 }
 
-part!("search": fn call(what: &Call<'_>) -> () = inside);
+split_point!("search", fn call(what: &Call<'_>) -> () = inside);

@@ -1,18 +1,19 @@
-//! The home page, and the pages that are read: the guide's markup in the frame of the lab.
+//! The home page and the guide's pages, inside the lab's header.
 //!
-//! A released page has the home page before the engine comes, with pictures of real runs in it.
-//! They are kept for when the reader comes back; where there are none they are drawn one by one.
+//! A release build serves a static home page with pictures of real runs before the engine loads.
+//! The pictures are cached for when the reader returns. Missing ones are drawn one at a time.
 
-use crate::Begin;
-use crate::address::window;
+use crate::browser::set_title;
+use crate::browser::window;
+use crate::context::AppContext;
+use crate::exercise::grading::Grading;
 use crate::exercise::list::All;
-use crate::exercise::mark::Mark;
 use crate::header::brand;
-use crate::later::{Later, Part};
+use crate::lazy::{Lazy, Part};
 use crate::practice::{self, Practice};
 use crate::progress::progress;
+use crate::text::raw;
 use crate::theme::ThemeButton;
-use crate::words::set_title;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,
@@ -27,7 +28,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
-    /// The posters by the names of their patterns, and the live scene.
+    /// The posters by pattern name, and the live scene.
     static PICTURES: RefCell<Vec<(&'static str, Rc<str>)>> = const { RefCell::new(Vec::new()) };
     /// Markup of the links to the static documents. Empty in a development build, which has none.
     static DOCUMENTS: RefCell<String> = const { RefCell::new(String::new()) };
@@ -75,7 +76,7 @@ fn drawn(pattern: &str) -> Option<Rc<str>> {
     PICTURES.with_borrow(own)
 }
 
-/// How far the reader has come with `pattern`.
+/// Returns the reader's progress in `pattern`.
 fn standing(pattern: &str) -> Standing {
     let progress = progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
@@ -91,7 +92,7 @@ fn bookmark(pattern: &str) -> Option<Link> {
     progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
 }
 
-/// The frame around everything that is not a pattern.
+/// Wraps a page that is not a pattern in the site header.
 pub fn frame(inner: Html) -> Html {
     let link = |page: Page, words: &'static str| {
         html! { <a href={format!("#/{}", page.name())}>{ words }</a> }
@@ -115,24 +116,23 @@ pub fn frame(inner: Html) -> Html {
     }
 }
 
-/// The properties of a page that is read.
 #[derive(Properties, PartialEq)]
 pub struct Reading {
-    pub begin: Begin,
+    pub context: AppContext,
     pub link: Link,
 }
 
-/// The catalog as a way in.
+/// The home page, which lists the catalog.
 #[component]
-pub fn Home(Begin { catalog }: &Begin) -> Html {
+pub fn Home(AppContext { catalog }: &AppContext) -> Html {
     use_effect_with((), |()| practice::leave());
     let count = use_state(|| 0);
     {
-        // One a frame, so that the page is there first.
+        // Draw one picture per frame, so that the page appears first.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
             let missing = picture_names()
-                .find(|(name, pattern)| drawn(name).is_none() && super::arrival::is_here(pattern));
+                .find(|(name, pattern)| drawn(name).is_none() && crate::chunks::is_loaded(pattern));
             let timeout = missing.map(|(name, _)| {
                 Timeout::new(0, move || {
                     draw(&catalog, name);
@@ -149,17 +149,12 @@ pub fn Home(Begin { catalog }: &Begin) -> Html {
     html! { <main class="home">{ raw(markup) }</main> }
 }
 
-/// Markup that was escaped where it was made.
-pub fn raw(markup: String) -> Html {
-    Html::from_html_unchecked(AttrValue::from(markup))
-}
-
-/// What stands at `#/` and at addresses that are no pattern's.
-pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Html {
-    // Only a name is asked for here: the pages and their texts come later.
+/// The view for `#/` and for any address that does not name a pattern.
+pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
+    // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Later key="log" part={Part::Log(begin.clone())} /> },
-        _ => html! { <Later part={Part::Read(begin.clone(), link.clone())} /> },
+        Some(Page::Log) => html! { <Lazy key="log" part={Part::Log(context.clone())} /> },
+        _ => html! { <Lazy part={Part::Read(context.clone(), link.clone())} /> },
     };
     frame(html! {
         <>
@@ -173,27 +168,27 @@ pub fn reading(begin: &Begin, link: &Link, complaint: Option<&Complaint>) -> Htm
     })
 }
 
-/// The page that is read at `link`, or the way in.
+/// The guide page that `link` names, or else the home page.
 #[component]
-pub fn Read(Reading { begin, link }: &Reading) -> Html {
+pub fn Read(Reading { context, link }: &Reading) -> Html {
     let page = Page::named(&link.pattern);
     use_effect_with(page, |page| {
         let title = page.map(|page| format!("{} · patternscope", page.title()));
         set_title(title.as_deref().unwrap_or("patternscope"));
     });
-    let Some(page) = page else { return html! { <Home ..begin.clone() /> } };
+    let Some(page) = page else { return html! { <Home ..context.clone() /> } };
     match page {
         Page::Interview => {
             let topic = link.param("topic").unwrap_or_default().to_string();
-            html! { <Practice begin={begin.clone()} {topic} /> }
+            html! { <Practice context={context.clone()} {topic} /> }
         }
         Page::Exercises => html! { <All /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();
-            html! { <Mark begin={begin.clone()} {exercise} /> }
+            html! { <Grading context={context.clone()} {exercise} /> }
         }
         page => html! {
-            <main>{ raw(pages::page(page, &begin.catalog, Place::Lab).into_string()) }</main>
+            <main>{ raw(pages::page(page, &context.catalog, Place::Lab).into_string()) }</main>
         },
     }
 }

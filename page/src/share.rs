@@ -1,10 +1,10 @@
-//! Share: links, an embed, pictures and texts of what is seen, in a dialog of the header.
+//! The share dialog: links, embed code and exports.
 //!
-//! The browser's own modal dialog moves the focus in, keeps it there, and gives it back when
-//! Escape or a click beside it closes the dialog. What is shared is what was seen on opening.
+//! It is a native modal dialog, so the browser traps the focus and restores it when Escape or a
+//! click outside closes the dialog. It shares the session as it was when it opened.
 
-use crate::address::window;
-use crate::exercise::make::{Draft, Make};
+use crate::browser::window;
+use crate::exercise::editor::{Draft, Make};
 use crate::film::Film;
 use crate::panel::Panel;
 use crate::save::{self, File};
@@ -19,79 +19,83 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The dialog while it is open.
+/// The state of the open dialog.
 #[derive(Clone, PartialEq)]
 struct Open {
-    /// What was seen on opening it.
+    /// The session at the time the dialog was opened.
     session: Rc<Session>,
-    /// Which link is shown.
-    link: What,
-    /// What a frame shows beside the stage.
+    /// The kind of link that is shown.
+    link: CopyKind,
+    /// The view that an embed shows beside the stage.
     part: Embed,
-    /// What came of the last click.
-    news: String,
+    /// The status message of the last action.
+    status: String,
 }
 
-/// What can be copied.
+/// A text that can be copied.
 #[derive(Copy, Clone, PartialEq)]
-enum What {
+enum CopyKind {
     Moment,
     Start,
     Embed,
 }
 
-impl What {
+impl CopyKind {
     fn words(self) -> &'static str {
         match self {
-            What::Moment => "link to this moment",
-            What::Start => "link to the start",
-            What::Embed => "embed code",
+            CopyKind::Moment => "link to this moment",
+            CopyKind::Start => "link to the start",
+            CopyKind::Embed => "embed code",
         }
     }
 
     fn text(self, session: &Session, part: Embed) -> String {
         let link = session.share();
         match self {
-            What::Moment => address(&link.address()),
-            What::Start => address(&Link { at: None, select: None, with: None, ..link }.address()),
-            What::Embed => embed(session, link, part),
+            CopyKind::Moment => address(&link.address()),
+            CopyKind::Start => {
+                address(&Link { at: None, select: None, with: None, ..link }.address())
+            }
+            CopyKind::Embed => embed(session, link, part),
         }
     }
 }
 
-/// What a button does, and its name in tests.
-type Deed = (Does, &'static str);
+/// A button's action and its test id.
+type Button = (Effect, &'static str);
 
 #[derive(Copy, Clone, PartialEq)]
-enum Does {
-    Copy(What),
+enum Effect {
+    Copy(CopyKind),
     Save(File),
 }
 
-const LINKS: &[Deed] =
-    &[(Does::Copy(What::Moment), "copy-moment"), (Does::Copy(What::Start), "copy-start")];
-const EMBED: &[Deed] = &[(Does::Copy(What::Embed), "copy-embed")];
-const FILES: &[(&str, &[Deed])] = &[
+const LINKS: &[Button] = &[
+    (Effect::Copy(CopyKind::Moment), "copy-moment"),
+    (Effect::Copy(CopyKind::Start), "copy-start"),
+];
+const EMBED: &[Button] = &[(Effect::Copy(CopyKind::Embed), "copy-embed")];
+const FILES: &[(&str, &[Button])] = &[
     (
         "Diagram",
         &[
-            (Does::Save(File::Svg(Sheet::Diagram)), "save-diagram-svg"),
-            (Does::Save(File::Png(Sheet::Diagram)), "save-diagram-png"),
+            (Effect::Save(File::Svg(Sheet::Diagram)), "save-diagram-svg"),
+            (Effect::Save(File::Png(Sheet::Diagram)), "save-diagram-png"),
         ],
     ),
     (
         "Stage",
         &[
-            (Does::Save(File::Svg(Sheet::Stage)), "save-stage-svg"),
-            (Does::Save(File::Png(Sheet::Stage)), "save-stage-png"),
+            (Effect::Save(File::Svg(Sheet::Stage)), "save-stage-svg"),
+            (Effect::Save(File::Png(Sheet::Stage)), "save-stage-png"),
         ],
     ),
     (
         "Run",
         &[
-            (Does::Save(File::Json), "save-json"),
-            (Does::Save(File::Mermaid), "save-mermaid"),
-            (Does::Save(File::Shiviz), "save-shiviz"),
+            (Effect::Save(File::Json), "save-json"),
+            (Effect::Save(File::Mermaid), "save-mermaid"),
+            (Effect::Save(File::Shiviz), "save-shiviz"),
         ],
     ),
 ];
@@ -100,7 +104,7 @@ const FILES: &[(&str, &[Deed])] = &[
 #[component]
 pub fn Share(panel: &Panel) -> Html {
     let open = use_state(|| None::<Open>);
-    // What is prepared for others outlives the dialog: between two notes one goes elsewhere.
+    // The draft outlives the dialog, because the user closes it to move between notes.
     let (making, draft) = (use_state(|| false), use_state(Draft::default));
     let dialog = use_node_ref();
     use_own_keys(open.is_some());
@@ -116,15 +120,15 @@ pub fn Share(panel: &Panel) -> Html {
         let (open, session) = (open.clone(), panel.session.clone());
         move |_: MouseEvent| {
             let session = session.clone();
-            let (link, part) = (What::Moment, Embed::Run);
-            open.set(Some(Open { session, link, part, news: String::new() }));
+            let (link, part) = (CopyKind::Moment, Embed::Run);
+            open.set(Some(Open { session, link, part, status: String::new() }));
         }
     };
     let onclose = {
         let open = open.clone();
         move |_: Event| open.set(None)
     };
-    // The dialog itself is clicked beside what it holds, and on the button that closes it.
+    // Close on a click on the backdrop or on the close button.
     let close = {
         let dialog = dialog.clone();
         move |event: MouseEvent| {
@@ -137,7 +141,7 @@ pub fn Share(panel: &Panel) -> Html {
             }
         }
     };
-    // Keys mean something else while the dialog is open; what the browser makes of them stays.
+    // Disable the page's shortcuts in the dialog, but keep the browser's default handling.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <div class="share">
@@ -160,8 +164,8 @@ pub fn Share(panel: &Panel) -> Html {
     }
 }
 
-/// While the dialog is open all keys are its own, also when nothing in it has the focus: a button
-/// that is gone has taken it along. Otherwise the page would use escape, and the dialog stay open.
+/// Blocks the page's shortcuts while the dialog is open, even if the focus was lost with a removed
+/// button. Otherwise the page would consume Escape and the dialog would stay open.
 #[hook]
 fn use_own_keys(is_open: bool) {
     use_effect_with(is_open, |is_open| {
@@ -196,7 +200,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
         return Html::default();
     };
     let making = making.setter();
-    let rows = FILES.iter().map(|(name, deeds)| row(state, open, name, deeds));
+    let rows = FILES.iter().map(|(name, buttons)| row(state, open, name, buttons));
     html! {
         <div class="inside">
             <div class="title">
@@ -206,7 +210,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
             </div>
             { field("share-link", "shared-link", open.link, open) }
             { row(state, open, "", LINKS) }
-            { field("share-embed", "embed-code", What::Embed, open) }
+            { field("share-embed", "embed-code", CopyKind::Embed, open) }
             { parts(state, open) }
             { row(state, open, "", EMBED) }
             <h3>{ "For a course" }</h3>
@@ -225,29 +229,29 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
             if let Some(caution) = save::caution(&open.session) {
                 <p class="hint" data-test="caution">{ caution }</p>
             }
-            <p role="status" data-test="share-status">{ &open.news }</p>
+            <p role="status" data-test="share-status">{ &open.status }</p>
         </div>
     }
 }
 
-/// A text to be copied, by hand too: it is selected whenever it has the focus.
-fn field(id: &'static str, test: &'static str, what: What, open: &Open) -> Html {
+/// A read-only field that selects its text on focus, for copying by hand.
+fn field(id: &'static str, test: &'static str, what: CopyKind, open: &Open) -> Html {
     let label = match what {
-        What::Embed => "Embed code, for another page",
-        What::Moment => "Link to this moment",
-        What::Start => "Link to the start",
+        CopyKind::Embed => "Embed code, for another page",
+        CopyKind::Moment => "Link to this moment",
+        CopyKind::Start => "Link to the start",
     };
     html! {
         <>
             <label for={id}>{ label }</label>
             <input {id} class="text mono" readonly=true onfocus={select_all}
-                autofocus={what != What::Embed} value={what.text(&open.session, open.part)}
+                autofocus={what != CopyKind::Embed} value={what.text(&open.session, open.part)}
                 data-test={test} />
         </>
     }
 }
 
-/// What a frame shows beside the stage.
+/// The selector for the view that an embed shows beside the stage.
 fn parts(state: &UseStateHandle<Option<Open>>, open: &Open) -> Html {
     let trace = &open.session.trace;
     let offered = [
@@ -276,12 +280,12 @@ fn row(
     state: &UseStateHandle<Option<Open>>,
     open: &Open,
     name: &'static str,
-    deeds: &'static [Deed],
+    buttons: &'static [Button],
 ) -> Html {
-    let button = |(does, test): &Deed| {
+    let button = |(does, test): &Button| {
         let (text, label) = match does {
-            Does::Copy(what) => (format!("Copy {}", what.words()), None),
-            Does::Save(file) => (file.format().to_string(), Some(file.words())),
+            Effect::Copy(what) => (format!("Copy {}", what.words()), None),
+            Effect::Save(file) => (file.format().to_string(), Some(file.words())),
         };
         let (does, state, open) = (*does, state.clone(), open.clone());
         let onclick = move |_: MouseEvent| act(does, &state, &open);
@@ -296,21 +300,21 @@ fn row(
             if !name.is_empty() {
                 <span class="name">{ name }</span>
             }
-            { for deeds.iter().map(button) }
+            { for buttons.iter().map(button) }
         </div>
     }
 }
 
-fn act(does: Does, state: &UseStateHandle<Option<Open>>, open: &Open) {
+fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
     let (state, mut next) = (state.setter(), open.clone());
     let what = match does {
-        Does::Copy(what) => what,
-        Does::Save(file) => {
-            let told = move |news| state.set(Some(Open { news, ..next.clone() }));
-            return save::save(&open.session, file, Callback::from(told));
+        Effect::Copy(what) => what,
+        Effect::Save(file) => {
+            let notify = move |status| state.set(Some(Open { status, ..next.clone() }));
+            return save::save(&open.session, file, Callback::from(notify));
         }
     };
-    if what != What::Embed {
+    if what != CopyKind::Embed {
         next.link = what;
     }
     let text = what.text(&open.session, open.part);
@@ -319,21 +323,22 @@ fn act(does: Does, state: &UseStateHandle<Option<Open>>, open: &Open) {
         &text,
         Callback::from(move |copied| {
             let words = what.words();
-            let news = match copied {
+            let status = match copied {
                 true => format!("The {words} is copied."),
                 false => {
                     select(what, &shown);
                     format!("The browser does not let the page copy. The {words} is selected.")
                 }
             };
-            state.set(Some(Open { news, ..next.clone() }));
+            state.set(Some(Open { status, ..next.clone() }));
         }),
     );
 }
 
-/// Selects what the browser refused to copy. The page shows it in a moment; it is needed now.
-fn select(what: What, text: &str) {
-    let id = if what == What::Embed { "share-embed" } else { "share-link" };
+/// Selects text that the browser refused to copy. Sets the value directly, ahead of the next
+/// render.
+fn select(what: CopyKind, text: &str) {
+    let id = if what == CopyKind::Embed { "share-embed" } else { "share-link" };
     let element = window().document().and_then(|document| document.get_element_by_id(id));
     if let Some(field) = element.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
         field.set_value(text);
@@ -349,15 +354,15 @@ fn select_all(event: FocusEvent) {
     }
 }
 
-/// The whole address with another fragment.
+/// Returns the page's URL with `link` as its fragment.
 fn address(link: &str) -> String {
     let href = window().location().href().unwrap_or_default();
     let page = href.split('#').next().unwrap_or_default();
     format!("{page}#{link}")
 }
 
-/// A frame for another page that shows the run and one thing beside it. Nothing there would say
-/// whether the run is reproduced, so its link carries no digest.
+/// Returns the iframe code for embedding the run. The link has no digest, because an embed does not
+/// report whether the run was reproduced.
 fn embed(session: &Session, link: Link, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..link };
     let address = address(&link.address());

@@ -1,8 +1,8 @@
-//! Draws a scene, and animates the way from one scene to the next.
+//! Draws a scene and animates the transition to the next one.
 
 use super::patch::{Group, Handle, sync};
-use crate::address::window;
-use crate::motion::reduced_motion;
+use crate::browser::window;
+use crate::widgets::player::reduced_motion;
 use patternscope::draw::{Capsule, Item, Scene};
 use patternscope::view::stage::frame;
 use std::rc::Rc;
@@ -111,7 +111,7 @@ impl Component for Animation {
 }
 
 impl Animation {
-    /// Brings the elements in step with the scene that is shown.
+    /// Updates the DOM to match the current frame.
     fn draw(&mut self, ctx: &Context<Self>) {
         let scene = &self.shown;
         let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();

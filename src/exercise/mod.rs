@@ -10,7 +10,9 @@
 //!
 //! A pattern declares its exercises in `exercises.txt`. A link either names one of them, as in
 //! `exercise=stale-read`, or defines a custom exercise inline, with its own `task` text.
+//! An [`assignment`] gives each student a variant of a built-in exercise.
 
+pub mod assignment;
 mod attempt;
 mod budget;
 mod condition;
@@ -61,7 +63,7 @@ pub struct Exercise {
     pub may: Vec<Allowed>,
     /// Errors in the exercise's definition.
     pub wrong: Vec<String>,
-    /// A candidate solution (settings and interventions), used only by the solver.
+    /// A candidate solution (settings and interventions), for the solver and for tests.
     solution: Option<Link>,
     /// Conditions on how the goals are reached.
     conditions: Vec<Condition>,
@@ -84,6 +86,8 @@ pub struct Exercise {
 /// A `like` line declares a variant for more practice. It has three parts: the differences from
 /// `run`, the task if its wording differs, and a solution in link syntax. The solution helps the
 /// [`solver`], which finds only short ones by itself.
+///
+/// The lines `vary`, `let`, `assign` and `practice` declare the variants of an [`assignment`].
 struct Section<'t> {
     id: &'t str,
     title: &'t str,
@@ -101,6 +105,10 @@ impl<'t> Section<'t> {
             }
         }
         all
+    }
+
+    fn find(text: &'t str, name: &str) -> Option<Section<'t>> {
+        Section::all(text).into_iter().find(|one| one.id == name)
     }
 
     fn every(&self, name: &str) -> impl Iterator<Item = &'t str> {
@@ -123,7 +131,7 @@ impl<'t> Section<'t> {
     fn exercise(&self, pattern: &str, variant: Option<u32>) -> Exercise {
         let run = |query: &str| Link::parse(&format!("{pattern}?{query}"));
         let mut link = run(self.one("run"));
-        let (mut task, mut solution) = (self.one("task"), None);
+        let (mut task, mut solution) = (self.one("task"), self.every("solution").next().map(run));
         if let Some((like, seed)) = variant.and_then(|number| self.like(number)) {
             let mut parts = like.split('|').map(str::trim);
             let mut part = || parts.next().filter(|part| !part.is_empty());
@@ -179,22 +187,24 @@ pub fn declared(pattern: &str, text: &str) -> Vec<Exercise> {
 }
 
 /// Returns the exercise in `text` with this `id`. `stale-read.7` is variant 7 of `stale-read`.
+/// See [`assignment`] for the ids of students' variants.
 pub fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
+    if assignment::is_assignment(id) || assignment::student_of(id).is_some() {
+        return assignment::named(pattern, text, id);
+    }
     let (name, variant) = match id.split_once('.') {
         Some((name, number)) => (name, Some(number.parse::<u32>().ok().filter(|it| *it > 0)?)),
         None => (id, None),
     };
-    let all = Section::all(text);
-    let one = all.iter().find(|one| one.id == name)?;
+    let one = Section::find(text, name)?;
     (variant.is_none() || one.every("like").next().is_some())
         .then(|| one.exercise(pattern, variant))
 }
 
 /// Whether the exercise `id` has variants.
 pub fn has_more(text: &str, id: &str) -> bool {
-    let name = id.split('.').next().unwrap_or_default();
-    let all = Section::all(text);
-    all.iter().any(|one| one.id == name && one.every("like").next().is_some())
+    let one = Section::find(text, assignment::base_name(id));
+    one.is_some_and(|one| one.every("like").next().is_some())
 }
 
 impl Exercise {

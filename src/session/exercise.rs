@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::progress::Progress;
-use crate::exercise::{Allowed, Attempt, Exercise, Words};
+use crate::exercise::{Allowed, Attempt, Exercise, Words, assignment};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
 use crate::run::trace::{RecordKind, Source};
@@ -48,10 +48,13 @@ impl Session {
             && self.solved_with().is_some()
     }
 
-    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none.
+    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none, and a
+    /// student's variant counts as the exercise itself.
     fn progress_name(&self) -> Option<String> {
         let exercise = self.exercise.as_ref().filter(|it| !it.is_own())?;
-        Some(format!("{}.{}", self.link.pattern, exercise.id))
+        let id = exercise.id.as_str();
+        let name = assignment::student_of(id).map_or(id, |_| assignment::base_name(id));
+        Some(format!("{}.{name}", self.link.pattern))
     }
 
     fn solved_with(&self) -> Option<u32> {

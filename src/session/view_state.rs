@@ -3,6 +3,7 @@
 use super::chapters::split_part;
 use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
+use crate::exercise::assignment;
 use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::{CommandSpec, Params, inspect};
 use crate::link::{Complaint, Link, intervention};
@@ -110,7 +111,9 @@ impl Session {
         self.pending_parts = 0;
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
-            let why = "this pattern has no exercise of this name";
+            let bad_id = assignment::student_of(id).map(assignment::normalize_id);
+            let bad_id = bad_id.and_then(Result::err);
+            let why = bad_id.as_deref().unwrap_or("this pattern has no exercise of this name");
             self.complaints.push(Complaint::new(&format!("exercise={id}"), why));
         }
         let (notes, complaints) = notes::read(&self.link.notes, last);

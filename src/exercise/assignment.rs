@@ -1,0 +1,139 @@
+//! Assignments: a variant of a built-in exercise for each student.
+//!
+//! ```text
+//! exercise=stale-read.assigned       the assignment link, which asks for a student ID
+//! exercise=stale-read.id.s1234567    that student's variant
+//! ```
+//!
+//! An exercise declares a finite set of variants (`variants.rs`). A hash of the student ID and the
+//! exercise's name picks one, so the page and the grader agree without storing anything.
+
+mod template;
+mod variants;
+
+use super::{Exercise, Section};
+use crate::link::Link;
+use variants::Variants;
+
+/// Maximum number of characters in a student ID.
+pub const ID_LENGTH_MAX: usize = 100;
+
+/// The characters that a student ID may have besides letters and digits.
+const ID_PUNCTUATION: &str = ".-_@+/'";
+/// The suffix of an assignment's id.
+const ASSIGNED: &str = "assigned";
+/// The task of an assignment.
+const ASSIGNED_TASK: &str =
+    "Each student gets a variant of this exercise. Enter your student ID to see your task.";
+/// The text before the student ID in a variant's id.
+const STUDENT: &str = "id.";
+
+/// Returns the canonical form of a student ID: in lower case and without spaces. The error is a
+/// message for the user.
+///
+/// ```
+/// use patternscope::exercise::assignment::normalize_id;
+///
+/// assert_eq!(normalize_id(" Ada@Example.edu ").as_deref(), Ok("ada@example.edu"));
+/// assert!(normalize_id("").is_err());
+/// ```
+pub fn normalize_id(typed: &str) -> Result<String, String> {
+    let visible = typed.chars().filter(|c| !c.is_whitespace());
+    let id: String = visible.flat_map(char::to_lowercase).take(ID_LENGTH_MAX + 1).collect();
+    if id.is_empty() {
+        return Err("the student ID is empty".to_string());
+    }
+    if id.chars().count() > ID_LENGTH_MAX {
+        return Err(format!("the student ID is longer than {ID_LENGTH_MAX} characters"));
+    }
+    if let Some(other) = id.chars().find(|c| !c.is_alphanumeric() && !ID_PUNCTUATION.contains(*c)) {
+        return Err(format!(
+            "the student ID contains “{other}”, but only letters, digits and . - _ @ + / ' are \
+             allowed"
+        ));
+    }
+    if !id.contains(char::is_alphanumeric) {
+        return Err("the student ID has no letter or digit".to_string());
+    }
+    Ok(id)
+}
+
+/// Returns the name of the built-in exercise that `id` belongs to, without any variant.
+pub fn base_name(id: &str) -> &str {
+    id.split_once('.').map_or(id, |(name, _)| name)
+}
+
+/// Returns the id of the assignment for `exercise`, which may be the id of any of its variants.
+pub fn assignment_id(exercise: &str) -> String {
+    format!("{}.{ASSIGNED}", base_name(exercise))
+}
+
+/// Whether `id` is that of an assignment, which asks for a student ID.
+pub fn is_assignment(id: &str) -> bool {
+    id.split_once('.').is_some_and(|(_, suffix)| suffix == ASSIGNED)
+}
+
+/// Returns the id of a student's variant of `exercise`, which may be the id of its assignment or of
+/// another variant. If [`normalize_id`] rejects `student`, the result names no exercise.
+pub fn variant_id(exercise: &str, student: &str) -> String {
+    let normalized = normalize_id(student);
+    format!("{}.{STUDENT}{}", base_name(exercise), normalized.as_deref().unwrap_or(student))
+}
+
+/// Returns the student ID in the id of a student's variant, as it is written there.
+pub fn student_of(id: &str) -> Option<&str> {
+    id.split_once('.')?.1.strip_prefix(STUDENT)
+}
+
+/// Whether one solution fits so many variants of the exercise `name` that it should not be graded.
+/// `text` is the pattern's `exercises.txt`.
+pub fn is_practice_only(text: &str, name: &str) -> bool {
+    practice_reason(text, name).is_some()
+}
+
+/// Returns a sentence that says why the exercise `name` is for practice only, if it is.
+pub fn practice_reason<'t>(text: &'t str, name: &str) -> Option<&'t str> {
+    Section::find(text, base_name(name))?.every("practice").next()
+}
+
+/// Returns the link to a run that solves a variant, or `None` if `exercise` declares no solution.
+pub fn reference_solution(exercise: &Exercise) -> Option<Link> {
+    let solution = exercise.solution.as_ref()?;
+    Some(exercise.brief(&exercise.run(solution)))
+}
+
+/// Returns the number of variants that students can get of the exercise `name`.
+pub fn variant_count(text: &str, name: &str) -> u32 {
+    Section::find(text, base_name(name)).map_or(0, |one| Variants::of(&one).count())
+}
+
+/// Returns the index of the variant that the student in `id` gets. Students with the same index
+/// have the same task.
+pub fn variant_index(text: &str, id: &str) -> Option<u32> {
+    let student = normalize_id(student_of(id)?).ok()?;
+    let count = u64::from(variant_count(text, id));
+    Some(hash(base_name(id), &student).checked_rem(count)? as u32)
+}
+
+/// Returns the assignment or the student's variant that `id` names.
+pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
+    let section = Section::find(text, base_name(id))?;
+    let variants = Variants::of(&section);
+    if is_assignment(id) {
+        // The budget is empty, because there is nothing to solve until the student is known.
+        let exercise = section.exercise(pattern, None);
+        let (id, task) = (id.to_string(), ASSIGNED_TASK.to_string());
+        let exercise = Exercise { id, task, may: Vec::new(), least: None, ..exercise };
+        return (variants.count() > 0).then_some(exercise);
+    }
+    let exercise = variants.exercise(pattern, variant_index(text, id)?);
+    Some(Exercise { id: variant_id(id, student_of(id)?), ..exercise })
+}
+
+/// Hashes an exercise's name and a student ID with FNV-1a and the SplitMix64 finalizer. Hand-ins
+/// depend on the result, so it must never change.
+fn hash(name: &str, student: &str) -> u64 {
+    let bytes = name.bytes().chain([0]).chain(student.bytes());
+    let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    crate::sim::random::mix(bytes.fold(0xcbf2_9ce4_8422_2325, step))
+}

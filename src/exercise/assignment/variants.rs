@@ -1,0 +1,97 @@
+//! The variants of an exercise: every combination of the choices in its `vary` lines.
+//!
+//! ```text
+//! vary t = 200..2000 by 200                 a range, with both ends
+//! vary from to = A B | B C                  alternatives, here for two names at once
+//! let late = {t + 40}                       a derived value, see `template.rs`
+//! assign run n=3&given={t}ms.write.{from}…  replaces the exercise's `run` line
+//! assign solution do={late}ms.read.{to}     a solution, in link syntax
+//! ```
+//!
+//! `assign` can replace the lines `run`, `task`, `hint`, `solved` and `need`.
+
+use super::template::Scope;
+use crate::exercise::{Exercise, Section};
+
+/// The variants that one section of an `exercises.txt` declares.
+pub(super) struct Variants<'d> {
+    section: &'d Section<'d>,
+    choices: Vec<Choice<'d>>,
+}
+
+/// A `vary` line.
+struct Choice<'d> {
+    names: &'d str,
+    /// The alternatives. Each has one word for each name.
+    rows: Vec<String>,
+}
+
+impl<'d> Choice<'d> {
+    fn parse(line: &'d str) -> Choice<'d> {
+        let (names, values) = line.split_once(" = ").unwrap_or((line, ""));
+        let rows = range(values).unwrap_or_else(|| values.split('|').map(String::from).collect());
+        Choice { names, rows }
+    }
+}
+
+/// Lists the numbers of `1..5` or `100..900 by 200`. Returns `None` for other text or no numbers.
+fn range(text: &str) -> Option<Vec<String>> {
+    let (bounds, step) = text.split_once(" by ").unwrap_or((text, "1"));
+    let (first, last) = bounds.split_once("..")?;
+    let (first, last): (i64, i64) = (first.parse().ok()?, last.parse().ok()?);
+    let step: usize = step.parse().ok().filter(|step| *step > 0)?;
+    (first <= last).then(|| (first..=last).step_by(step).map(|it| it.to_string()).collect())
+}
+
+impl<'d> Variants<'d> {
+    pub(super) fn of(section: &'d Section<'d>) -> Variants<'d> {
+        Variants { section, choices: section.every("vary").map(Choice::parse).collect() }
+    }
+
+    /// Returns the number of variants, which is 0 for an exercise without `vary` lines.
+    pub(super) fn count(&self) -> u32 {
+        let sizes = self.choices.iter().map(|choice| choice.rows.len() as u32);
+        sizes.reduce(u32::saturating_mul).unwrap_or(0)
+    }
+
+    /// Builds the variant with this index. An error in its templates is reported in `wrong`.
+    pub(super) fn exercise(&self, pattern: &str, index: u32) -> Exercise {
+        let Section { id, title, lines } = self.section;
+        let (assigned, error) = match self.assigned_lines(index) {
+            Ok(assigned) => (assigned, None),
+            Err(error) => (Vec::new(), Some(error)),
+        };
+        // The par belongs to the original run.
+        let is_kept = |word: &str| word != "least" && assigned.iter().all(|(it, _)| *it != word);
+        let kept = lines.iter().copied().filter(|(word, _)| is_kept(word));
+        let lines = kept.chain(assigned.iter().map(|(word, text)| (*word, &**text))).collect();
+        let mut exercise = Section { id, title, lines }.exercise(pattern, None);
+        exercise.wrong.extend(error);
+        exercise
+    }
+
+    /// Expands the `assign` lines. The index is a mixed-radix number whose lowest digit belongs to
+    /// the first `vary` line.
+    fn assigned_lines(&self, mut index: u32) -> Result<Vec<(&'d str, String)>, String> {
+        let mut scope = Scope::default();
+        for Choice { names, rows } in &self.choices {
+            let row = &rows[index as usize % rows.len()];
+            index /= rows.len() as u32;
+            if row.split_whitespace().count() != names.split_whitespace().count() {
+                return Err(format!("“{row}” needs one value for each of “{names}”"));
+            }
+            for (name, value) in names.split_whitespace().zip(row.split_whitespace()) {
+                scope.set(name, value.to_string());
+            }
+        }
+        for line in self.section.every("let") {
+            scope.define(line)?;
+        }
+        let mut lines = Vec::new();
+        for line in self.section.every("assign") {
+            let (word, template) = line.split_once(' ').unwrap_or((line, ""));
+            lines.push((word, scope.expand(template)?));
+        }
+        Ok(lines)
+    }
+}

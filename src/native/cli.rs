@@ -63,7 +63,12 @@ pub(super) struct Cli {
     #[arg(action = clap::ArgAction::Set, help_heading = "Teach and publish")]
     pub(super) grade: Option<Vec<String>>,
     /// Serve the lab on this port or address; 0.0.0.0:8080 serves the whole network
-    #[arg(long, group = "mode", value_name = "PORT or ADDRESS", help_heading = "Teach and publish")]
+    #[arg(
+        long,
+        group = "mode",
+        value_name = "PORT or ADDRESS",
+        help_heading = "Teach and publish"
+    )]
     pub(super) serve: Option<Option<String>>,
     /// Add the static pages to the build in FOLDER; with the site's URL, also a sitemap
     #[arg(long, group = "mode", value_names = ["FOLDER", "URL"], num_args = 1..=2)]

@@ -1,13 +1,13 @@
-//! The map of the keyboard, on `?`.
+//! The dialog of keyboard shortcuts, opened with `?`.
 
 use crate::keys::{MAP, use_keys};
-use crate::later::{Later, Part};
+use crate::lazy::{Lazy, Part};
 use crate::widgets::icon::icon;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// The button, and the map that it or `?` opens. The browser keeps the focus inside, closes it on
-/// escape and gives the focus back.
+/// The help button and its dialog. The browser traps the focus, closes the dialog on Escape and
+/// restores the focus.
 #[component]
 pub fn Help() -> Html {
     let dialog = use_node_ref();
@@ -19,7 +19,7 @@ pub fn Help() -> Html {
             }
         }
     };
-    let heard = {
+    let handler = {
         let open = open.clone();
         use_callback((), move |key: String, ()| {
             let mine = key == "?";
@@ -29,7 +29,7 @@ pub fn Help() -> Html {
             mine
         })
     };
-    use_keys(heard);
+    use_keys(handler);
     let onclick = Callback::from(move |_: MouseEvent| open());
     let close = {
         let dialog = dialog.clone();
@@ -49,13 +49,13 @@ pub fn Help() -> Html {
                     <button class="button square small bare" aria-label="Close" onclick={close}>
                         { icon("cross") }</button>
                 </div>
-                <Later part={Part::Keys} />
+                <Lazy part={Part::Keys} />
             </dialog>
         </>
     }
 }
 
-/// What the keys do.
+/// The table of keyboard shortcuts.
 pub fn map() -> Html {
     let keys = |names: &[&'static str]| {
         let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };

@@ -1,11 +1,11 @@
-//! What is pure of a film, tried without a browser: when it shows what, and how it becomes a file.
+//! Native tests of the browser-independent film code: the timeline, word wrapping and GIF encoding.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../src/film/encoder.rs"]
 mod encoder;
-#[path = "../src/film/lines.rs"]
-mod lines;
+#[path = "../src/film/gif_writer.rs"]
+mod gif_writer;
 #[path = "../src/film/plan.rs"]
 mod plan;
-#[path = "../src/film/reel.rs"]
-mod reel;
+#[path = "../src/film/wrap.rs"]
+mod wrap;

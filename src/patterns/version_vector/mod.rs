@@ -53,7 +53,7 @@ use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
     Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values,
+    Preset, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -392,7 +392,7 @@ impl Lesson for VersionVectors {
     fn new(values: &Values) -> VersionVectors {
         let set = VersionVectors::set(values);
         // Switching off `keep-both` selects last-writer-wins.
-        let scheme = match set.keeps(Line::KeepBoth) {
+        let scheme = match set.is_enabled(Line::KeepBoth) {
             true => set.scheme,
             false => Scheme::LastWriterWins,
         };
@@ -498,7 +498,7 @@ impl Lesson for VersionVectors {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        writes::delivers_into_deficit(moment) && self.keeps(Line::CheckStock)
+        writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
     }
 
     /// A warehouse's own write completes immediately. A clerk's write completes when it is
@@ -520,6 +520,13 @@ impl Lesson for VersionVectors {
 
     fn flag(&self, note: &Note) -> Option<String> {
         text::flag(note)
+    }
+
+    fn symbols(&self, note: &Note) -> &'static [Symbol] {
+        match self.scheme {
+            Scheme::LastWriterWins => &[],
+            Scheme::VersionVector | Scheme::Dotted => text::symbols(note),
+        }
     }
 
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {

@@ -1,0 +1,77 @@
+//! Word wrapping, which SVG text lacks.
+
+/// Wraps `text` to `width` in at most `most` lines. Truncated text ends with "…".
+pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64) -> Vec<String> {
+    let (mut all, mut line) = (Vec::new(), String::new());
+    for word in terms(text) {
+        let longer = if line.is_empty() { word.to_string() } else { format!("{line} {word}") };
+        if measured(&longer) <= width {
+            line = longer;
+            continue;
+        }
+        if !line.is_empty() {
+            all.push(std::mem::take(&mut line));
+        }
+        // User text can contain words longer than a line.
+        for letter in word.chars() {
+            line.push(letter);
+            if measured(&line) > width && line.chars().count() > 1 {
+                line.pop();
+                all.push(std::mem::replace(&mut line, letter.to_string()));
+            }
+        }
+    }
+    all.push(line);
+    all.retain(|line| !line.is_empty());
+    if all.len() > most {
+        all.truncate(most);
+        if let Some(last) = all.last_mut() {
+            while measured(&format!("{last}…")) > width && last.pop().is_some() {}
+            last.push('…');
+        }
+    }
+    all
+}
+
+/// Splits text into unbreakable words. `Clinic A` and `W = 3` each count as one.
+fn terms(text: &str) -> Vec<String> {
+    let mut all: Vec<String> = Vec::new();
+    for word in text.split(' ').filter(|word| !word.is_empty()) {
+        let is_code = word.trim_end_matches(['.', ',', ':']).len() == 1;
+        let is_name = |last: &str| {
+            last.starts_with(char::is_uppercase) && last.chars().all(char::is_alphabetic)
+        };
+        match all.last_mut() {
+            Some(last) if word == "=" || last.ends_with('=') || is_code && is_name(last) => {
+                last.push(' ');
+                last.push_str(word);
+            }
+            _ => all.push(word.to_string()),
+        }
+    }
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cut(text: &str, most: usize) -> Vec<String> {
+        lines(text, 10.0, most, &|text| text.chars().count() as f64)
+    }
+
+    #[test]
+    fn words_stay_whole_where_they_can() {
+        assert_eq!(cut("A clinic has  the record", 9), ["A clinic", "has the", "record"]);
+        assert_eq!(cut("", 9), [""; 0]);
+        assert_eq!(cut("so aaaaaaaaaaaaaaa it is", 9), ["so", "aaaaaaaaaa", "aaaaa it", "is"]);
+        assert_eq!(cut("A clinic has the record", 2), ["A clinic", "has the…"]);
+        assert_eq!(cut("aaaaaaaaaaaa", 1), ["aaaaaaaaa…"]);
+        assert_eq!(cut("a", 0), [""; 0]);
+    }
+
+    #[test]
+    fn names_and_equations_are_not_broken() {
+        assert_eq!(cut("to Clinic A. waits W = 3", 9), ["to", "Clinic A.", "waits", "W = 3"]);
+    }
+}

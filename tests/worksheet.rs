@@ -39,8 +39,17 @@ points 2
 ";
 
 /// `FILE` and a hand-in, as version 1 writes them. Students keep such links, so never change these.
-const LINK: &str = "@LINK@";
-const HAND_IN: &str = "@HAND@";
+const LINK: &str = "\
+    /worksheet?v=1&title=Week+3&text=Two+lines%2C%0A%0Awith+a+gap.\
+    &chapter=quorum%3Fr%3D1%26w%3D1&title=The+problem\
+    &run=quorum%3Fnote%3D3.Why%2Bwait%253F&title=A+run\
+    &exercise=quorum%3Fexercise%3Dstale-read.assigned&title=Stale+read&points=3\
+    &choice=How+many+of+5%3F&option=2&option=3\
+    &question=Why%3F&text=One+sentence.&points=2&end=9c60c3a0";
+const HAND_IN: &str = "\
+    /worksheet?hand-in=1&sheet=cef84b0e&id=s1&name=Zo%C3%AB&seen=1&blank=1\
+    &solution=quorum%3Fexercise%3Dstale-read.id.s1%26do%3D40ms.read.B&chose=2\
+    &wrote=R+%2B+W+%3E+N%2C%0Aso+%E2%80%9Cthey%E2%80%9D+overlap.&end=05";
 
 fn sheet() -> Worksheet {
     Worksheet::from_file(FILE).expect("a valid file")

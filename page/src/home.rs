@@ -14,6 +14,7 @@ use crate::practice::{self, Practice};
 use crate::progress::progress;
 use crate::text::raw;
 use crate::theme::ThemeButton;
+use crate::worksheet::View;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,
@@ -154,6 +155,10 @@ pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>)
     // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
         Some(Page::Log) => html! { <Lazy key="log" part={Part::Log(context.clone())} /> },
+        Some(Page::Worksheet) => {
+            let part = Part::Worksheet(context.clone(), View::Page(link.clone()));
+            html! { <Lazy key="worksheet" {part} /> }
+        }
         _ => html! { <Lazy part={Part::Read(context.clone(), link.clone())} /> },
     };
     frame(html! {

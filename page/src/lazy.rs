@@ -11,6 +11,7 @@ use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;
 use crate::logs::save::Logged;
 use crate::panel::Panel;
+use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
 use patternscope::session::Session;
@@ -65,7 +66,7 @@ pub enum Part {
     Without(Panel),
     /// The keyboard shortcuts.
     Keys,
-    /// An invisible component that saves the reader's progress.
+    /// Saves the reader's progress, and shows the bar of a worksheet that is in progress.
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),
@@ -75,12 +76,18 @@ pub enum Part {
     Log(AppContext),
     /// The log viewer's export buttons.
     SaveLog(Logged),
+    /// A worksheet view, which is in a separate chunk (page/src/worksheet).
+    Worksheet(AppContext, View),
 }
 
 impl Part {
     /// Returns the name of the chunk that this view needs.
     fn name(&self) -> &'static str {
-        if let Part::Log(_) = self { imported::NAME } else { NAME }
+        match self {
+            Part::Log(_) => imported::NAME,
+            Part::Worksheet(..) => patternscope::worksheet::NAME,
+            _ => NAME,
+        }
     }
 }
 
@@ -118,6 +125,7 @@ pub fn Lazy(Props { part }: &Props) -> Html {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // The user has not asked for these, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
+        (LoadState::Loading, Part::Worksheet(_, View::Bar(_))) => html! {},
         (_, Part::Share(_)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },

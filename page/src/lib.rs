@@ -42,6 +42,7 @@ mod theme;
 mod transport;
 mod widgets;
 mod workers;
+mod worksheet;
 
 /// Mounts the page, or serves background jobs when running in a worker.
 pub fn begin() {

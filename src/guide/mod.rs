@@ -96,13 +96,15 @@ pub enum Page {
     Glossary,
     /// The comparison with this id.
     Comparison(&'static str),
+    /// The worksheet builder, which also opens worksheets and their hand-ins.
+    Worksheet,
 }
 
 impl Page {
     /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
-        let others = others.into_iter().chain([Page::Log, Page::Glossary]);
+        let others = others.into_iter().chain([Page::Worksheet, Page::Log, Page::Glossary]);
         others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
     }
 
@@ -121,6 +123,7 @@ impl Page {
             Page::Log => crate::run::imported::NAME,
             Page::Glossary => "glossary",
             Page::Comparison(id) => id,
+            Page::Worksheet => crate::worksheet::NAME,
         }
     }
 
@@ -131,6 +134,7 @@ impl Page {
             Page::Interview => "Practise for an interview",
             Page::Exercises => "Exercises",
             Page::Mark => "Mark hand-ins",
+            Page::Worksheet => "Build a worksheet",
             Page::Log => "Open your own log",
             Page::Glossary => "Glossary",
             Page::Comparison(id) => {
@@ -158,6 +162,10 @@ impl Page {
             Page::Mark => {
                 "Paste the links that your students sent you. Each run is made again, and you get \
                  a table. The list never leaves your browser."
+            }
+            Page::Worksheet => {
+                "Put chapters, runs, exercises and your own questions into one link. Students work \
+                 through it in their browser and hand in once."
             }
             Page::Log => {
                 "See a log of your own system in the same diagram: what influenced an event, and \

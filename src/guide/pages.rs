@@ -17,7 +17,7 @@ pub fn page(page: Page, catalog: &Catalog, place: Place) -> Markup {
                 Page::Which => { (which(place)) }
                 Page::Interview => { (interview(catalog, place)) }
                 Page::Exercises => { (exercises(catalog, place)) }
-                Page::Mark | Page::Log => {
+                Page::Mark | Page::Worksheet | Page::Log => {
                     p.lead { (page.description()) }
                     p { a.button.primary href=(place.run(page.name())) { (page.title()) } }
                 }

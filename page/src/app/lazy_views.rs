@@ -20,6 +20,7 @@ use crate::stage::toolbar::toolbar;
 use crate::story::closing::Closing;
 use crate::story::end;
 use crate::story::experiments::experiments;
+use crate::worksheet::{self, BarIfActive};
 use patternscope::split_point;
 use yew::prelude::*;
 
@@ -27,6 +28,7 @@ use yew::prelude::*;
 pub fn render(part: &Part) -> Html {
     match part {
         Part::Log(context) => logs::draw(context),
+        Part::Worksheet(context, view) => worksheet::draw(context, view),
         part => draw(part),
     }
 }
@@ -53,11 +55,13 @@ fn inside(part: &Part) -> Html {
         },
         Part::Without(panel) => html! { <Without ..panel.clone() /> },
         Part::Keys => help::map(),
-        Part::Progress(session) => html! { <SaveProgress session={session.clone()} /> },
+        Part::Progress(session) => html! {
+            <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>
+        },
         Part::Print(panel) => html! { <Print ..panel.clone() /> },
         Part::Share(panel) => html! { <Share ..panel.clone() /> },
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        Part::Log(_) => Html::default(),
+        Part::Log(_) | Part::Worksheet(..) => Html::default(),
     }
 }
 

@@ -129,11 +129,11 @@ impl Component for App {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                     { self.progress_bar() }
-                    <page::Page session={session.clone()} send={self.send.clone()}
-                        player={self.player.clone()} />
                     if !session.embedded() {
                         <Lazy part={Part::Progress(session.clone())} />
                     }
+                    <page::Page session={session.clone()} send={self.send.clone()}
+                        player={self.player.clone()} />
                 </ContextProvider<History>>
                 </ContextProvider<AppContext>>
             },

@@ -30,6 +30,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
             { listed.map(|listed| items(listed, now.as_deref())).unwrap_or_default() }
             <h3>{ "For a course" }</h3>
             <ul class="links">
+                <li>{ page_link(Page::Worksheet) }</li>
                 <li><a href={href(&marking(panel))} data-test="to-marking">{ Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
@@ -37,6 +38,10 @@ pub fn of_pattern(panel: &Panel) -> Html {
             <p class="hint">{ "To make an exercise of your own from this run, choose Share." }</p>
         </div>
     }
+}
+
+fn page_link(page: Page) -> Html {
+    html! { <a href={format!("#/{}", page.name())}>{ page.title() }</a> }
 }
 
 /// Returns the link to the grading page for the current exercise.
@@ -105,6 +110,8 @@ pub fn All() -> Html {
             <article class="guide" data-test="all-exercises">
                 <h1>{ Page::Exercises.title() }</h1>
                 <p class="lead">{ Page::Exercises.description() }</p>
+                <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::Worksheet) }
+                    { " · " }{ page_link(Page::Mark) }</p>
                 <p class="soft">{ format!("{done} of {count} solved") }</p>
                 <div class="problems">
                     { for entries().iter().filter_map(|entry| {

@@ -1,0 +1,178 @@
+//! The bar above the lab while a student works on a worksheet. It records solutions, and leads back
+//! to the worksheet and on to the next item.
+
+use super::storage::{self, Slot};
+use super::student::lab_link;
+use crate::browser::href;
+use crate::context::AppContext;
+use crate::widgets::icon::icon;
+use patternscope::session::Session;
+use patternscope::worksheet::{Kind, Submission, Worksheet};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub context: AppContext,
+    pub session: Rc<Session>,
+}
+
+/// The bar. It computes only when the run changes, because a playing session renders every event.
+pub struct Bar {
+    sheet: Option<Worksheet>,
+    /// The worksheet's `href`.
+    home: String,
+    work: Submission,
+    /// The item that the student opened last.
+    opened: Option<usize>,
+    /// The item that the session shows.
+    shown: Option<usize>,
+    /// Whether this tab came from the worksheet. Any other tab shows the bar only on an item.
+    is_own_tab: bool,
+}
+
+pub enum Msg {
+    /// The student is leaving for this item.
+    Go(Option<usize>),
+    Close,
+}
+
+impl Component for Bar {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Bar {
+        let tab = storage::tab();
+        let (is_own_tab, opened) = (tab.is_some(), tab.as_ref().and_then(|(_, item)| *item));
+        let fingerprint = tab.map(|(fingerprint, _)| fingerprint).or_else(|| Slot::Latest.get());
+        let sheet = fingerprint.and_then(|it| storage::sheet(&it));
+        let home = sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
+        let work = Submission::default();
+        let mut bar = Bar { sheet, home, work, opened, shown: None, is_own_tab };
+        bar.locate(ctx);
+        bar.record(ctx);
+        bar
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let (now, before) = (&ctx.props().session, &old.session);
+        let is_new_run = !Rc::ptr_eq(&now.trace, &before.trace)
+            || (&now.link.exercise, &now.link.goal, &now.link.may, &now.link.notes)
+                != (&before.link.exercise, &before.link.goal, &before.link.may, &before.link.notes);
+        if is_new_run {
+            self.locate(ctx);
+        }
+        // Moving through a run can finish a chapter, but cannot solve an exercise.
+        let is_unread = |(sheet, at): (&Worksheet, usize)| {
+            !sheet.items[at].kind.is_graded() && self.work.answers[at].is_blank()
+        };
+        let may_finish = is_new_run || self.sheet.as_ref().zip(self.shown).is_some_and(is_unread);
+        let is_recorded = may_finish && self.record(ctx);
+        is_new_run || is_recorded
+    }
+
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        match (msg, &self.sheet) {
+            (Msg::Go(item), Some(sheet)) => {
+                storage::activate(sheet, item);
+                self.opened = item;
+                // Rendering now would change the link's target before the browser follows it.
+                false
+            }
+            _ => {
+                storage::deactivate();
+                self.sheet = None;
+                true
+            }
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Some(sheet) = self.sheet.as_ref().filter(|_| self.is_own_tab) else { return html! {} };
+        let at = self.shown.or(self.opened).filter(|at| *at < sheet.items.len());
+        let go = |item: Option<usize>| ctx.link().callback(move |_: MouseEvent| Msg::Go(item));
+        let is_done = self.shown.is_some_and(|at| self.work.has_answered(sheet, at));
+        let class = classes!("worksheet-bar", self.shown.map(|_| "on-item"));
+        html! {
+            <nav {class} aria-label="Worksheet" data-test="worksheet-bar">
+                <a class="button back" href={self.home.clone()} onclick={go(at)}
+                    data-test="to-worksheet">{ icon("right") }{ "Worksheet" }</a>
+                <p role="status" data-test="item-state">{ self.state(sheet, at) }</p>
+                if let Some(next) = at.map(|at| at + 1) {
+                    <a class={classes!("button", is_done.then_some("primary"))} onclick={go(Some(next))}
+                        href={self.target(sheet, next)} data-test="next-item">
+                        { if next < sheet.items.len() { "Next item" } else { "Hand in" } }
+                        { icon("right") }</a>
+                }
+                <button class="button square bare" aria-label="Leave the worksheet"
+                    title="Leave the worksheet. Your answers stay." data-test="leave-worksheet"
+                    onclick={ctx.link().callback(|_: MouseEvent| Msg::Close)}>{ icon("cross") }
+                </button>
+            </nav>
+        }
+    }
+}
+
+impl Bar {
+    /// Finds the item that the session shows.
+    fn locate(&mut self, ctx: &Context<Self>) {
+        let Some(sheet) = &self.sheet else { return };
+        self.work = storage::work(sheet);
+        let found = ctx.props().session.worksheet_item(sheet, &self.work.student, self.opened);
+        // An item may be opened in a new tab. A chapter there is more likely an ordinary visit.
+        let is_meant =
+            |at: &usize| self.is_own_tab || !matches!(sheet.items[*at].kind, Kind::Chapter(_));
+        self.shown = found.filter(is_meant);
+        if self.shown.is_some() {
+            (self.opened, self.is_own_tab) = (self.shown, true);
+            storage::activate(sheet, self.shown);
+        }
+    }
+
+    /// Saves the session's answer to its item. Returns whether there is one.
+    fn record(&mut self, ctx: &Context<Self>) -> bool {
+        let (Some(sheet), Some(at)) = (&self.sheet, self.shown) else { return false };
+        let Props { context, session } = ctx.props();
+        let answer =
+            session.worksheet_answer(&context.catalog, &sheet.items[at], &self.work.student);
+        let Some(answer) = answer else { return false };
+        storage::change_work(sheet, |work| work.answers[at] = answer);
+        self.work = storage::work(sheet);
+        true
+    }
+
+    /// Returns the `href` for the item at this index. An item with instructions opens in the
+    /// worksheet, where they can be read.
+    fn target(&self, sheet: &Worksheet, at: usize) -> String {
+        let link = lab_link(sheet, &self.work, at).filter(|_| sheet.items[at].text.is_empty());
+        link.map_or_else(|| self.home.clone(), |link| href(&link))
+    }
+
+    fn state(&self, sheet: &Worksheet, at: Option<usize>) -> Html {
+        let Some(at) = at else { return html! { <bdi class="name">{ &sheet.title }</bdi> } };
+        let item = &sheet.items[at];
+        if self.shown.is_none() {
+            let text = match item.kind {
+                Kind::Exercise(_) => format!("Not item {}, so nothing is saved", at + 1),
+                _ => format!("You have left item {}", at + 1),
+            };
+            return html! { <span class="name soft">{ text }</span> };
+        }
+        html! {
+            <>
+                <b>{ format!("{} of {}", at + 1, sheet.items.len()) }</b>
+                <bdi class="name wide">{ &item.title }</bdi>
+                if self.work.has_answered(sheet, at) {
+                    <span class="state" data-test="recorded">{ icon("check") }
+                        if item.kind.is_graded() {
+                            <span class="wide">{ "Solution saved" }</span>
+                            <span class="narrow">{ "Saved" }</span>
+                        } else {
+                            { "Seen" }
+                        }
+                    </span>
+                }
+            </>
+        }
+    }
+}

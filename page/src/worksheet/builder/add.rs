@@ -1,0 +1,202 @@
+//! Adds an item to the builder: a chapter or exercise from a list, a pasted link, or a question.
+
+use crate::chunks::when_loaded;
+use crate::context::AppContext;
+use crate::widgets::icon::icon;
+use crate::worksheet::controls::{line, sentence};
+use patternscope::exercise::assignment::{is_practice_only, variant_count};
+use patternscope::exercise::{Exercise, declared};
+use patternscope::guide::home::entries;
+use patternscope::lesson::storyboard::Chapter;
+use patternscope::lesson::{Catalog, Listed};
+use patternscope::link::Link;
+use patternscope::patterns::catalog_with_exercises;
+use patternscope::worksheet::limits::ITEMS_MAX;
+use patternscope::worksheet::{Item, Kind};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub context: AppContext,
+    pub add: Callback<Item>,
+    /// Whether the worksheet has as many items as it can have.
+    pub is_full: bool,
+}
+
+pub enum Msg {
+    /// Show the lists of this pattern.
+    Choose(String),
+    /// The engine of the chosen pattern has loaded, or failed to.
+    Listed(String, bool),
+    Type(String),
+    /// Add the typed link.
+    Submit,
+    /// The engine for this typed link has loaded, or failed to.
+    Check(Box<Link>, bool),
+}
+
+/// The panel that adds items.
+pub struct Add {
+    listing: Catalog,
+    pattern: String,
+    /// The chapters of the pattern: `None` while its engine is loading, and an error if it failed.
+    chapters: Option<Result<&'static [Chapter], ()>>,
+    typed: String,
+    error: String,
+}
+
+impl Component for Add {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Add {
+        let (pattern, typed, error) = Default::default();
+        Add { listing: catalog_with_exercises(), pattern, chapters: None, typed, error }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let (Props { context, add, .. }, scope) = (ctx.props(), ctx.link().clone());
+        match msg {
+            Msg::Choose(pattern) => {
+                (self.pattern, self.chapters) = (pattern.clone(), None);
+                when_loaded(&self.pattern, move |ok| scope.send_message(Msg::Listed(pattern, ok)));
+            }
+            Msg::Listed(pattern, _) if pattern != self.pattern => return false,
+            Msg::Listed(_, false) => self.chapters = Some(Err(())),
+            Msg::Listed(pattern, true) => {
+                let storyboard = context.catalog.get(&pattern).and_then(|it| it.storyboard());
+                self.chapters = Some(Ok(storyboard.map_or(&[], |it| it.chapters)));
+            }
+            Msg::Type(text) => (self.typed, self.error) = (text, String::new()),
+            Msg::Submit => {
+                let link = context.catalog.called_by_name(Link::parse(&self.typed));
+                let pattern = link.pattern.clone();
+                when_loaded(&pattern, move |ok| scope.send_message(Msg::Check(link.into(), ok)));
+            }
+            Msg::Check(_, false) => self.error = NOT_LOADED.to_string(),
+            Msg::Check(link, true) => match Item::from_link(&context.catalog, *link) {
+                Ok(item) => {
+                    (self.typed, self.error) = Default::default();
+                    add.emit(item);
+                }
+                Err(why) => self.error = sentence(&why),
+            },
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let onsubmit = link.callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Submit
+        });
+        let question = |label, name, kind| button(ctx, label, name, Item::new("", kind));
+        let options = vec![String::new(); 2];
+        let chosen = self.listing.listed().iter().find(|it| it.about.name == self.pattern);
+        html! {
+            <section class="card" aria-labelledby="add">
+                <h2 id="add">{ "Add an item" }</h2>
+                if ctx.props().is_full {
+                    <p class="notice warn">{ format!("A worksheet can have {ITEMS_MAX} items.") }</p>
+                }
+                <fieldset class="stack" disabled={ctx.props().is_full}>
+                    { self.pattern_select(ctx) }
+                    if let Some(listed) = chosen { { self.lists(ctx, listed) } }
+                    <form class="with-button" {onsubmit}>
+                        { line("A run or your own exercise: paste its link", "item-link",
+                            &self.typed, &link.callback(Msg::Type)) }
+                        <button class="button" data-test="add-link">{ "Add link" }</button>
+                    </form>
+                    <p class="status error" role="alert" data-test="add-error">{ &self.error }</p>
+                    <p class="hint">{ "To write notes or an exercise, open a run and choose Share. \
+                        This draft is kept while you are away." }</p>
+                    <p class="actions">
+                        { question("Multiple-choice question", "add-choice",
+                            Kind::Choice { options, key: None }) }
+                        { question("Free-text question", "add-text",
+                            Kind::Text { key: String::new() }) }
+                    </p>
+                </fieldset>
+            </section>
+        }
+    }
+}
+
+const NOT_LOADED: &str = "The pattern could not be loaded. Check your connection and try again.";
+
+fn button(ctx: &Context<Add>, label: &str, name: &'static str, item: Item) -> Html {
+    html! {
+        <button class="button" data-test={name}
+            onclick={ctx.props().add.reform(move |_: MouseEvent| item.clone())}>
+            { icon("plus") }{ label }</button>
+    }
+}
+
+impl Add {
+    fn pattern_select(&self, ctx: &Context<Self>) -> Html {
+        let onchange = ctx.link().callback(|event: Event| {
+            Msg::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
+        });
+        let option = |name: &str| {
+            let about = self.listing.listed().iter().find(|it| it.about.name == name)?.about;
+            Some(html! {
+                <option value={about.name} selected={name == self.pattern}>{ about.title }</option>
+            })
+        };
+        html! {
+            <label class="entry">{ "A chapter or a built-in exercise" }
+                <select data-test="pattern" {onchange}>
+                    <option value="" selected={self.pattern.is_empty()}>{ "Choose a pattern" }
+                    </option>
+                    { for entries().iter().filter_map(|entry| option(entry.pattern)) }
+                </select>
+            </label>
+        }
+    }
+
+    fn lists(&self, ctx: &Context<Self>, listed: &Listed) -> Html {
+        let pattern = listed.about.name;
+        let chapter = |it: &Chapter| {
+            button(
+                ctx,
+                it.title,
+                "add-chapter",
+                Item::new(it.title, Kind::Chapter(it.link(pattern))),
+            )
+        };
+        let exercise = |it: Exercise| {
+            let link = Link { exercise: Some(it.id.clone()), ..Link::of(pattern) };
+            let mut item = Item::new(&it.title, Kind::Exercise(link));
+            if variant_count(listed.exercises, &it.id) > 0 {
+                item.assign_per_student();
+            }
+            if is_practice_only(listed.exercises, &it.id) {
+                item.points = 0;
+                return button(ctx, &format!("{} (practice)", it.title), "add-exercise", item);
+            }
+            button(ctx, &it.title, "add-exercise", item)
+        };
+        let retry = ctx.link().callback(move |_: MouseEvent| Msg::Choose(pattern.to_string()));
+        html! {
+            <div class="offers">
+                <div role="group" aria-labelledby="chapters">
+                    <h3 id="chapters">{ "Chapters" }</h3>
+                    { match self.chapters {
+                        Some(Ok(chapters)) => chapters.iter().map(chapter).collect(),
+                        Some(Err(())) => html! {
+                            <p role="alert">{ NOT_LOADED }
+                                <button class="button" onclick={retry}>{ "Try again" }</button></p>
+                        },
+                        None => html! { <p class="soft" role="status">{ "Loading…" }</p> },
+                    } }
+                </div>
+                <div role="group" aria-labelledby="exercises">
+                    <h3 id="exercises">{ "Exercises" }</h3>
+                    { for declared(pattern, listed.exercises).into_iter().map(exercise) }
+                </div>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! Hands the builder's worksheet out: the students' link, a preview, and the lecturer's file.
+
+use crate::save::save_text;
+use crate::worksheet::controls::{CopyLink, file_name, sentence, url};
+use patternscope::guide::Page;
+use patternscope::worksheet::{Problem, Worksheet};
+use yew::prelude::*;
+
+/// Maximum number of problems that are listed. Each item also shows its own.
+const PROBLEMS_SHOWN: usize = 4;
+/// The length above which mail and chat software tends to cut a link off.
+const LONG_LINK: usize = 8_000;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sheet: Worksheet,
+    pub problems: Vec<Problem>,
+    /// Whether to list the problems.
+    pub is_checked: bool,
+    /// The fingerprint with which the worksheet was last handed out.
+    pub handed_out: Option<String>,
+    /// Called when the lecturer asks for the link, whether or not there is one.
+    pub notify: Callback<()>,
+}
+
+/// The panel that hands the worksheet out.
+#[component]
+pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props) -> Html {
+    let saved = use_state(String::new);
+    let link = problems.is_empty().then(|| sheet.to_link());
+    let save = {
+        let (saved, sheet) = (saved.setter(), sheet.clone());
+        move |_: MouseEvent| {
+            let name = file_name(&format!("worksheet {}", sheet.title));
+            saved.set(save_text(&name, "text/plain", &sheet.to_file()));
+        }
+    };
+    let listed = problems.iter().take(PROBLEMS_SHOWN).filter(|_| *is_checked);
+    html! {
+        <section class="card" aria-labelledby="hand-out">
+            <h2 id="hand-out">{ "Hand it out" }</h2>
+            <div class="status" role="alert" data-test="problems">
+                { for listed.map(|it| html! { <p class="error">{ sentence(&it.to_string()) }</p> }) }
+            </div>
+            if handed_out.as_ref().is_some_and(|it| *it != sheet.fingerprint()) {
+                <p class="notice warn" data-test="changed">{ "The title or the items differ from \
+                    the link that you copied. Hand-ins for that link need the earlier file." }</p>
+            }
+            <CopyLink label="Copy students’ link" url={link.as_deref().map(url)}
+                copied="Copied. Save your file too, because you need it for grading."
+                onclick={notify.clone()}>
+                if let Some(link) = &link {
+                    <a class="button" href={format!("#{link}")} data-test="preview">{ "Preview" }</a>
+                } else {
+                    <button class="button" onclick={notify.reform(|_: MouseEvent| ())}>
+                        { "Preview" }</button>
+                }
+            </CopyLink>
+            <p class="hint">{ "The link holds no right options and no model answers." }
+                if let Some(length) = link.map(|it| it.len()).filter(|it| *it > LONG_LINK) {
+                    { format!(" It has {length} characters, so check that your platform keeps it \
+                        whole.") }
+                }
+            </p>
+            <p class="actions">
+                <button class="button" data-test="save-file" onclick={save}>{ "Save your file" }
+                </button>
+                <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>
+            </p>
+            <p class="status" role="status" data-test="saved">{ &*saved }</p>
+            <p class="hint">{ "The file holds the answers, and grading needs it." }</p>
+        </section>
+    }
+}

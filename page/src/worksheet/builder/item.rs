@@ -1,0 +1,212 @@
+//! One item in the builder: a row with its buttons, and the form that edits it.
+
+use super::{Builder, Msg};
+use crate::browser::href;
+use crate::widgets::icon::icon;
+use crate::worksheet::controls::{focus, line, lines, on_line, sentence};
+use crate::worksheet::student::{card, describe};
+use patternscope::exercise::assignment::{practice_reason, variant_count};
+use patternscope::lesson::{Catalog, Listed};
+use patternscope::worksheet::limits::{OPTIONS_MAX, POINTS_MAX};
+use patternscope::worksheet::{Item, Kind, Problem};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Returns the selector of the control called `name` in the item at this index.
+pub fn selector(at: usize, name: &str) -> String {
+    format!("{} [data-test={name}]", card(at))
+}
+
+/// An item, and the way to change it.
+struct Editor<'e> {
+    at: usize,
+    item: &'e Item,
+    send: &'e Callback<Msg>,
+}
+
+impl Editor<'_> {
+    /// Returns a callback that applies `change` to the item.
+    fn on<T: 'static>(&self, change: impl Fn(&mut Item, T) + 'static) -> Callback<T> {
+        let (at, item) = (self.at, self.item.clone());
+        self.send.reform(move |value| {
+            let mut item = item.clone();
+            change(&mut item, value);
+            Msg::Edit(at, item)
+        })
+    }
+
+    /// Returns a callback that applies `change` to the options and the key of a question.
+    fn on_options<T: 'static>(
+        &self,
+        change: impl Fn(&mut Vec<String>, &mut Option<usize>, T) + 'static,
+    ) -> Callback<T> {
+        self.on(move |item, value| {
+            if let Kind::Choice { options, key } = &mut item.kind {
+                change(options, key, value);
+            }
+        })
+    }
+}
+
+fn listed<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c Listed> {
+    let pattern = &item.link()?.pattern;
+    catalog.listed().iter().find(|it| it.about.name == pattern)
+}
+
+pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<Msg>) -> Html {
+    let (item, count) = (&builder.sheet.items[at], builder.sheet.items.len());
+    let (is_open, listed) = (builder.expanded == Some(at), listed(&builder.listing, item));
+    let button = |name: &'static str, verb: &str, symbol, msg: Option<fn(usize) -> Msg>| {
+        let label = verb.replace('#', &format!("item {}", at + 1));
+        html! {
+            <button class={classes!("button", "square", "bare", name)} data-test={name}
+                aria-label={label.clone()} title={label} disabled={msg.is_none()}
+                onclick={msg.map(|msg| send.reform(move |_: MouseEvent| msg(at)))}>
+                { icon(symbol) }</button>
+        }
+    };
+    let up: fn(usize) -> Msg = |at| Msg::Move(at, at - 1);
+    let down: fn(usize) -> Msg = |at| Msg::Move(at, at + 1);
+    // A question that is still being written is only reported if it is over a limit.
+    let is_due = |problem: &&Problem| {
+        problem.item == Some(at) && (builder.is_checked || !is_open || !problem.is_omission())
+    };
+    let lacks_key = matches!(item.kind, Kind::Choice { key: None, .. }) && item.points > 0;
+    html! {
+        <li class={classes!("card", "item", is_open.then_some("is-open"))}
+            data-item={(at + 1).to_string()}>
+            <div class="summary">
+                <button class="toggle" aria-expanded={is_open.to_string()} data-test="toggle"
+                    onclick={send.reform(move |_: MouseEvent| Msg::Toggle(at))}>
+                    <span class="number">{ at + 1 }</span>
+                    <span class="about">
+                        <span class="eyebrow">{ describe(item) }
+                            if let Some(listed) = listed { { " · " }{ listed.about.title } }
+                        </span>
+                        <bdi>{ if item.title.is_empty() { "Untitled" } else { &item.title } }</bdi>
+                    </span>
+                    { icon("pencil") }
+                </button>
+                { button("move-up", "Move # up", "right", (at > 0).then_some(up)) }
+                { button("move-down", "Move # down", "right", (at + 1 < count).then_some(down)) }
+                { button("remove", "Remove #", "cross", Some(Msg::Remove)) }
+            </div>
+            if is_open { { form(&Editor { at, item, send }, listed) } }
+            { for problems.iter().filter(is_due).map(|problem| html! {
+                <p class="error" data-test="item-problem">{ sentence(&problem.why) }</p>
+            }) }
+            if lacks_key && !is_open {
+                <p class="error" data-test="no-key">
+                    { "No option is marked as right, so this question cannot be graded." }</p>
+            }
+        </li>
+    }
+}
+
+fn form(editor: &Editor<'_>, listed: Option<&Listed>) -> Html {
+    let item = editor.item;
+    let title = editor.on(|item, text| item.title = text);
+    html! {
+        <div class="stack form">
+            if item.link().is_some() {
+                { line("Title", "item-title", &item.title, &title) }
+            } else {
+                { lines("Question", "item-title", &item.title, &title) }
+            }
+            { lines("Instructions (optional)", "item-text", &item.text,
+                &editor.on(|item, text| item.text = text)) }
+            { match &item.kind {
+                Kind::Choice { options, key } => choices(editor, options, *key),
+                Kind::Text { key } => lines("Model answer (optional, only in your file)",
+                    "model-answer", key, &editor.on(|item, key| item.kind = Kind::Text { key })),
+                Kind::Exercise(_) => variants(editor, listed),
+                Kind::Chapter(_) | Kind::Run(_) => html! {},
+            } }
+            <p class="actions">
+                if item.kind.is_graded() { { points(editor) } }
+                if let Some(link) = item.link_for("preview") {
+                    <a href={href(&link)} target="_blank" rel="noopener">{ "Open in a new tab" }</a>
+                }
+            </p>
+        </div>
+    }
+}
+
+fn points(editor: &Editor<'_>) -> Html {
+    // Read on `change`, so that the field may be empty while a number is typed.
+    let onchange = editor.on(|item, event: Event| {
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+        item.points = typed.parse().unwrap_or(item.points);
+    });
+    html! {
+        <label class="tick">{ "Points" }
+            <input class="text" type="number" min="0" max={POINTS_MAX.to_string()} step="1"
+                data-test="points" value={editor.item.points.to_string()} {onchange} />
+        </label>
+    }
+}
+
+fn variants(editor: &Editor<'_>, listed: Option<&Listed>) -> Html {
+    let id = editor.item.link().and_then(|link| link.exercise.as_deref());
+    let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
+        return html! {
+            <p class="hint">{ "All students get this same exercise, so they can share a solution." }
+            </p>
+        };
+    };
+    let onchange = editor.on(|item, _: Event| {
+        if item.is_per_student() { item.assign_to_all() } else { item.assign_per_student() }
+    });
+    html! {
+        <>
+            if variant_count(text, id) > 0 {
+                <label class="tick">
+                    <input type="checkbox" checked={editor.item.is_per_student()} {onchange}
+                        data-test="per-student" />
+                    { "Give each student a variant, derived from the student ID" }
+                </label>
+            }
+            if let Some(reason) = practice_reason(text, id) {
+                <p class="notice warn">{ "For practice only. " }{ reason }</p>
+            }
+        </>
+    }
+}
+
+fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html {
+    let item = editor.at;
+    let option = |(at, text): (usize, &String)| {
+        let set = editor.on_options(move |options, _, text| options[at] = text);
+        let remove = editor.on_options(move |options, key, _: MouseEvent| {
+            options.remove(at);
+            *key = key.filter(|key| *key != at).map(|key| key - usize::from(key > at));
+            focus(&selector(item, "option"));
+        });
+        html! {
+            <div class="option-row">
+                <input type="radio" name="key" checked={key == Some(at)} data-test="key"
+                    aria-label={format!("Option {} is right", at + 1)}
+                    onchange={editor.on_options(move |_, key, _: Event| *key = Some(at))} />
+                <input class="text" type="text" autocomplete="off" data-test="option"
+                    aria-label={format!("Option {}", at + 1)} value={text.clone()}
+                    oninput={on_line(&set)} />
+                <button class="button square bare" aria-label={format!("Remove option {}", at + 1)}
+                    disabled={options.len() <= 2} onclick={remove}>{ icon("cross") }</button>
+            </div>
+        }
+    };
+    let add = editor.on_options(move |options, _, _: MouseEvent| {
+        options.push(String::new());
+        let css = format!("{} .option-row:last-of-type .text", card(item));
+        // The field exists after the next render.
+        gloo_timers::callback::Timeout::new(0, move || focus(&css)).forget();
+    });
+    html! {
+        <fieldset class="stack">
+            <legend>{ "Options (mark the right one)" }</legend>
+            { for options.iter().enumerate().map(option) }
+            <button class="button small" data-test="add-option" onclick={add}
+                disabled={options.len() >= OPTIONS_MAX}>{ icon("plus") }{ "Add an option" }</button>
+        </fieldset>
+    }
+}

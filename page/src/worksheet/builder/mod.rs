@@ -1,0 +1,237 @@
+//! The lecturer's builder. Its worksheet is saved as a draft after every edit.
+
+mod add;
+mod hand_out;
+mod item;
+mod open;
+
+use super::controls::{counted, focus, line, lines, storage_warning};
+use super::storage::{self, Slot, Watcher};
+use crate::browser::set_title;
+use crate::context::AppContext;
+use patternscope::guide::Page;
+use patternscope::lesson::Catalog;
+use patternscope::patterns::catalog_with_exercises;
+use patternscope::worksheet::limits::ITEMS_MAX;
+use patternscope::worksheet::{Item, Problem, Worksheet};
+use yew::prelude::*;
+
+pub enum Msg {
+    Title(String),
+    Intro(String),
+    Add(Item),
+    Edit(usize, Item),
+    /// Expand this item's form, or collapse it.
+    Toggle(usize),
+    /// Swap the item at the first index with the one at the second.
+    Move(usize, usize),
+    Remove(usize),
+    /// Replace the draft, and report this text.
+    Replace(Worksheet, String),
+    /// Swap the draft with the previous one.
+    Undo,
+    /// The lecturer is handing the worksheet out, or trying to.
+    HandOut,
+    /// Another tab has changed the storage.
+    Reload,
+}
+
+/// The builder.
+pub struct Builder {
+    sheet: Worksheet,
+    /// The catalog that lists every exercise without loading an engine.
+    listing: Catalog,
+    /// The item whose form is open.
+    expanded: Option<usize>,
+    /// The result of the last change to the list.
+    status: String,
+    /// Whether to show what is missing. A new worksheet does not greet its author with errors.
+    is_checked: bool,
+    /// The selector of the element to focus after the next render.
+    focus: Option<String>,
+    _watcher: Watcher,
+}
+
+impl Component for Builder {
+    type Message = Msg;
+    type Properties = AppContext;
+
+    fn create(ctx: &Context<Self>) -> Builder {
+        set_title(&format!("{} · patternscope", Page::Worksheet.title()));
+        // Runs that the lecturer prepares from here are not part of a preview.
+        storage::deactivate();
+        Builder {
+            sheet: storage::draft(),
+            listing: catalog_with_exercises(),
+            expanded: None,
+            status: String::new(),
+            is_checked: false,
+            focus: None,
+            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),
+        }
+    }
+
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Title(text) => self.sheet.title = text,
+            Msg::Intro(text) => self.sheet.intro = text,
+            Msg::Add(item) => self.add(item),
+            Msg::Edit(at, item) => self.sheet.items[at] = item,
+            Msg::Toggle(at) => self.expanded = (self.expanded != Some(at)).then_some(at),
+            Msg::Move(from, to) => self.swap(from, to),
+            Msg::Remove(at) => self.remove(at),
+            Msg::Replace(sheet, status) => self.replace(sheet, status),
+            Msg::Undo => self.undo(),
+            Msg::HandOut => self.hand_out(),
+            Msg::Reload => {
+                let saved = storage::draft();
+                if saved.to_file() != self.sheet.to_file() {
+                    (self.sheet, self.expanded) = (saved, None);
+                }
+                return true;
+            }
+        }
+        Slot::Draft.set(&self.sheet.to_file());
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _is_first: bool) {
+        if let Some(css) = self.focus.take() {
+            focus(&css);
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (sheet, link, problems) = (&self.sheet, ctx.link(), self.problems());
+        let send = link.callback(|msg: Msg| msg);
+        let row = |at: usize| item::row(self, at, &problems, &send);
+        html! {
+            <article class="guide worksheet builder" data-test="builder">
+                <h1>{ Page::Worksheet.title() }</h1>
+                <p class="lead">{ Page::Worksheet.description() }</p>
+                { storage_warning("Save the file before you close this tab.") }
+                <div class="columns">
+                    <div class="stack">
+                        <section class="card stack" aria-label="Heading">
+                            { line("Title", "title", &sheet.title, &link.callback(Msg::Title)) }
+                            { lines("Introduction (optional)", "intro", &sheet.intro,
+                                &link.callback(Msg::Intro)) }
+                        </section>
+                        <section class="stack" aria-labelledby="items">
+                            { self.list_heading(&send) }
+                            if sheet.items.is_empty() {
+                                <p class="empty">{ "Add the first item below, or start from a \
+                                    ready worksheet." }</p>
+                            } else {
+                                <ol class="items">{ for (0..sheet.items.len()).map(row) }</ol>
+                            }
+                        </section>
+                        <add::Add context={ctx.props().clone()} add={link.callback(Msg::Add)}
+                            is_full={sheet.items.len() >= ITEMS_MAX} />
+                    </div>
+                    <div class="stack beside-list">
+                        <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
+                            is_checked={self.is_checked} handed_out={Slot::HandedOut.get()}
+                            notify={link.callback(|()| Msg::HandOut)} />
+                        <open::Open open={link.callback(|(it, text)| Msg::Replace(it, text))} />
+                    </div>
+                </div>
+            </article>
+        }
+    }
+}
+
+impl Builder {
+    fn problems(&self) -> Vec<Problem> {
+        let mut problems = self.sheet.problems();
+        for (at, item) in self.sheet.items.iter().enumerate() {
+            let unknown = item.unknown_target(&self.listing);
+            problems.extend(unknown.map(|why| Problem { item: Some(at), why }));
+        }
+        problems
+    }
+
+    fn list_heading(&self, send: &Callback<Msg>) -> Html {
+        let (count, points) = (self.sheet.items.len(), self.sheet.points() as usize);
+        html! {
+            <div class="list-heading">
+                <h2 id="items" tabindex="-1">
+                    { format!("{}, {}", counted(count, "item"), counted(points, "point")) }</h2>
+                <p class="soft" role="status" data-test="builder-status">{ &self.status }</p>
+                if Slot::PreviousDraft.get().is_some() {
+                    <button class="button small" data-test="undo"
+                        onclick={send.reform(|_: MouseEvent| Msg::Undo)}>
+                        { "Restore the previous draft" }</button>
+                }
+            </div>
+        }
+    }
+
+    fn add(&mut self, item: Item) {
+        let at = self.sheet.items.len();
+        if at >= ITEMS_MAX {
+            return;
+        }
+        self.status = format!("Added item {}.", at + 1);
+        // An item from a list is complete, so the focus stays in the list for the next one.
+        self.expanded = item.title.is_empty().then_some(at);
+        self.focus = self.expanded.map(|at| item::selector(at, "item-title"));
+        self.sheet.items.push(item);
+    }
+
+    fn swap(&mut self, from: usize, to: usize) {
+        self.sheet.items.swap(from, to);
+        self.expanded = self.expanded.filter(|at| *at == from).map(|_| to);
+        self.status = format!("Item {} is now item {}.", from + 1, to + 1);
+        // At either end of the list, the button that was pressed is disabled.
+        let is_last = to + 1 == self.sheet.items.len();
+        let button = if is_last || to < from && to > 0 { "move-up" } else { "move-down" };
+        self.focus = Some(item::selector(to, button));
+    }
+
+    fn remove(&mut self, at: usize) {
+        self.keep_previous();
+        self.sheet.items.remove(at);
+        self.status = format!("Removed item {}.", at + 1);
+        let next = self.sheet.items.len().checked_sub(1).map(|last| last.min(at));
+        self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, "toggle")));
+    }
+
+    fn replace(&mut self, sheet: Worksheet, status: String) {
+        self.focus = Some("#items".to_string());
+        if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
+            // Opening the students' link would only drop the draft's keys.
+            self.status = "This worksheet is already open.".to_string();
+            return;
+        }
+        self.keep_previous();
+        Slot::HandedOut.set("");
+        self.is_checked = !sheet.items.is_empty();
+        (self.sheet, self.status) = (sheet, status);
+    }
+
+    fn undo(&mut self) {
+        let previous = Slot::PreviousDraft.get().and_then(|it| Worksheet::from_draft(&it).ok());
+        let Some(previous) = previous else { return };
+        Slot::PreviousDraft.set("");
+        self.keep_previous();
+        self.sheet = previous;
+        self.status = "Restored the previous draft.".to_string();
+        self.focus = Some("#items".to_string());
+    }
+
+    /// Saves the draft before a change that discards text.
+    fn keep_previous(&mut self) {
+        if self.sheet != Worksheet::default() {
+            Slot::PreviousDraft.set(&self.sheet.to_file());
+        }
+        self.expanded = None;
+    }
+
+    fn hand_out(&mut self) {
+        self.is_checked = true;
+        if self.problems().is_empty() {
+            Slot::HandedOut.set(&self.sheet.fingerprint());
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! Opens another worksheet in the builder: a ready one, a file, a link or an empty one.
+
+use crate::browser::read_file;
+use crate::worksheet::controls::{line, sentence};
+use patternscope::encoding::text_of;
+use patternscope::patterns::ready_worksheets;
+use patternscope::worksheet::Worksheet;
+use patternscope::worksheet::limits::check_file_size;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// Replaces the draft with a worksheet, and reports a text.
+    pub open: Callback<(Worksheet, String)>,
+}
+
+pub enum Msg {
+    /// Select the ready worksheet at this index.
+    Select(usize),
+    OpenReady,
+    Type(String),
+    OpenLink,
+    /// A file's text, or the reason why it was not read.
+    OpenFile(Result<String, String>),
+    OpenEmpty,
+}
+
+/// The panel that opens worksheets.
+pub struct Open {
+    ready: Vec<Worksheet>,
+    selected: usize,
+    typed: String,
+    error: String,
+}
+
+impl Component for Open {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Open {
+        let ready = ready_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect();
+        Open { ready, selected: 0, typed: String::new(), error: String::new() }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let opened = match msg {
+            Msg::Select(at) => {
+                self.selected = at;
+                return true;
+            }
+            Msg::Type(text) => {
+                (self.typed, self.error) = (text, String::new());
+                return true;
+            }
+            Msg::OpenReady => Ok((self.ready[self.selected].clone(), "Opened a ready worksheet.")),
+            Msg::OpenLink => Worksheet::from_link(&self.typed).map(|sheet| {
+                self.typed.clear();
+                (sheet, "Opened the link. It holds no answers, so mark the right options again.")
+            }),
+            Msg::OpenFile(text) => {
+                text.and_then(|it| Worksheet::from_draft(&it)).map(|it| (it, "Opened the file."))
+            }
+            Msg::OpenEmpty => Ok((Worksheet::default(), "Started an empty worksheet.")),
+        };
+        self.error.clear();
+        match opened {
+            Ok((sheet, status)) => ctx.props().open.emit((sheet, status.to_string())),
+            Err(why) => self.error = format!("{} Your draft is unchanged.", sentence(&why)),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let select = link.callback(|event: Event| {
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            Msg::Select(index.max(0) as usize)
+        });
+        let option = |(at, sheet): (usize, &Worksheet)| {
+            html! { <option selected={at == self.selected}>{ &sheet.title }</option> }
+        };
+        let onsubmit = link.callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::OpenLink
+        });
+        let read = link.callback(Msg::OpenFile);
+        html! {
+            <section class="card stack" aria-labelledby="open">
+                <h2 id="open">{ "Start from" }</h2>
+                <div class="with-button">
+                    <label class="entry">{ "A ready worksheet" }
+                        <select data-test="ready" onchange={select}>
+                            { for self.ready.iter().enumerate().map(option) }</select>
+                    </label>
+                    <button class="button" data-test="open-ready" aria-label="Open the ready worksheet"
+                        onclick={link.callback(|_: MouseEvent| Msg::OpenReady)}>{ "Open" }</button>
+                </div>
+                <form class="with-button" {onsubmit}>
+                    { line("A worksheet’s link", "sheet-link", &self.typed,
+                        &link.callback(Msg::Type)) }
+                    <button class="button" data-test="open-link" aria-label="Open the link">
+                        { "Open" }</button>
+                </form>
+                <p class="actions">
+                    <label class="button">{ "Open a file" }
+                        <input class="hidden" type="file" accept=".txt,text/plain"
+                            data-test="sheet-file" onchange={move |it| read_chosen(&it, &read)} />
+                    </label>
+                    <button class="button" data-test="open-empty"
+                        onclick={link.callback(|_: MouseEvent| Msg::OpenEmpty)}>
+                        { "Start empty" }</button>
+                </p>
+                <p class="status error" role="alert" data-test="open-error">{ &self.error }</p>
+            </section>
+        }
+    }
+}
+
+/// Reads the chosen file, unless it is too large.
+fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
+    let field: HtmlInputElement = event.target_unchecked_into();
+    let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+    // Otherwise the same file could not be chosen again after it was edited.
+    field.set_value("");
+    let notify = notify.clone();
+    match check_file_size(file.size() as usize) {
+        Ok(()) => read_file(&file, move |bytes| notify.emit(Ok(text_of(&bytes)))),
+        Err(why) => notify.emit(Err(why)),
+    }
+}

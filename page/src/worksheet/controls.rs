@@ -1,0 +1,137 @@
+//! Form controls and wording that the worksheet views share.
+
+use super::storage;
+use crate::browser::window;
+use crate::save::copy;
+use patternscope::lesson::text::capital;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Turns an error of the library into a sentence.
+pub fn sentence(why: &str) -> String {
+    format!("{}.", capital(why))
+}
+
+/// Formats a count with its noun: "1 point", "2 points".
+pub fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the full URL of a link that starts with `/`.
+pub fn url(link: &str) -> String {
+    let href = window().location().href().unwrap_or_default();
+    format!("{}#{link}", href.split('#').next().unwrap_or_default())
+}
+
+/// Returns the name of a text file, made of the letters and digits in `words`.
+pub fn file_name(words: &str) -> String {
+    let words = words.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let name: String =
+        words.collect::<Vec<_>>().join("-").to_lowercase().chars().take(80).collect();
+    format!("{name}.txt")
+}
+
+/// Focuses the first element that matches `css`, which also scrolls it into view.
+pub fn focus(css: &str) {
+    let found = window().document().and_then(|document| document.query_selector(css).ok()?);
+    if let Some(element) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        let _ = element.focus();
+    }
+}
+
+/// Adapts a callback for the text of an `<input>`.
+pub fn on_line(set: &Callback<String>) -> Callback<InputEvent> {
+    set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value())
+}
+
+/// Adapts a callback for the text of a `<textarea>`.
+pub fn on_lines(set: &Callback<String>) -> Callback<InputEvent> {
+    set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value())
+}
+
+/// A labeled field for one line. Fields have no `maxlength`, which would cut pasted text silently.
+pub fn line(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
+    html! {
+        <label class="entry">{ label }
+            <input class="text" type="text" autocomplete="off" data-test={name}
+                value={value.to_string()} oninput={on_line(set)} />
+        </label>
+    }
+}
+
+/// A labeled field for several lines.
+pub fn lines(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
+    html! {
+        <label class="entry">{ label }
+            <textarea class="text" rows="2" data-test={name} value={value.to_string()}
+                oninput={on_lines(set)} />
+        </label>
+    }
+}
+
+/// A paragraph that a user wrote, with its line breaks. Renders nothing for an empty text.
+pub fn written(text: &str) -> Html {
+    html! { if !text.is_empty() { <p class="written" dir="auto">{ text }</p> } }
+}
+
+/// A warning with `advice`, if the browser does not store what is typed.
+pub fn storage_warning(advice: &'static str) -> Html {
+    html! {
+        if storage::is_failing() {
+            <p class="notice warn" role="alert" data-test="not-saved">
+                { "This browser is not saving your work, so a reload would lose it. " }{ advice }</p>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct CopyProps {
+    /// The button's label.
+    pub label: &'static str,
+    /// The URL to copy, or `None` while there is none.
+    pub url: Option<String>,
+    /// The text after a successful copy.
+    pub copied: &'static str,
+    /// Called on each click, whether or not there is a URL.
+    #[prop_or_default]
+    pub onclick: Callback<()>,
+    /// Further buttons in the same row.
+    pub children: Html,
+}
+
+/// A button that copies a URL. It then shows the URL, because a browser may have no clipboard.
+#[component]
+pub fn CopyLink(props: &CopyProps) -> Html {
+    let result = use_state(|| None::<(String, bool)>);
+    let onclick = {
+        let (result, url, notify) = (result.setter(), props.url.clone(), props.onclick.clone());
+        move |_: MouseEvent| {
+            notify.emit(());
+            let (result, Some(url)) = (result.clone(), url.clone()) else { return };
+            copy(&url.clone(), Callback::from(move |done| result.set(Some((url.clone(), done)))));
+        }
+    };
+    let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+    // After an edit, the copied link is out of date.
+    let current = result.as_ref().filter(|(url, _)| Some(url) == props.url.as_ref());
+    html! {
+        <>
+            <p class="actions">
+                <button class="button primary" data-test="copy-link" {onclick}>{ props.label }
+                </button>
+                { props.children.clone() }
+            </p>
+            <p class="status" role="status" data-test="copied">{ match current {
+                Some((_, true)) => props.copied,
+                Some((_, false)) => "The browser did not allow copying. Copy the link below.",
+                None if result.is_some() => "There are changes since you copied the link.",
+                None => "",
+            } }</p>
+            if let Some((url, _)) = current {
+                <input class="text mono" readonly=true aria-label="The link" data-test="link"
+                    value={url.clone()} onfocus={select} />
+            }
+        </>
+    }
+}

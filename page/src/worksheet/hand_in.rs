@@ -1,0 +1,85 @@
+//! The end of the student's view: what is still open, and the hand-in as a link or a file.
+
+use super::controls::{CopyLink, file_name, focus, sentence, url};
+use super::student::card;
+use crate::save::save_text;
+use patternscope::exercise::assignment::normalize_id;
+use patternscope::worksheet::{Submission, Worksheet};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sheet: Rc<Worksheet>,
+    pub work: Submission,
+    /// Asks the student for a valid ID.
+    pub need_id: Callback<()>,
+    /// Deletes the student's work.
+    pub clear: Callback<()>,
+}
+
+/// The hand-in section.
+#[component]
+pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
+    let saved = use_state(String::new);
+    let problems = work.problems();
+    let link = problems.is_empty().then(|| url(&work.to_link()));
+    let show_problem = {
+        let (need_id, lacks_id) = (need_id.clone(), normalize_id(&work.student).is_err());
+        let item = problems.first().and_then(|problem| problem.item);
+        Callback::from(move |()| match item {
+            _ if lacks_id => need_id.emit(()),
+            Some(at) => focus(&card(at)),
+            None => {}
+        })
+    };
+    let save = {
+        let (saved, link, show_problem) = (saved.setter(), link.clone(), show_problem.clone());
+        let name = file_name(&format!("hand-in {} {}", work.student, sheet.title));
+        move |_: MouseEvent| match &link {
+            Some(link) => saved.set(save_text(&name, "text/plain", &format!("{link}\n"))),
+            None => show_problem.emit(()),
+        }
+    };
+    html! {
+        <section class="card hand-in" tabindex="-1" aria-labelledby="hand-in">
+            <h2 id="hand-in">{ "Hand in" }</h2>
+            { open_items(sheet, work) }
+            { for problems.iter().map(|problem| html! {
+                <p class="notice warn" data-test="problem">
+                    { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
+            }) }
+            <CopyLink label="Copy hand-in" url={link} onclick={show_problem}
+                copied="Copied. Send this link to your lecturer, because nothing is sent for you.">
+                <button class="button" data-test="save-hand-in" onclick={save}>
+                    { "Save as a file" }</button>
+            </CopyLink>
+            <p class="status" role="status" data-test="saved">{ &*saved }</p>
+            <details>
+                <summary>{ "On a shared computer" }</summary>
+                <p>{ "After you have handed in, remove your ID, name and answers from this \
+                    browser. This cannot be undone." }</p>
+                <button class="button" data-test="clear" onclick={clear.reform(|_: MouseEvent| ())}>
+                    { "Delete my answers" }</button>
+            </details>
+        </section>
+    }
+}
+
+fn open_items(sheet: &Worksheet, work: &Submission) -> Html {
+    let open: Vec<usize> =
+        (0..sheet.items.len()).filter(|at| !work.has_answered(sheet, *at)).collect();
+    if open.is_empty() {
+        return html! { <p>{ "Every item is done. One link holds all your answers." }</p> };
+    }
+    let button = |at: usize| {
+        html! {
+            <button class="chip" aria-label={format!("Go to item {}", at + 1)}
+                onclick={move |_: MouseEvent| focus(&card(at))}>{ at + 1 }</button>
+        }
+    };
+    html! {
+        <p class="actions" data-test="open-items">{ "Not done yet:" }
+            { for open.into_iter().map(button) }</p>
+    }
+}

@@ -1,0 +1,111 @@
+//! Worksheets: the lecturer's builder, the student's view, and the bar that accompanies an item in
+//! the lab. A release build has them in a chunk of their own.
+//!
+//! ```text
+//! #/worksheet                   builder
+//! #/worksheet?v=1&…             student ◀── storage ──▶ bar, above #/quorum?exercise=…
+//! #/worksheet?hand-in=1&…       review
+//! ```
+
+mod bar;
+mod builder;
+mod controls;
+mod hand_in;
+mod review;
+mod storage;
+mod student;
+
+use crate::browser::hash;
+use crate::context::AppContext;
+use crate::lazy::{Lazy, Part};
+use js_sys::{Array, Reflect};
+use patternscope::link::Link;
+use patternscope::session::Session;
+use patternscope::split_point;
+use patternscope::worksheet::{Submission, Worksheet};
+use std::rc::Rc;
+use std::sync::Once;
+use web_sys::CssStyleSheet;
+use yew::prelude::*;
+
+/// A view in this chunk.
+#[derive(Clone, PartialEq)]
+pub enum View {
+    /// The page at this link.
+    Page(Link),
+    /// The bar above this session.
+    Bar(Rc<Session>),
+}
+
+split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = inside);
+
+fn inside(context: &AppContext, view: &View) -> Html {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(adopt_styles);
+    match view {
+        View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
+        View::Bar(session) => {
+            html! { <bar::Bar context={context.clone()} session={session.clone()} /> }
+        }
+    }
+}
+
+/// Adds this chunk's styles to the document. A linked file would be part of every first visit, and
+/// the content security policy forbids a `<style>` element.
+fn adopt_styles() {
+    let (Ok(sheet), Some(document)) = (CssStyleSheet::new(), crate::browser::window().document())
+    else {
+        return;
+    };
+    if sheet.replace_sync(include_str!("style.css")).is_ok() {
+        let _ = Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&sheet));
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RouteProps {
+    context: AppContext,
+    link: Link,
+}
+
+/// The builder, a worksheet or a hand-in, depending on the address.
+#[component]
+fn Route(RouteProps { context, link }: &RouteProps) -> Html {
+    // The parsed link has lost the order of its fields, so read the address itself.
+    let address = use_memo(link.clone(), |_| hash());
+    let key = address.as_str();
+    let shown = if Submission::is_link(key) {
+        Submission::from_link(key).map(|work| html! { <review::Review {key} {work} /> })
+    } else if Worksheet::is_link(key) || link.param("v").is_some() {
+        Worksheet::from_link(key)
+            .map(|sheet| html! { <student::Student {key} sheet={Rc::new(sheet)} /> })
+    } else {
+        Ok(html! { <builder::Builder ..context.clone() /> })
+    };
+    html! { <main>{ shown.unwrap_or_else(|why| unreadable(&why)) }</main> }
+}
+
+fn unreadable(why: &str) -> Html {
+    html! {
+        <article class="guide worksheet">
+            <h1>{ "This link cannot be opened" }</h1>
+            <p class="notice warn" role="alert" data-test="worksheet-error">
+                { controls::sentence(why) }</p>
+            <p>{ "Copy the whole link again, or ask its sender for a new one. Any answers that \
+                you have saved in this browser are unchanged." }</p>
+        </article>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub session: Rc<Session>,
+}
+
+/// Loads the bar only if the reader is working on a worksheet, so that others never download it.
+#[component]
+pub fn BarIfActive(Props { session }: &Props) -> Html {
+    let is_active = *use_state(storage::has_active);
+    let Some(context) = use_context::<AppContext>().filter(|_| is_active) else { return html! {} };
+    html! { <Lazy part={Part::Worksheet(context, View::Bar(session.clone()))} /> }
+}

@@ -1,0 +1,87 @@
+//! An opened hand-in: one student's answers, next to the questions if this browser knows them.
+
+use super::controls::written;
+use super::storage;
+use super::student::describe;
+use crate::browser::{href, set_title};
+use patternscope::guide::Page;
+use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub work: Submission,
+}
+
+/// The read-only view of a hand-in.
+#[component]
+pub fn Review(Props { work }: &Props) -> Html {
+    use_effect_with((), |()| set_title("Hand-in · patternscope"));
+    let known = [Some(storage::draft()), storage::sheet(&work.worksheet)];
+    let sheet = known.into_iter().flatten().find(|sheet| work.is_for(sheet));
+    let card = |(at, answer): (usize, &Answer)| {
+        let item = sheet.as_ref().map(|sheet| &sheet.items[at]);
+        html! {
+            <li class="card item" data-item={(at + 1).to_string()}>
+                <span class="number">{ at + 1 }</span>
+                <div class="body">
+                    if let Some(item) = item {
+                        <p class="eyebrow">{ describe(item) }</p>
+                        <h2 class="written" dir="auto">{ &item.title }</h2>
+                    }
+                    { show(answer, item, &work.student) }
+                </div>
+            </li>
+        }
+    };
+    html! {
+        <article class="guide worksheet" data-test="review">
+            <h1>{ "Hand-in" }
+                if let Some(sheet) = &sheet { { ": " }<bdi>{ &sheet.title }</bdi> }
+            </h1>
+            <p class="lead"><bdi>{ &work.name }</bdi>
+                { if work.name.is_empty() { "Student ID " } else { ", student ID " } }
+                <bdi>{ &work.student }</bdi></p>
+            <p class="notice"><span>
+                if sheet.is_none() {
+                    { "A hand-in holds only the answers. To see the questions too, open the \
+                       worksheet’s link in this browser, or its file in the " }
+                    <a href={format!("#/{NAME}")}>{ "builder" }</a>{ ". " }
+                }
+                { "Lecturers get the points from " }
+                <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>{ "." }
+            </span></p>
+            <ol class="items">{ for work.answers.iter().enumerate().map(card) }</ol>
+        </article>
+    }
+}
+
+fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
+    match (answer, item.map(|item| &item.kind)) {
+        (Answer::Blank, _) => html! { <p class="soft">{ "No answer" }</p> },
+        (Answer::Seen, _) => html! { <p>{ "Seen" }</p> },
+        (Answer::Choice(at), Some(Kind::Choice { options, key })) if *at < options.len() => html! {
+            <>
+                { written(&options[*at]) }
+                if let Some(key) = key {
+                    <p class="hint">{ if key == at { "This is the right option." }
+                        else { "This is not the right option." } }</p>
+                }
+            </>
+        },
+        (Answer::Choice(at), _) => html! { <p>{ format!("Option {}", at + 1) }</p> },
+        (Answer::Text(text), Some(Kind::Text { key })) if !key.is_empty() => html! {
+            <>{ written(text) }<p class="hint written">{ "Model answer: " }{ key }</p></>
+        },
+        (Answer::Text(text), _) => written(text),
+        (Answer::Solution(link), _) => html! {
+            <>
+                if item.is_some_and(|item| !item.is_attempted_by(link, student)) {
+                    <p class="notice warn" data-test="altered">{ "This is not a solution to the \
+                        worksheet’s exercise: its goal, setup or variant was altered." }</p>
+                }
+                <p class="actions"><a class="button" href={href(link)}>{ "Open the solution" }</a></p>
+            </>
+        },
+    }
+}

@@ -1,0 +1,299 @@
+//! The student's view of a worksheet: their ID, the items, their progress and the hand-in.
+
+use super::controls::{counted, focus, line, on_lines, sentence, storage_warning, written};
+use super::hand_in::HandIn;
+use super::storage::{self, Slot, Watcher};
+use crate::browser::{href, set_title, window};
+use crate::widgets::icon::icon;
+use patternscope::exercise::assignment::normalize_id;
+use patternscope::link::Link;
+use patternscope::patterns::catalog_with_exercises;
+use patternscope::worksheet::limits::TEXT_MAX;
+use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The selector of the field for the student ID.
+pub const ID_FIELD: &str = "[data-test=student-id]";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sheet: Rc<Worksheet>,
+}
+
+pub enum Msg {
+    Id(String),
+    Name(String),
+    Answer(usize, Answer),
+    /// The student is leaving for this item in the lab.
+    Open(usize),
+    /// The student has tried something that needs the ID.
+    NeedId,
+    /// Delete the ID, the name and all answers.
+    Clear,
+    /// Another tab has changed the storage.
+    Reload,
+}
+
+/// The student's view.
+pub struct Student {
+    /// The work as typed. The saved copy has its texts trimmed.
+    work: Submission,
+    /// For each item, why it cannot be opened in this version of the lab.
+    unknown: Vec<Option<String>>,
+    /// Whether to report an empty ID.
+    needs_id: bool,
+    /// Whether the worksheet is the draft in this browser's builder.
+    is_preview: bool,
+    _watcher: Watcher,
+}
+
+/// Returns the link that opens `item`: the student's solution if there is one. Returns `None` for a
+/// question, and for a per-student exercise until the ID is valid.
+pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
+    let item = sheet.items.get(at)?;
+    match &work.answers[at] {
+        Answer::Solution(link) if work.has_answered(sheet, at) => Some((**link).clone()),
+        _ if item.is_per_student() => item.link_for(&normalize_id(&work.student).ok()?),
+        _ => item.link().cloned(),
+    }
+}
+
+/// Returns the number of items that have an answer.
+pub fn done(sheet: &Worksheet, work: &Submission) -> usize {
+    (0..sheet.items.len()).filter(|at| work.has_answered(sheet, *at)).count()
+}
+
+/// Returns the selector of an item's card.
+pub fn card(at: usize) -> String {
+    format!("[data-item='{}']", at + 1)
+}
+
+impl Component for Student {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Student {
+        let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
+        Student {
+            work: storage::work(sheet),
+            unknown: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
+            needs_id: false,
+            is_preview: storage::draft().to_link() == sheet.to_link(),
+            _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let sheet = &ctx.props().sheet;
+        let mut edit = |change: &dyn Fn(&mut Submission)| {
+            change(&mut self.work);
+            storage::change_work(sheet, change);
+        };
+        match msg {
+            Msg::Id(text) => edit(&|work| work.student.clone_from(&text)),
+            Msg::Name(text) => edit(&|work| work.name.clone_from(&text)),
+            Msg::Answer(at, answer) => edit(&|work| work.answers[at] = answer.clone()),
+            Msg::Open(at) => storage::activate(sheet, Some(at)),
+            Msg::NeedId => {
+                self.needs_id = true;
+                focus(ID_FIELD);
+            }
+            Msg::Clear => {
+                Slot::Answers(&sheet.fingerprint()).set("");
+                (self.work, self.needs_id) = (Submission::new(sheet), false);
+                focus(ID_FIELD);
+            }
+            Msg::Reload => {
+                let saved = storage::work(sheet);
+                if saved.to_link() != self.work.to_link() {
+                    self.work = saved;
+                }
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if !is_first {
+            return;
+        }
+        let sheet = &ctx.props().sheet;
+        set_title(&format!("{} · patternscope", sheet.title));
+        let tab = storage::tab().filter(|(fingerprint, _)| *fingerprint == self.work.worksheet);
+        match tab.and_then(|(_, item)| item) {
+            Some(at) if at < sheet.items.len() => focus(&card(at)),
+            Some(_) => focus(".hand-in"),
+            None => window().scroll_to_with_x_and_y(0.0, 0.0),
+        }
+        storage::activate(sheet, None);
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (sheet, link) = (&ctx.props().sheet, ctx.link());
+        let (done, count) = (done(sheet, &self.work), sheet.items.len());
+        html! {
+            <article class="guide worksheet" data-test="worksheet">
+                if self.is_preview {
+                    <p class="notice"><span>{ "This is your draft as students see it." }</span>
+                        <a href={format!("#/{NAME}")} data-test="to-builder">{ "Back to editing" }
+                        </a></p>
+                }
+                <h1 dir="auto">{ &sheet.title }</h1>
+                { written(&sheet.intro) }
+                { storage_warning("Hand in before you close this tab.") }
+                { self.identity(ctx) }
+                <p class="tally">
+                    <progress max={count.to_string()} value={done.to_string()}
+                        aria-label="Items done" />
+                    <span data-test="tally">{ format!("{done} of {count} done") }</span>
+                </p>
+                <ol class="items">
+                    { for sheet.items.iter().enumerate().map(|(at, it)| self.item(ctx, at, it)) }
+                </ol>
+                <HandIn sheet={sheet.clone()} work={self.work.clone()}
+                    need_id={link.callback(|()| Msg::NeedId)}
+                    clear={link.callback(|()| Msg::Clear)} />
+            </article>
+        }
+    }
+}
+
+impl Student {
+    fn identity(&self, ctx: &Context<Self>) -> Html {
+        let (work, link) = (&self.work, ctx.link());
+        let is_due = self.needs_id || !work.student.trim().is_empty();
+        let error = normalize_id(&work.student).err().filter(|_| is_due);
+        html! {
+            <section class="card" aria-label="About you">
+                <div class="pair">
+                    { line("Student ID", "student-id", &work.student, &link.callback(Msg::Id)) }
+                    { line("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
+                </div>
+                <p class="status error" role="alert" data-test="id-error">
+                    { error.as_deref().map(sentence) }</p>
+                <p class="hint">
+                    if ctx.props().sheet.items.iter().any(Item::is_per_student) {
+                        { "Your exercises depend on your ID, so check it before you start. " }
+                    }
+                    { "Your work stays in this browser until you hand it in." }
+                </p>
+            </section>
+        }
+    }
+
+    fn item(&self, ctx: &Context<Self>, at: usize, item: &Item) -> Html {
+        let is_done = self.work.has_answered(&ctx.props().sheet, at);
+        let heading = format!("item-{}", at + 1);
+        let answer = ctx.link().callback(move |answer| Msg::Answer(at, answer));
+        let given = &self.work.answers[at];
+        html! {
+            <li class={classes!("card", "item", is_done.then_some("is-done"))} tabindex="-1"
+                data-item={(at + 1).to_string()}>
+                <span class="number">{ at + 1 }</span>
+                <div class="body">
+                    <p class="eyebrow">{ describe(item) }
+                        if is_done { <span class="state">{ icon("check") }{ "Done" }</span> }
+                    </p>
+                    <h2 id={heading.clone()} class="written" dir="auto">{ &item.title }</h2>
+                    { written(&item.text) }
+                    { match &item.kind {
+                        Kind::Choice { options, .. } => choice(&heading, options, given, &answer),
+                        Kind::Text { .. } => free_text(&heading, given, &answer),
+                        _ => self.opener(ctx, at, &heading, &answer),
+                    } }
+                </div>
+            </li>
+        }
+    }
+
+    /// The button that opens a chapter, run or exercise, and the state of that item.
+    fn opener(
+        &self,
+        ctx: &Context<Self>,
+        at: usize,
+        heading: &str,
+        set: &Callback<Answer>,
+    ) -> Html {
+        let (sheet, work) = (&ctx.props().sheet, &self.work);
+        if let Some(why) = &self.unknown[at] {
+            return html! {
+                <p class="notice warn">{ sentence(&format!("this item cannot be opened: {why}")) }</p>
+            };
+        }
+        let (is_done, is_exercise) =
+            (work.has_answered(sheet, at), sheet.items[at].kind.is_graded());
+        let label = match (is_exercise, is_done) {
+            (true, true) => "Open your solution",
+            (true, false) => "Solve in the lab",
+            (false, _) => "Open in the lab",
+        };
+        let class = classes!("button", (!is_done).then_some("primary"));
+        let toggled = if is_done { Answer::Blank } else { Answer::Seen };
+        html! {
+            <p class="actions">
+                if let Some(link) = lab_link(sheet, work, at) {
+                    <a {class} href={href(&link)} aria-describedby={heading.to_string()}
+                        data-test="open-item"
+                        onclick={ctx.link().callback(move |_: MouseEvent| Msg::Open(at))}>
+                        { label }</a>
+                } else {
+                    <button class="button" data-test="need-id"
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::NeedId)}>
+                        { "Enter your student ID first" }</button>
+                }
+                if !is_exercise {
+                    <label class="tick">
+                        <input type="checkbox" checked={is_done} data-test="seen"
+                            aria-describedby={heading.to_string()}
+                            onchange={set.reform(move |_: Event| toggled.clone())} />
+                        { "I have seen it" }
+                    </label>
+                } else if !is_done && !work.answers[at].is_blank() {
+                    <span class="error" data-test="other-variant">
+                        { "Your solution is for another student ID, so it does not count." }</span>
+                }
+            </p>
+        }
+    }
+}
+
+/// Returns the kind of `item` and its points.
+pub fn describe(item: &Item) -> String {
+    match item.points {
+        0 => item.kind.label().to_string(),
+        points => format!("{} · {}", item.kind.label(), counted(points as usize, "point")),
+    }
+}
+
+fn choice(heading: &str, options: &[String], given: &Answer, set: &Callback<Answer>) -> Html {
+    let option = |(at, text): (usize, &String)| {
+        html! {
+            <label class="option">
+                <input type="radio" name={heading.to_string()} checked={*given == Answer::Choice(at)}
+                    onchange={set.reform(move |_: Event| Answer::Choice(at))} />
+                <span class="written" dir="auto">{ text }</span>
+            </label>
+        }
+    };
+    html! {
+        <div role="radiogroup" aria-labelledby={heading.to_string()}>
+            { for options.iter().enumerate().map(option) }
+        </div>
+    }
+}
+
+fn free_text(heading: &str, given: &Answer, set: &Callback<Answer>) -> Html {
+    let text = if let Answer::Text(text) = given { text.as_str() } else { "" };
+    let count = text.trim().chars().count();
+    let is_over = count > TEXT_MAX;
+    html! {
+        <>
+            <textarea class="text" rows="4" dir="auto" aria-labelledby={heading.to_string()}
+                aria-invalid={is_over.then_some("true")} value={text.to_string()}
+                oninput={on_lines(&set.reform(Answer::Text))} />
+            <p class={if is_over { "error" } else { "hint" }}>
+                { format!("{count} of {TEXT_MAX} characters") }</p>
+        </>
+    }
+}

@@ -219,7 +219,7 @@ impl Spent {
             if self.each[*at] > most {
                 let [used, most] =
                     [self.each[*at], most].map(|count| noun(verb, count, words.commands));
-                self.refused.push(format!("{used}, where {most} may be used"));
+                self.refused.push(format!("this run has {used}, but the task allows {most}"));
             }
             return;
         }
@@ -241,7 +241,7 @@ impl Spent {
         let allowed = exercise.may.iter().filter(|one| one.verb == verb);
         let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();
         self.refused.push(match repairs {
-            Some(_) => format!("{verb}: nothing of one's own is to be mended there"),
+            Some(_) => format!("{verb} is only allowed to undo one of your own faults"),
             None if only.is_empty() => format!("{verb} is not allowed here"),
             None => format!("{verb} is not allowed here, only for {}", only.join(", ")),
         });
@@ -283,5 +283,5 @@ pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
         let by_hand = matches!(source(to), Some(Source::Link(_)));
         (broken && repaired && by_hand).then_some(to)
     })?;
-    Some(format!("what the exercise has broken stays so: {}", trace.record(ended).text))
+    Some(format!("a fault of the exercise must not be undone: {}", trace.record(ended).text))
 }

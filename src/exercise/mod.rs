@@ -11,10 +11,12 @@
 //! A pattern declares its exercises in `exercises.txt`. A link either names one of them, as in
 //! `exercise=stale-read`, or defines a custom exercise inline, with its own `task` text.
 
+pub(crate) mod altered;
 mod attempt;
 mod budget;
 mod condition;
 mod goal;
+pub mod gradebook;
 pub mod hand_in;
 pub mod proof;
 pub mod solver;
@@ -23,6 +25,7 @@ use crate::link::Link;
 use crate::run::trace::Trace;
 use condition::Condition;
 
+pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
 pub use budget::{Allowed, Spent, Words, noun};
 pub use goal::Goal;
@@ -205,7 +208,7 @@ impl Exercise {
             parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
         };
         let (mut goals, mut may, mut wrong) = (Vec::new(), Vec::new(), Vec::new());
-        for text in read(&link.goal) {
+        for text in read(&altered::goal_without_record(link)) {
             match Goal::read(&text) {
                 Ok(goal) => goals.push(goal),
                 Err(why) => wrong.push(why),
@@ -282,7 +285,7 @@ impl Exercise {
         }
         let (exercise, goal, may, task) = match self.is_own() {
             true => (None, link.goal.clone(), link.may.clone(), link.task.clone()),
-            false => (Some(self.id.clone()), None, None, None),
+            false => (Some(self.id.clone()), self.altered_by(link).record(), None, None),
         };
         Link {
             exercise,

@@ -1,4 +1,9 @@
-//! CSV for spreadsheets: escaping for saved tables, and a lenient reader for pasted lists.
+//! CSV for spreadsheets: a writer for saved tables, and a lenient reader for pasted lists.
+//!
+//! The `csv` crate writes the tables. It cannot read the lists: they mix delimiters, and it would
+//! let one stray quote swallow the rest of the class.
+
+use csv::{QuoteStyle, WriterBuilder};
 
 /// Byte order mark. Without it, Excel reads a UTF-8 file in a legacy code page.
 pub(crate) const BOM: char = '\u{feff}';
@@ -12,6 +17,12 @@ fn is_formula(text: &str) -> bool {
         || text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
 }
 
+/// Returns a file with a byte order mark and one line for each record.
+pub(crate) fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
+    let lines = records.into_iter().map(|fields| line(&fields));
+    std::iter::once(BOM.to_string()).chain(lines).collect()
+}
+
 /// Escapes one field. A possible formula gets a leading apostrophe.
 pub(crate) fn escape(text: &str) -> String {
     let text = format!("{}{text}", if is_formula(text) { "'" } else { "" });
@@ -19,6 +30,22 @@ pub(crate) fn escape(text: &str) -> String {
         return format!("\"{}\"", text.replace('"', "\"\""));
     }
     text
+}
+
+/// Formats one record. A possible formula gets a leading apostrophe.
+fn line(fields: &[String]) -> String {
+    // Spreadsheets may also split at semicolons and tabs. The writer quotes a field that has the
+    // comment character, but it has no setting for a second such character.
+    let has_tab = fields.iter().any(|field| field.contains('\t'));
+    let mut writer = WriterBuilder::new()
+        .comment(Some(b';'))
+        .quote_style(if has_tab { QuoteStyle::Always } else { QuoteStyle::Necessary })
+        .buffer_capacity(256)
+        .from_writer(Vec::new());
+    let guard = |text: &String| format!("{}{text}", if is_formula(text) { "'" } else { "" });
+    // Writing to a vector cannot fail.
+    let _ = writer.write_record(fields.iter().map(guard));
+    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
 }
 
 /// Removes the apostrophe that [`escape`] puts before a formula.
@@ -49,6 +76,11 @@ pub(crate) struct Reader<'t> {
 impl<'t> Reader<'t> {
     pub(crate) fn new(text: &'t str) -> Reader<'t> {
         Reader { rest: text, line: 1 }
+    }
+
+    /// Number of bytes that are still to be read.
+    pub(crate) fn remaining(&self) -> usize {
+        self.rest.len()
     }
 
     /// Returns the next record, split at any of `delimiters`.
@@ -132,6 +164,17 @@ mod tests {
         }
         for plain in ["Zoë", "a=b", "'t Hart", ""] {
             assert_eq!((escape(plain).as_str(), unguard(plain)), (plain, plain));
+        }
+    }
+
+    #[test]
+    fn a_table_reads_back_with_any_delimiter() {
+        for text in ["a;b", "a,b", "a\tb", "a\r\nb", "a\rb", "\"a\"", "=1+1", "", "Zoë"] {
+            let written = table([vec![text.to_string(), "x".to_string()]]);
+            let fields = Reader::new(&written).record(&[',', ';', '\t']).expect("a record");
+            let texts: Vec<&str> = fields.iter().map(|field| unguard(&field.text)).collect();
+            assert_eq!(texts, [text, "x"]);
+            assert!(written.starts_with(&format!("{BOM}{}", escape(text))), "{written:?}");
         }
     }
 

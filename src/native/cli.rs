@@ -1,9 +1,11 @@
 //! The flags of the command line, each declared once. `docs/command-line.md` is their manual.
 
 use crate::draw::Room;
-use clap::{ArgGroup, Parser};
+use crate::exercise::gradebook::Repeats;
+use clap::{ArgGroup, Args, Parser};
 use clap_complete::Shell;
 use std::ops::Range;
+use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
 An invalid part of a link is not an error: the default is used, and the problem is reported in the
@@ -58,12 +60,20 @@ pub(super) struct Cli {
     #[arg(num_args = 0..=1, default_missing_value = "", help_heading = "Measure and check")]
     pub(super) check: Option<String>,
 
-    /// Grade the hand-ins in FILE (- for standard input) for the exercise LINK, and print CSV
-    #[arg(long, group = "mode", value_names = ["LINK", "FILE"], num_args = 0..=2)]
+    /// Grade the hand-ins in FILE (- for standard input) and print CSV. LINK is one or more
+    /// exercises, or a worksheet's file
+    #[arg(long, group = "mode", value_names = ["LINK", "FILE"], num_args = 0..)]
     #[arg(action = clap::ArgAction::Set, help_heading = "Teach and publish")]
     pub(super) grade: Option<Vec<String>>,
+    #[command(flatten)]
+    pub(super) grading: Grading,
     /// Serve the lab on this port or address; 0.0.0.0:8080 serves the whole network
-    #[arg(long, group = "mode", value_name = "PORT or ADDRESS", help_heading = "Teach and publish")]
+    #[arg(
+        long,
+        group = "mode",
+        value_name = "PORT or ADDRESS",
+        help_heading = "Teach and publish"
+    )]
     pub(super) serve: Option<Option<String>>,
     /// Add the static pages to the build in FOLDER; with the site's URL, also a sitemap
     #[arg(long, group = "mode", value_names = ["FOLDER", "URL"], num_args = 1..=2)]
@@ -73,6 +83,27 @@ pub(super) struct Cli {
     /// Print a completion script for this shell
     #[arg(long, group = "mode", value_name = "SHELL")]
     pub(super) completions: Option<Shell>,
+}
+
+/// The options of `--grade`.
+#[derive(Debug, Args)]
+pub(super) struct Grading {
+    /// With --grade, print one row per student even for a single exercise
+    #[arg(long, requires = "grade", help_heading = "Teach and publish")]
+    pub(super) gradebook: bool,
+    /// With --grade, which of a student's hand-ins counts: best (the default), first or last
+    #[arg(long, requires = "grade", value_name = "RULE", help_heading = "Teach and publish")]
+    pub(super) repeats: Option<Repeats>,
+    /// With --grade, the heading of the column with the student IDs
+    #[arg(long, requires = "grade", value_name = "NAME", help_heading = "Teach and publish")]
+    pub(super) id_column: Option<String>,
+    /// With --grade, treat all of FILE as the work of this student
+    #[arg(long, requires = "grade", value_name = "ID", help_heading = "Teach and publish")]
+    #[arg(conflicts_with = "id_column")]
+    pub(super) student: Option<String>,
+    /// With --grade, also write Gradescope's results.json into FOLDER
+    #[arg(long, requires = "grade", value_name = "FOLDER", help_heading = "Teach and publish")]
+    pub(super) gradescope: Option<PathBuf>,
 }
 
 impl Cli {

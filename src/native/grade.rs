@@ -1,35 +1,69 @@
 //! `--grade LINK FILE`: grades a list of hand-ins and prints the results as CSV.
 
+use super::cli::Grading;
 use crate::encoding::text_of;
-use crate::exercise::hand_in::{LINES_MAX, Marker, csv};
+use crate::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan};
 use crate::lesson::Catalog;
-use crate::link::Link;
 use std::fs;
 use std::io::{self, Read, Write};
+use std::path::Path;
 
-/// Maximum size of the input file.
-const BYTES_MAX: u64 = 64 * 1_024 * 1_024;
-
-/// Grades the hand-ins in `file`, or on standard input if `file` is `-`.
-pub fn grade(
+/// Grades the hand-ins in the last of `args`, which is a file or `-` for standard input. The others
+/// are links, or files with a worksheet or links.
+pub(super) fn grade(
     catalog: &Catalog,
-    exercise: Option<&str>,
-    file: Option<&str>,
+    args: &[String],
+    options: &Grading,
     out: &mut impl Write,
 ) -> Result<(), String> {
-    let (Some(exercise), Some(file)) = (exercise, file) else {
+    let Some((file, tasks)) = args.split_last().filter(|(_, tasks)| !tasks.is_empty()) else {
         return Err("--grade needs a link to an exercise and a file of hand-ins, such as \
                     --grade 'quorum?exercise=lost-write' hand-ins.txt"
             .to_string());
     };
-    let mut marker = Marker::new(catalog, &Link::parse(exercise))?;
-    let text = text_of(&read(file).map_err(|why| format!("{file}: {why}"))?);
-    let hand_ins = marker.read(&text);
-    if hand_ins.len() > LINES_MAX {
-        return Err(format!("{file} has more than {LINES_MAX} hand-ins"));
+    let tasks: Vec<String> = tasks.iter().map(|it| task(it)).collect::<Result<_, _>>()?;
+    let plan = Plan::from_parts(&tasks)?;
+    let ids = match (&options.student, &options.id_column) {
+        (Some(id), _) => Ids::Student(id.clone()),
+        (None, Some(heading)) => Ids::Column(heading.clone()),
+        (None, None) => Ids::Detect,
+    };
+    let mut grader = Grader::new(catalog, plan, ids)?;
+    grader.load(read_text(file)?);
+    while grader.advance(catalog).map_err(|why| format!("{file}: {why}"))? {}
+
+    let book = grader.gradebook(options.repeats.unwrap_or_default());
+    for warning in &book.warnings {
+        eprintln!("patternscope: {warning}");
     }
-    let rows: Vec<_> = hand_ins.iter().map(|it| marker.mark_hand_in(catalog, it)).collect();
-    out.write_all(csv(&rows).as_bytes()).map_err(|why| why.to_string())
+    if let Some(folder) = &options.gradescope {
+        write_results(&book, folder)?;
+    }
+    let is_per_student = options.gradebook || options.repeats.is_some();
+    let table = grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv());
+    out.write_all(table.as_bytes()).map_err(|why| why.to_string())
+}
+
+/// Returns the text of the file `arg`, or `arg` itself if it is a link.
+fn task(arg: &str) -> Result<String, String> {
+    let is_file = Path::new(arg).is_file() || arg.contains('.') && !arg.contains(['?', '#', '%']);
+    if is_file { read_text(arg) } else { Ok(arg.to_string()) }
+}
+
+/// Writes `results.json` into `folder`, or for a class into one subfolder per student.
+fn write_results(book: &Gradebook, folder: &Path) -> Result<(), String> {
+    for (at, student) in book.students.iter().enumerate() {
+        let is_alone = book.students.len() == 1;
+        let own = if is_alone { folder.to_path_buf() } else { folder.join(student.file_stem()) };
+        let path = own.join("results.json");
+        let written = fs::create_dir_all(&own).and_then(|()| fs::write(&path, book.gradescope(at)));
+        written.map_err(|why| format!("{}: {why}", path.display()))?;
+    }
+    Ok(())
+}
+
+fn read_text(file: &str) -> Result<String, String> {
+    read(file).map(|bytes| text_of(&bytes)).map_err(|why| format!("{file}: {why}"))
 }
 
 fn read(file: &str) -> io::Result<Vec<u8>> {
@@ -38,8 +72,8 @@ fn read(file: &str) -> io::Result<Vec<u8>> {
         file => Box::new(fs::File::open(file)?),
     };
     let mut bytes = Vec::new();
-    source.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > BYTES_MAX {
+    source.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > BYTES_MAX {
         return Err(io::Error::other(format!("it is larger than {} MB", BYTES_MAX >> 20)));
     }
     Ok(bytes)

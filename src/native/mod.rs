@@ -44,8 +44,7 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return site::write(Path::new(folder), url.first().map(String::as_str));
     }
     if let Some(args) = &cli.grade {
-        let arg = |index: usize| args.get(index).map(String::as_str);
-        return grade::grade(&catalog(), arg(0), arg(1), out);
+        return grade::grade(&catalog(), args, &cli.grading, out);
     }
     if let Some(address) = &cli.serve {
         return serve::serve(address.as_deref(), out);

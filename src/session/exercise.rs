@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::progress::Progress;
+use crate::exercise::altered::goal_without_record;
 use crate::exercise::{Allowed, Attempt, Exercise, Words};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
@@ -126,8 +127,8 @@ impl Session {
     pub(super) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;
         let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
-        let at = None;
-        Some(exercise.run(&Link { params, acts, skips, at, ..self.link.clone() }))
+        let (at, goal) = (None, goal_without_record(&self.link));
+        Some(exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() }))
     }
 
     /// Undoes all changes in the exercise, and rewinds to its opening.

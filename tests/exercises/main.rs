@@ -113,7 +113,7 @@ fn hostile_hand_ins_get_their_row() {
         ("quorum?exercise=stale-read&do=1ms.crash.A", "another exercise: stale-read"),
         ("quorum?exercise=lost-write&do=1ms.crash.Z", "not understood: 1ms.crash.Z"),
         ("quorum?exercise=lost-write&do=1ms.pause.A", "pause is not allowed here"),
-        ("quorum?exercise=lost-write&do=1ms.restart.A", "restart: nothing of one's own"),
+        ("quorum?exercise=lost-write&do=1ms.restart.A", "restart is only allowed to undo"),
         ("quorum?exercise=lost-write&seed=2", "seed is locked"),
         ("https://lab.example.edu/", "no link found"),
         ("\"\",\"\",=cmd|' /C calc'!A0", "no link found"),

@@ -4,8 +4,8 @@
 //! Its sub-queries are written as joins: the mean of all rows beside every row, and the number of
 //! rows that a condition holds for, grouped again.
 
-use md5::{Digest, Md5};
 use crate::sqlite::{agrees, database};
+use md5::{Digest, Md5};
 use patternscope::patterns::federated_query::plan::Query;
 use patternscope::patterns::federated_query::relation::{
     Expr, Named, Relation, Schema, Snapshot, Type, Value, avg, col, count, count_rows, lit, max,

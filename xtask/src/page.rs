@@ -4,8 +4,8 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use crate::cli::ServeOptions;
 use crate::chunks;
+use crate::cli::ServeOptions;
 use crate::program;
 use crate::seal;
 use crate::shell::{self, Result};

@@ -42,6 +42,14 @@ impl Header {
         all.max_by_key(|header| (header.known_headings(), header.fields.len()))
     }
 
+    /// Whether `fields` are plainly the header of another export that was appended to the list.
+    pub(super) fn starts_table(fields: &[Field]) -> bool {
+        let texts = || fields.iter().map(|field| field.text.as_str());
+        texts().filter(|text| is_heading(text)).count() >= 2
+            && texts().any(|text| is_name_heading(text) || id_rank(text).is_some())
+            && link_column(fields).is_none()
+    }
+
     /// Returns the indexes of the columns that hold a student's name.
     pub(super) fn name_columns(&self) -> Vec<usize> {
         (0..self.fields.len()).filter(|at| is_name_heading(&self.fields[*at].text)).collect()
@@ -95,7 +103,24 @@ fn is_heading(text: &str) -> bool {
     words(text).next().is_some() && words(text).all(is_known)
 }
 
-fn is_name_heading(text: &str) -> bool {
+/// Ranks a heading by how surely its column identifies a student; `None` if it does not. A plain
+/// "ID" ranks low, because forms use it for the number of the response.
+pub(super) fn id_rank(heading: &str) -> Option<u8> {
+    let has = |list: &str| words(heading).any(|word| is_among(&word, list));
+    let is_student_number = has("matrikelnummer matriculation 学号")
+        || has("student sis") && has("id number no")
+        || has("id") && has("number");
+    if is_student_number {
+        return Some(4);
+    }
+    if !is_heading(heading) || has("response submission section group") {
+        return None;
+    }
+    let ranks = [("email mail", 3), ("username login user", 2), ("id identifier", 1)];
+    ranks.into_iter().find(|(list, _)| has(list)).map(|(_, rank)| rank)
+}
+
+pub(super) fn is_name_heading(text: &str) -> bool {
     text.trim().eq_ignore_ascii_case("student")
         || is_heading(text) && words(text).any(|word| is_among(&word, NAME_WORDS))
 }

@@ -10,15 +10,17 @@ use crate::link::intervention::split_time;
 use crate::run::trace::Actor;
 use std::ops::Range;
 
-/// Maximum number of links, and of candidates for one link, that are examined in a field.
-pub(super) const LINKS_MAX: usize = 16;
+/// Maximum number of links that are examined in a field, and in a record.
+pub(crate) const LINKS_MAX: usize = 64;
+/// Maximum number of candidates that are examined for one link.
+const CANDIDATES_MAX: usize = 16;
 /// Maximum number of fields that are appended one by one to the end of a link.
 const PIECES_MAX: usize = 256;
 /// HTML entities that stand for a character that ends a link.
 const ENTITY_BREAKS: [&str; 6] = ["&nbsp;", "&#160;", "&#xa0;", "&lt;", "&gt;", "&quot;"];
 
 /// Returns the links in `text`, in order.
-pub(super) fn find_all(text: &str) -> Vec<Range<usize>> {
+pub(crate) fn find_all(text: &str) -> Vec<Range<usize>> {
     let mut all: Vec<Range<usize>> = Vec::new();
     while all.len() < LINKS_MAX {
         let from = all.last().map_or(0, |last| last.end);
@@ -31,7 +33,8 @@ pub(super) fn find_all(text: &str) -> Vec<Range<usize>> {
 /// Returns the first URL of a run, or else the first text that may be a link.
 fn find(text: &str) -> Option<Range<usize>> {
     let from = |start: usize| start..start + token(&text[start..]).len();
-    let starts = |sign: &'static str| text.match_indices(sign).map(|(at, _)| at).take(LINKS_MAX);
+    let starts =
+        |sign: &'static str| text.match_indices(sign).map(|(at, _)| at).take(CANDIDATES_MAX);
     let is_address =
         |at: &usize| ["http://", "https://"].iter().any(|it| text[*at..].starts_with(it));
     let is_run = |span: &Range<usize>| {

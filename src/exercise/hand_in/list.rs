@@ -1,6 +1,6 @@
 //! Reads a list of hand-ins: a CSV export, lines that were pasted by hand, or a mix of both.
 
-use super::header::{DELIMITERS, Header};
+use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};
 use crate::export::csv::{Field, Reader, unguard};
 use crate::run::trace::Actor;
@@ -10,46 +10,144 @@ use std::slice::from_ref;
 const NAME_MAX: usize = 100;
 /// Number of records, such as a title, that may precede the header.
 const PREAMBLE_MAX: usize = 5;
+/// Maximum number of columns that are kept.
+const COLUMNS_MAX: usize = 200;
 
 /// One entry of a list of hand-ins, not yet graded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandIn {
     /// The line on which the entry starts, from 1.
-    pub(super) line: u32,
-    pub(super) name: String,
-    pub(super) links: Vec<String>,
+    pub(crate) line: u32,
+    pub(crate) name: String,
+    pub(crate) links: Vec<String>,
+    /// The cells without their links, by index in [`List::columns`]. Empty without a header.
+    pub(crate) cells: Vec<String>,
+    /// The text in the column of student IDs, if the list has one.
+    pub(crate) id: Option<String>,
 }
 
-/// Returns the first `limit` hand-ins in `text`. Headers and blank rows are skipped.
-pub(super) fn read(text: &str, cast: &[Actor], limit: usize) -> Vec<HandIn> {
-    let mut reader = Reader::new(text);
-    let (mut header, mut all) = (None::<Header>, Vec::<HandIn>::new());
-    while all.len() < limit {
-        let (line, start) = (reader.line, reader.clone());
-        let delimiters = header.as_ref().map_or(&DELIMITERS[..], |it| from_ref(&it.delimiter));
-        let Some(fields) = reader.record(delimiters) else { break };
-        let repeats_header = header.as_ref().is_some_and(|header| header.fields == fields);
-        if repeats_header || is_blank(&fields) {
-            continue;
-        }
-        let in_preamble = all.len() <= PREAMBLE_MAX && all.iter().all(|it| it.links.is_empty());
-        if let Some(found) =
-            (header.is_none() && in_preamble).then(|| Header::peek(&start)).flatten()
-        {
-            reader = start;
-            reader.record(&[found.delimiter]);
-            header = Some(found);
-            continue;
-        }
-        all.push(hand_in(line, &fields, header.as_ref(), cast));
+/// A column of the list.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Column {
+    pub(crate) heading: String,
+    /// Number of cells with a link.
+    links: usize,
+    /// Number of other cells that are not blank.
+    texts: usize,
+}
+
+impl Column {
+    /// Whether the column describes the students, as opposed to holding their work.
+    pub(crate) fn is_about_student(&self) -> bool {
+        self.links == 0 || self.links < self.texts && self.is_identifying()
     }
-    all
+
+    /// Whether the heading announces names or IDs.
+    pub(crate) fn is_identifying(&self) -> bool {
+        self.is_name() || id_rank(&self.heading).is_some()
+    }
+
+    pub(crate) fn is_name(&self) -> bool {
+        is_name_heading(&self.heading)
+    }
+}
+
+/// A list of hand-ins, which can be read a few records at a time.
+#[derive(Default)]
+pub(crate) struct List {
+    /// The columns of all tables in the list. Columns with the same heading are merged.
+    pub(crate) columns: Vec<Column>,
+    pub(crate) hand_ins: Vec<HandIn>,
+    /// Number of leading entries that stand above the header, such as a title.
+    pub(crate) preamble: usize,
+    header: Option<Header>,
+    /// The index in `columns` of each field of `header`.
+    places: Vec<usize>,
+    bytes_read: usize,
+    lines_read: u32,
+}
+
+impl List {
+    /// Reads up to `count` more records of `text`, skipping headers and blank rows. Returns whether
+    /// any text remains.
+    pub(crate) fn read(&mut self, text: &str, cast: &[Actor], count: usize) -> bool {
+        let mut reader = Reader::new(&text[self.bytes_read..]);
+        reader.line += self.lines_read;
+        for _ in 0..count {
+            let start = reader.clone();
+            let delimiters =
+                self.header.as_ref().map_or(&DELIMITERS[..], |it| from_ref(&it.delimiter));
+            let Some(fields) = reader.record(delimiters) else { break };
+            if is_blank(&fields) || self.header.as_ref().is_some_and(|it| it.fields == fields) {
+                continue;
+            }
+            match self.header_at(&start) {
+                Some(header) => {
+                    reader = start;
+                    reader.record(&[header.delimiter]);
+                    self.start_table(header);
+                }
+                None => self.push(start.line, &fields, cast),
+            }
+        }
+        (self.bytes_read, self.lines_read) = (text.len() - reader.remaining(), reader.line - 1);
+        reader.remaining() > 0
+    }
+
+    fn is_in_preamble(&self) -> bool {
+        self.header.is_none()
+            && self.hand_ins.len() <= PREAMBLE_MAX
+            && self.hand_ins.iter().all(|it| it.links.is_empty())
+    }
+
+    fn header_at(&self, reader: &Reader<'_>) -> Option<Header> {
+        let is_candidate =
+            self.is_in_preamble() || Header::starts_table(&reader.clone().record(&DELIMITERS)?);
+        is_candidate.then(|| Header::peek(reader))?
+    }
+
+    fn start_table(&mut self, header: Header) {
+        if self.is_in_preamble() {
+            self.preamble = self.hand_ins.len();
+        }
+        self.places.clear();
+        for field in &header.fields {
+            let heading = unguard(&field.text).trim();
+            let is_same = |at: &usize| {
+                self.columns[*at].heading.eq_ignore_ascii_case(heading) && !self.places.contains(at)
+            };
+            let place = (0..self.columns.len()).find(is_same).unwrap_or(self.columns.len());
+            if place == COLUMNS_MAX {
+                break;
+            }
+            if place == self.columns.len() {
+                self.columns.push(Column { heading: heading.to_string(), ..Column::default() });
+            }
+            self.places.push(place);
+        }
+        self.header = Some(header);
+    }
+
+    fn push(&mut self, line: u32, fields: &[Field], cast: &[Actor]) {
+        let (mut hand_in, rest) = hand_in(line, fields, self.header.as_ref(), cast);
+        // A line without any delimiter was typed below the table, and has no columns.
+        if rest.len() > 1 || self.places.len() == 1 {
+            hand_in.cells = vec![String::new(); self.places.iter().max().map_or(0, |it| it + 1)];
+            for (place, (text, has_link)) in self.places.iter().zip(rest) {
+                let column = &mut self.columns[*place];
+                column.links += usize::from(has_link);
+                column.texts += usize::from(!has_link && !text.trim().is_empty());
+                hand_in.cells[*place] = unguard(&text).trim().to_string();
+            }
+        }
+        self.hand_ins.push(hand_in);
+    }
 }
 
 /// Reads `text` as a single hand-in without a header; `None` if it is blank.
 pub(super) fn read_one(line: u32, text: &str, cast: &[Actor]) -> Option<HandIn> {
     let fields = Reader::new(&text.trim().replace(['\r', '\n'], " ")).record(&DELIMITERS)?;
-    (!is_blank(&fields)).then(|| hand_in(line, &fields, None, cast))
+    (!is_blank(&fields)).then(|| hand_in(line, &fields, None, cast).0)
 }
 
 /// Whether a record is empty, or only Excel's `sep=;` directive.
@@ -58,21 +156,30 @@ fn is_blank(fields: &[Field]) -> bool {
     fields.iter().all(|field| is_empty(field) || field.text == "sep=")
 }
 
-fn hand_in(line: u32, fields: &[Field], header: Option<&Header>, cast: &[Actor]) -> HandIn {
+/// Returns the entry of a record, and for each field its other text and whether it had a link.
+fn hand_in(
+    line: u32,
+    fields: &[Field],
+    header: Option<&Header>,
+    cast: &[Actor],
+) -> (HandIn, Vec<(String, bool)>) {
     let mut fields = links::rejoin(fields, header.map(|it| it.fields.len()), cast);
-    let (mut links, mut link_column) = (Vec::new(), None);
-    for (at, field) in fields.iter_mut().enumerate() {
+    let (mut links, mut has_link) = (Vec::new(), Vec::new());
+    for field in &mut fields {
         let spans = links::find_all(&field.text);
+        has_link.push(!spans.is_empty());
         links.extend(spans.iter().map(|span| field.text[span.clone()].to_string()));
         for span in spans.into_iter().rev() {
             field.text.replace_range(span, "");
-            link_column.get_or_insert(at);
         }
     }
     links.truncate(LINKS_MAX);
+    let link_column = has_link.iter().position(|it| *it);
     let name = header.map(|header| name_by_header(&fields, header)).filter(|it| !it.is_empty());
     let name = name.unwrap_or_else(|| name_around_link(&fields, link_column));
-    HandIn { line, name: name.chars().take(NAME_MAX).collect(), links }
+    let name = name.chars().take(NAME_MAX).collect();
+    let rest = fields.into_iter().map(|field| field.text).zip(has_link).collect();
+    (HandIn { line, name, links, cells: Vec::new(), id: None }, rest)
 }
 
 fn name_by_header(fields: &[Field], header: &Header) -> String {

@@ -28,7 +28,7 @@ fn an_exercise_allows_only_its_declared_interventions() {
     assert!(solved.attempt().expect("an exercise").is_solved());
     assert_eq!(solved.hand_in().to_string(), "/quorum?exercise=stale-read&do=40ms.read.B");
     let twice = solved.update(&catalog, Action::Insert("50ms.read.C".to_string()));
-    assert_eq!(refused(&twice), Some("2 × Read, where 1 × Read may be used"));
+    assert_eq!(refused(&twice), Some("this run has 2 × Read, but the task allows 1 × Read"));
     let again = solved.update(&catalog, Action::Reset);
     assert_eq!(again.address().to_string(), "/quorum?exercise=stale-read");
 }

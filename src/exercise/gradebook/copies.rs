@@ -1,0 +1,188 @@
+//! Finds hand-ins that are too similar to be a coincidence.
+//!
+//! Equal solutions prove little: most exercises have a natural one, and the page gives everyone the
+//! same times to choose from. Two kinds of evidence count:
+//!
+//! - **Shared choices.** Each is worth some bits, by its [`Origin`], and fewer if the rest of the
+//!   class makes it too. A larger class has more coincidences, so it needs more bits.
+//! - **A nudge.** The solutions are equal, except that a plain number was moved by a hair.
+//!
+//! Each solution is compared with a bounded number of others, found through an inverted index, so
+//! the work grows with the size of the class and not with its square.
+
+use crate::exercise::hand_in::solution::{Choice, Origin, Solution};
+use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+
+/// Bits of evidence that any match needs. One intervention with a typed time has fewer.
+const BITS_MIN: f64 = 7.0;
+/// Bits that a match needs beyond those of the class size: 2^-5 is a chance of 3%.
+const BITS_MARGIN: f64 = 5.0;
+/// Weight of a choice's origin against its frequency in the class, in students.
+const PRIOR_STUDENTS: f64 = 4.0;
+/// Number of the first and of the latest solutions with a choice that are compared with a new one.
+const NEIGHBORS: usize = 3;
+/// A solution is natural if this many students, and one in this many, hand it in.
+const NATURAL: usize = 5;
+
+/// The reason that a hand-in is flagged.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Evidence {
+    /// It shares choices that are unlikely to coincide.
+    Shared,
+    /// It differs only by a tiny change to a number.
+    Nudged,
+}
+
+/// For each `(student, solution)`, returns the index of a hand-in that it resembles, if any.
+pub(super) fn find(hand_ins: &[(usize, &Solution)]) -> Vec<Option<(usize, Evidence)>> {
+    let class = Class::new(hand_ins);
+    let mut flags = vec![None; hand_ins.len()];
+    let mut index: Vec<Vec<usize>> = vec![Vec::new(); class.frequency.len()];
+    for (number, group) in class.groups.iter().enumerate() {
+        let neighbors = group.features.iter().flat_map(|feature| {
+            let all = &index[*feature];
+            all.iter().take(NEIGHBORS).chain(all.iter().rev().take(NEIGHBORS)).copied()
+        });
+        let neighbors: SortedSet<usize> = neighbors.collect();
+        let alike = |other: &&Group| class.is_alike(group, other);
+        let neighbors: Vec<&Group> =
+            neighbors.iter().map(|at| &class.groups[*at]).filter(alike).collect();
+        let plain = group.members.iter().copied().find(|at| !class.has_arbitrary(*at));
+        for &at in &group.members {
+            let is_other = |other: &usize| hand_ins[*other].0 != hand_ins[at].0;
+            let shared =
+                std::iter::once(group).chain(neighbors.iter().copied()).find_map(|other| {
+                    let first = other.members[0];
+                    let is_copy =
+                        first < at && is_other(&first) && class.is_unlikely(at, group, other);
+                    is_copy.then_some((first, Evidence::Shared))
+                });
+            let nudged = plain.filter(|other| is_other(other) && class.is_nudged(at, *other));
+            flags[at] = nudged.map(|other| (other, Evidence::Nudged)).or(shared);
+        }
+        group.features.iter().for_each(|feature| index[*feature].push(number));
+    }
+    flags
+}
+
+/// The hand-ins that have the same features.
+struct Group {
+    features: Vec<usize>,
+    members: Vec<usize>,
+    students: SortedSet<usize>,
+}
+
+/// All hand-ins for one exercise. A feature is a choice, with nearly equal numbers merged.
+struct Class<'c> {
+    hand_ins: &'c [(usize, &'c Solution)],
+    /// The choices of each hand-in, in order of their features.
+    choices: Vec<Vec<(usize, &'c Choice)>>,
+    /// The groups, in order of their first members.
+    groups: Vec<Group>,
+    /// Number of students with each feature. A student counts once in each group.
+    frequency: Vec<usize>,
+    size: usize,
+}
+
+impl<'c> Class<'c> {
+    fn new(hand_ins: &'c [(usize, &'c Solution)]) -> Class<'c> {
+        let (choices, feature_count) = features(hand_ins);
+        let (mut groups, mut numbers) = (Vec::<Group>::new(), SortedMap::new());
+        for (at, own) in choices.iter().enumerate().filter(|(_, own)| !own.is_empty()) {
+            let features: Vec<usize> = own.iter().map(|(feature, _)| *feature).collect();
+            let number = *numbers.entry(features.clone()).or_insert(groups.len());
+            if number == groups.len() {
+                groups.push(Group { features, members: Vec::new(), students: SortedSet::new() });
+            }
+            groups[number].members.push(at);
+            groups[number].students.insert(hand_ins[at].0);
+        }
+        let mut frequency = vec![0; feature_count];
+        for group in &groups {
+            group.features.iter().for_each(|feature| frequency[*feature] += group.students.len());
+        }
+        let size = groups.iter().map(|group| group.students.len()).sum();
+        Class { hand_ins, choices, groups, frequency, size }
+    }
+
+    fn has_arbitrary(&self, at: usize) -> bool {
+        self.choices[at].iter().any(|(_, choice)| choice.origin == Origin::Arbitrary)
+    }
+
+    /// Whether the groups share most features of the smaller one. Padding therefore hides nothing.
+    fn is_alike(&self, one: &Group, other: &Group) -> bool {
+        let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
+        4 * shared.count() >= 3 * one.features.len().min(other.features.len())
+    }
+
+    /// Whether hand-in `at` of `group` shares too much with the first one of `other`.
+    fn is_unlikely(&self, at: usize, group: &Group, other: &Group) -> bool {
+        let first = other.members[0];
+        let is_natural = |it: &Group| {
+            let count = it.students.len();
+            count >= NATURAL && count * NATURAL >= self.size && !self.has_arbitrary(it.members[0])
+        };
+        if is_natural(group) || is_natural(other) {
+            return false;
+        }
+        let is_one_group = first == group.members[0];
+        let suspects = group.students.len() + if is_one_group { 0 } else { other.students.len() };
+        let is_same_variant = self.hand_ins[at].1.variant == self.hand_ins[first].1.variant;
+        let bits = self.choices[at].iter().filter_map(|(feature, own)| {
+            let theirs = self.choices[first][other.features.binary_search(feature).ok()?].1;
+            // A time that only one of two variants offers did not come from the other's page.
+            let origin = if is_same_variant {
+                own.origin.min(theirs.origin)
+            } else {
+                own.origin.max(theirs.origin)
+            };
+            Some(surprise(origin, self.frequency[*feature] - suspects, self.size - suspects))
+        });
+        bits.sum::<f64>() >= BITS_MIN.max(libm::log2(self.size as f64) + BITS_MARGIN)
+    }
+
+    /// Whether hand-in `at` is `plain`, which is in the same group, with a number nudged.
+    fn is_nudged(&self, at: usize, plain: usize) -> bool {
+        let pairs = || self.choices[at].iter().zip(&self.choices[plain]).map(|(a, b)| (a.1, b.1));
+        let is_hair = |own: u64, theirs: u64| own.abs_diff(theirs) <= (theirs / 5_000).max(10);
+        pairs().all(|(own, theirs)| is_hair(own.value, theirs.value))
+            && pairs().any(|(own, it)| own.origin == Origin::Arbitrary && own.value != it.value)
+    }
+}
+
+/// Returns the bits of evidence in a shared choice that `count` of `others` students also made.
+fn surprise(origin: Origin, count: usize, others: usize) -> f64 {
+    let prior: f64 = match origin {
+        Origin::Implied => return 0.0,
+        Origin::Picked => 1.0,
+        Origin::Event => 1.5,
+        Origin::Typed => 3.0,
+        Origin::Arbitrary => 10.0,
+    };
+    let expected = count as f64 + PRIOR_STUDENTS * libm::exp2(-prior);
+    // The choices of a solution depend on each other, so rarity alone adds little.
+    libm::log2((others as f64 + PRIOR_STUDENTS) / expected).min(prior + 1.0)
+}
+
+/// Numbers the features. Returns each hand-in's choices with theirs, and how many there are.
+fn features<'c>(hand_ins: &[(usize, &'c Solution)]) -> (Vec<Vec<(usize, &'c Choice)>>, usize) {
+    let owned = |(at, (_, solution)): (usize, &(usize, &'c Solution))| {
+        solution.choices.iter().map(move |choice| (choice, at))
+    };
+    let mut all: Vec<(&Choice, usize)> = hand_ins.iter().enumerate().flat_map(owned).collect();
+    sort_by_key(&mut all, |&(choice, _)| (choice.subject.as_str(), choice.value));
+    let mut choices: Vec<Vec<(usize, &Choice)>> = vec![Vec::new(); hand_ins.len()];
+    let (mut count, mut lowest) = (0, None::<&Choice>);
+    for (choice, at) in all {
+        let is_near = |low: &Choice| {
+            low.subject == choice.subject && choice.value - low.value <= (low.value / 250).max(10)
+        };
+        if !lowest.is_some_and(is_near) {
+            (count, lowest) = (count + 1, Some(choice));
+        }
+        if choices[at].last().is_none_or(|(feature, _)| *feature != count - 1) {
+            choices[at].push((count - 1, choice));
+        }
+    }
+    (choices, count)
+}

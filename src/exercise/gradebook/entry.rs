@@ -1,0 +1,232 @@
+//! Grades one entry of the list: its links to exercises, and its hand-ins of the worksheet.
+
+use super::{Grade, Grader, Status};
+use crate::exercise::assignment::normalize_id;
+use crate::exercise::hand_in::identity::{Identity, is_same_id};
+use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
+use crate::lesson::Catalog;
+use crate::link::Link;
+use crate::worksheet::{self, Answer, Item, Kind, Submission};
+
+/// An item that can earn points.
+pub(super) struct Task {
+    /// The item's number in the worksheet, from 1.
+    pub(super) number: usize,
+    pub(super) item: Item,
+    /// The judge, if the item is an exercise.
+    pub(super) judge: Option<Judge>,
+}
+
+/// One answer to one task.
+pub(super) struct Attempt {
+    /// The index of the task.
+    pub(super) task: usize,
+    /// The index of the worksheet hand-in within the entry, or `None` for a link of its own.
+    pub(super) submission: Option<usize>,
+    pub(super) grade: Grade,
+    pub(super) judgment: Option<Judgment>,
+}
+
+/// The results for one entry of the list.
+pub(super) struct Entry {
+    /// The index of the student.
+    pub(super) student: usize,
+    pub(super) identity: Identity,
+    /// The name in the list, or else in the hand-in.
+    pub(super) name: String,
+    /// The ID in the worksheet hand-in, if there is one.
+    pub(super) claim: Option<String>,
+    pub(super) attempts: Vec<Attempt>,
+    pub(super) remarks: Vec<String>,
+    pub(super) flags: Vec<String>,
+    /// The line of a hand-in that this one resembles.
+    pub(super) copy_of: Option<u32>,
+}
+
+/// Returns the normalized student ID in a worksheet hand-in, or in a link to a variant.
+pub(super) fn claimed(text: &str) -> Option<String> {
+    if Submission::is_link(text) {
+        return normalize_id(&Submission::from_link(text).ok()?.student).ok();
+    }
+    claimed_id(text)
+}
+
+impl Grader {
+    /// Grades the next entry of the list.
+    pub(super) fn judge(&mut self, catalog: &Catalog) {
+        let hand_in = self.list.hand_ins[self.entries.len()].clone();
+        let identity = hand_in.identity(&claimed);
+        let count = self.students.len();
+        let mut entry = Entry {
+            student: *self.students.entry(identity.key.clone()).or_insert(count),
+            identity,
+            name: self.list.name_of(&hand_in),
+            claim: None,
+            attempts: Vec::new(),
+            remarks: Vec::new(),
+            flags: Vec::new(),
+            copy_of: None,
+        };
+        let mut links = Vec::new();
+        for (at, text) in hand_in.links.iter().enumerate() {
+            // A platform may repeat a link as its own label.
+            if hand_in.links[..at].contains(text) {
+                continue;
+            }
+            if !Submission::is_link(text) {
+                links.push(catalog.called_by_name(Link::parse(text)));
+            } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
+                entry
+                    .remarks
+                    .push(format!("The hand-in in line {} is not graded: {why}.", hand_in.line));
+            }
+        }
+        self.judge_links(catalog, &hand_in, links, &mut entry);
+        self.entries.push(entry);
+    }
+
+    /// Grades each link as a hand-in for the exercise that it resembles most.
+    fn judge_links(
+        &mut self,
+        catalog: &Catalog,
+        hand_in: &HandIn,
+        links: Vec<Link>,
+        entry: &mut Entry,
+    ) {
+        let mut by_task = vec![Vec::new(); self.tasks.len()];
+        for link in links {
+            let judges =
+                self.tasks.iter().enumerate().filter_map(|(at, it)| Some((at, it.judge.as_ref()?)));
+            // Reversed, because `max_by_key` returns the last of equal tasks.
+            let fitting = judges.rev().filter(|(_, judge)| judge.accepts(&link));
+            match fitting.max_by_key(|(_, judge)| judge.likeness(&link)) {
+                Some((at, _)) => by_task[at].push(link),
+                None => {
+                    entry.remarks.extend(stray_remark(catalog, &link, hand_in.line));
+                    // The table of hand-ins gives the reason for such a link, too.
+                    by_task[0].extend(self.plan.is_single().then_some(link));
+                }
+            }
+        }
+        let is_single = self.plan.is_single();
+        for (at, links) in by_task.into_iter().enumerate() {
+            let task = &mut self.tasks[at];
+            let is_handed_in =
+                task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)));
+            if is_handed_in || is_single {
+                let (mut grade, judgment) = task.solve(catalog, hand_in, links, &entry.identity);
+                if !is_handed_in {
+                    grade = task.missing();
+                }
+                entry.attempts.push(Attempt { task: at, submission: None, grade, judgment });
+            }
+        }
+    }
+
+    /// Grades the worksheet hand-in that is link number `index` of `hand_in`.
+    fn judge_submission(
+        &mut self,
+        catalog: &Catalog,
+        hand_in: &HandIn,
+        index: usize,
+        entry: &mut Entry,
+    ) -> Result<(), String> {
+        let submission = Submission::from_link(&hand_in.links[index])?;
+        let fingerprint =
+            self.plan.fingerprint.as_ref().ok_or("it answers a worksheet, but none was given")?;
+        if submission.worksheet != *fingerprint
+            || submission.answers.len() != self.plan.sheet.items.len()
+        {
+            return Err("it answers another worksheet, or another version of this one".to_string());
+        }
+        let claim = normalize_id(&submission.student)?;
+        let listed = entry.identity.id.as_deref();
+        let is_foreign = self.checks_ids && !listed.is_some_and(|id| is_same_id(id, &claim));
+        let refusal = is_foreign.then(|| match listed {
+            Some(id) => {
+                format!("No points: the hand-in was made for the ID “{claim}”, not for “{id}”.")
+            }
+            None => "No points: the list has no valid student ID in this row.".to_string(),
+        });
+        if entry.name.is_empty() && !is_foreign {
+            entry.name.clone_from(&submission.name);
+        }
+        entry.claim = Some(claim);
+        for (at, task) in self.tasks.iter_mut().enumerate() {
+            let (grade, judgment) = match (&refusal, &submission.answers[task.number - 1]) {
+                (Some(why), _) => (Grade::new(Status::Wrong, &task.item, hand_in.line, why), None),
+                (None, Answer::Solution(link)) => {
+                    let link = catalog.called_by_name((**link).clone());
+                    task.solve(catalog, hand_in, vec![link], &entry.identity)
+                }
+                (None, answer) => (task.answer(answer, hand_in.line), None),
+            };
+            entry.attempts.push(Attempt { task: at, submission: Some(index), grade, judgment });
+        }
+        Ok(())
+    }
+}
+
+impl Task {
+    /// Returns the grade of a student who has not answered.
+    pub(super) fn missing(&self) -> Grade {
+        Grade::new(Status::Missing, &self.item, 0, "Nothing was handed in.")
+    }
+
+    /// Grades a solution to an exercise.
+    fn solve(
+        &mut self,
+        catalog: &Catalog,
+        hand_in: &HandIn,
+        links: Vec<Link>,
+        student: &Identity,
+    ) -> (Grade, Option<Judgment>) {
+        let Some(judge) = &mut self.judge else { return (self.missing(), None) };
+        let judgment = judge.grade(catalog, hand_in, links, student.id.as_deref());
+        let row = &judgment.row;
+        let (status, verdict) = match row.interventions.filter(|_| row.solved) {
+            Some(1) => (Status::Right, "Solved with 1 intervention.".to_string()),
+            Some(count) => (Status::Right, format!("Solved with {count} interventions.")),
+            None => (Status::Wrong, format!("Not solved: {}.", row.reason.trim_end_matches('.'))),
+        };
+        let reason = match judgment.altered.parts() {
+            Some(parts) => format!(
+                "The hand-in altered the exercise's {parts}, so it was judged by the original. \
+                 {verdict}"
+            ),
+            None => verdict,
+        };
+        let grade = Grade::new(status, &self.item, hand_in.line, &reason);
+        (Grade { link: row.link.clone(), ..grade }, Some(judgment))
+    }
+
+    /// Grades the answer to a question.
+    fn answer(&self, answer: &Answer, line: u32) -> Grade {
+        const BY_HAND: (Status, &str) = (Status::Manual, "This answer is graded by hand.");
+        let (text, (status, reason)) = match (&self.item.kind, answer) {
+            (Kind::Choice { options, key }, Answer::Choice(at)) if *at < options.len() => {
+                let result = match key {
+                    None => BY_HAND,
+                    Some(key) if key == at => (Status::Right, "The chosen answer is right."),
+                    Some(_) => (Status::Wrong, "The chosen answer is wrong."),
+                };
+                (&options[*at], result)
+            }
+            (Kind::Text { .. }, Answer::Text(text)) if !answer.is_blank() => (text, BY_HAND),
+            _ => return self.missing(),
+        };
+        Grade { answer: text.clone(), ..Grade::new(status, &self.item, line, reason) }
+    }
+}
+
+/// Returns a sentence about a link that fits no task, unless it is not a link to the lab.
+fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
+    let what = if link.pattern == worksheet::NAME {
+        "a worksheet's link, not a hand-in".to_string()
+    } else {
+        let title = catalog.listed().iter().find(|it| it.about.name == link.pattern)?.about.title;
+        let id = link.exercise.as_ref().map(|id| id.chars().take(60).collect::<String>());
+        format!("a link to “{}”, which is not being graded", id.as_deref().unwrap_or(title))
+    };
+    Some(format!("Line {line} has {what}."))
+}

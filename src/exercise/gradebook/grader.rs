@@ -1,0 +1,204 @@
+//! Runs a grading pass in small steps, so that the page stays responsive.
+
+use super::entry::{Entry, Task, claimed};
+use super::{BYTES_MAX, Plan};
+use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
+use crate::exercise::hand_in::identity::is_same_id;
+use crate::exercise::hand_in::list::List;
+use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX};
+use crate::lesson::Catalog;
+use crate::run::trace::Actor;
+use crate::sim::sorted::SortedMap;
+use crate::worksheet::Kind;
+
+/// Number of records that are read in one step.
+const RECORDS_PER_STEP: usize = 50;
+/// Number of entries whose IDs are compared with their links to tell whether the list has IDs.
+const SAMPLE: usize = 200;
+
+/// The source of the student IDs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Ids {
+    /// The column that fits best, or else the text around each link.
+    #[default]
+    Detect,
+    /// The column with this heading.
+    Column(String),
+    /// The whole list is the work of the student with this ID.
+    Student(String),
+}
+
+#[derive(Copy, Clone)]
+enum Phase {
+    Reading,
+    Judging,
+    /// Looking for copies among the answers to the task with this index.
+    Comparing(usize),
+}
+
+/// A grading pass over one list.
+pub struct Grader {
+    pub(super) plan: Plan,
+    pub(super) tasks: Vec<Task>,
+    pub(super) list: List,
+    pub(super) id_column: Option<usize>,
+    /// Whether a worksheet's hand-in must carry the ID that the list has for the student.
+    pub(super) checks_ids: bool,
+    /// The results, one for each entry of the list.
+    pub(super) entries: Vec<Entry>,
+    /// The index of each student, by key.
+    pub(super) students: SortedMap<String, usize>,
+    pub(super) warnings: Vec<String>,
+    ids: Ids,
+    cast: Vec<Actor>,
+    text: String,
+    phase: Phase,
+}
+
+impl Grader {
+    /// Creates a grader. The engines of [`Plan::patterns`] must be loaded. The error is a message
+    /// for the user.
+    pub fn new(catalog: &Catalog, plan: Plan, ids: Ids) -> Result<Grader, String> {
+        if let Ids::Student(id) = &ids {
+            normalize_id(id)?;
+        }
+        let (mut tasks, mut warnings) = (Vec::new(), Vec::new());
+        for (number, item) in (1..).zip(&plan.sheet.items).filter(|(_, it)| it.kind.is_graded()) {
+            let locate = |why| if plan.is_single() { why } else { format!("item {number}: {why}") };
+            let judge =
+                item.link().map(|link| Judge::new(catalog, link)).transpose().map_err(locate)?;
+            let mut task = Task { number, item: item.clone(), judge };
+            if let Some(exercise) =
+                task.judge.as_ref().map(|it| &it.exercise).filter(|_| item.title.is_empty())
+            {
+                task.item.title =
+                    if exercise.is_own() { "Your exercise" } else { &exercise.title }.to_string();
+            }
+            warnings.extend(task_warning(catalog, &task));
+            tasks.push(task);
+        }
+        if tasks.is_empty() {
+            return Err("the worksheet has no exercise or question to grade".to_string());
+        }
+        Ok(Grader {
+            plan,
+            tasks,
+            list: List::default(),
+            id_column: None,
+            checks_ids: false,
+            entries: Vec::new(),
+            students: SortedMap::new(),
+            warnings,
+            ids,
+            cast: Vec::new(),
+            text: String::new(),
+            phase: Phase::Reading,
+        })
+    }
+
+    /// Sets the list of hand-ins. Call it once, before [`Grader::advance`].
+    pub fn load(&mut self, list: String) {
+        self.text = list;
+    }
+
+    /// Does one step of the work, and returns whether there is more. The error is a message for
+    /// the user.
+    pub fn advance(&mut self, catalog: &Catalog) -> Result<bool, String> {
+        match self.phase {
+            Phase::Reading => self.read(catalog)?,
+            Phase::Judging if self.entries.len() < self.list.hand_ins.len() => self.judge(catalog),
+            Phase::Judging => {
+                self.flag_ids();
+                self.phase = Phase::Comparing(0);
+            }
+            Phase::Comparing(task) if task < self.tasks.len() => {
+                self.flag_copies(task);
+                self.phase = Phase::Comparing(task + 1);
+            }
+            Phase::Comparing(_) => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Returns the number of entries that are graded, and of those that were read.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.entries.len(), self.list.hand_ins.len())
+    }
+
+    fn read(&mut self, catalog: &Catalog) -> Result<(), String> {
+        if self.text.len() > BYTES_MAX {
+            return Err(format!("the list is larger than {} MB", BYTES_MAX >> 20));
+        }
+        if self.text.starts_with("PK\u{3}\u{4}") || self.text.starts_with("%PDF-") {
+            return Err("the list is not text; export it as CSV, or unpack it first".to_string());
+        }
+        if self.cast.is_empty() {
+            let judges = self.tasks.iter().filter_map(|task| task.judge.as_ref());
+            self.cast = judges.flat_map(|judge| judge.cast(catalog)).collect();
+        }
+        let has_more = self.list.read(&self.text, &self.cast, RECORDS_PER_STEP);
+        if self.list.hand_ins.len() > LINES_MAX {
+            return Err(format!("the list has more than {LINES_MAX} hand-ins"));
+        }
+        if !has_more {
+            self.text = String::new();
+            self.identify()?;
+            self.phase = Phase::Judging;
+        }
+        Ok(())
+    }
+
+    /// Gives each entry its student ID.
+    fn identify(&mut self) -> Result<(), String> {
+        self.id_column = match &self.ids {
+            Ids::Detect => self.list.id_column(&claimed),
+            Ids::Column(heading) => Some(self.column(heading)?),
+            Ids::Student(_) => None,
+        };
+        self.list.take_ids(self.id_column);
+        if let Ids::Student(id) = &self.ids {
+            self.list.assign_to(id);
+        }
+        let agrees = |hand_in: &HandIn| {
+            let (identity, claim) = (hand_in.identity(&claimed), hand_in.claim(&claimed)?);
+            Some(identity.id.is_some_and(|id| is_same_id(&id, &claim)))
+        };
+        let sample: Vec<bool> = self.list.hand_ins.iter().take(SAMPLE).filter_map(agrees).collect();
+        let has_variants = self.tasks.iter().any(|task| task.item.is_per_student());
+        self.checks_ids = has_variants || sample.contains(&true) || self.ids != Ids::Detect;
+        if self.checks_ids && sample.len() > 1 && !sample.contains(&true) {
+            self.warnings.push(
+                "No hand-in was made for the ID in its row. The list needs a column with the IDs \
+                 that the students entered."
+                    .to_string(),
+            );
+        }
+        Ok(())
+    }
+
+    fn column(&self, heading: &str) -> Result<usize, String> {
+        let headings: Vec<&str> = self.list.columns.iter().map(|it| it.heading.as_str()).collect();
+        let found =
+            headings.iter().position(|it| it.to_lowercase() == heading.trim().to_lowercase());
+        found.ok_or_else(|| match headings.as_slice() {
+            [] => format!("the list has no header row, so it has no column “{heading}”"),
+            all => format!("the list has no column “{heading}”; it has {}", all.join(", ")),
+        })
+    }
+}
+
+/// Returns a sentence if the points of `task` cannot be computed or trusted.
+fn task_warning(catalog: &Catalog, task: &Task) -> Option<String> {
+    let number = task.number;
+    if let Kind::Choice { key: None, .. } = task.item.kind {
+        return Some(format!(
+            "Item {number} has no answer key, so it is left to you. The worksheet's file has the \
+             keys, but its link does not."
+        ));
+    }
+    let exercise = &task.judge.as_ref()?.exercise;
+    let text = catalog.get(&exercise.start.pattern)?.exercises();
+    let why =
+        practice_reason(text, base_name(&exercise.id)).filter(|_| is_assignment(&exercise.id))?;
+    Some(format!("Item {number} is meant for practice only. {why}"))
+}

@@ -1,0 +1,66 @@
+//! One student's grades as the `results.json` of a Gradescope autograder.
+//!
+//! See <https://gradescope-autograders.readthedocs.io/en/latest/specs/>.
+
+use super::{Grade, Gradebook, Status};
+use crate::worksheet::Item;
+use serde::Serialize;
+
+#[derive(Serialize)]
+struct Results<'b> {
+    score: f64,
+    output: String,
+    tests: Vec<Test<'b>>,
+    extra_data: Extra<'b>,
+}
+
+#[derive(Serialize)]
+struct Test<'b> {
+    name: &'b str,
+    number: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    score: Option<f64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    max_score: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    status: Option<&'static str>,
+    output: String,
+}
+
+/// Data that Gradescope stores, but does not show to the student.
+#[derive(Serialize)]
+struct Extra<'b> {
+    student_id: &'b str,
+    flags: &'b [String],
+}
+
+impl Gradebook {
+    /// Returns the `results.json` of the student with this index.
+    pub fn gradescope(&self, index: usize) -> String {
+        let student = &self.students[index];
+        let results = Results {
+            score: student.total(),
+            output: student.remarks.join("\n"),
+            tests: self.items.iter().zip(&student.grades).map(test).collect(),
+            extra_data: Extra { student_id: &student.id, flags: &student.flags },
+        };
+        serde_json::to_string(&results).unwrap_or_default() + "\n"
+    }
+}
+
+fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
+    let lines = [grade.reason.as_str(), &grade.answer].into_iter().filter(|it| !it.is_empty());
+    Test {
+        name: &item.title,
+        number: number.to_string(),
+        score: grade.points,
+        // Without points, an answer that awaits the lecturer is not shown as failed.
+        max_score: grade.points.map(|_| item.points),
+        status: match grade.status {
+            Status::Right => Some("passed"),
+            Status::Wrong | Status::Missing => Some("failed"),
+            Status::Manual => None,
+        },
+        output: lines.collect::<Vec<_>>().join("\n\n"),
+    }
+}

@@ -1,0 +1,134 @@
+//! Merges the entries of each student into one row, by the rule for repeated hand-ins.
+
+use super::entry::Attempt;
+use super::{Grade, Gradebook, Grader, Repeats, Status, Student};
+
+impl Repeats {
+    /// Returns the one of `all`, which are in the order of the list, that counts.
+    fn pick<T>(self, mut all: impl Iterator<Item = T>, points: impl Fn(&T) -> f64) -> Option<T> {
+        match self {
+            Repeats::Best => all.max_by(|one, other| points(one).total_cmp(&points(other))),
+            Repeats::First => all.next(),
+            Repeats::Last => all.last(),
+        }
+    }
+}
+
+impl Grader {
+    /// Returns the grades, once [`Grader::advance`] has finished. This runs nothing again.
+    pub fn gradebook(&self, repeats: Repeats) -> Gradebook {
+        let mut rows = vec![Vec::new(); self.students.len()];
+        for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {
+            rows[entry.student].push(at);
+        }
+        let columns = &self.list.columns;
+        let kept: Vec<usize> =
+            (0..columns.len()).filter(|at| columns[*at].is_about_student()).collect();
+        let rows = rows.iter().filter(|own| !own.is_empty());
+        let mut book = Gradebook {
+            items: self.tasks.iter().map(|task| (task.number, task.item.clone())).collect(),
+            headings: kept.iter().map(|at| columns[*at].heading.clone()).collect(),
+            id_heading: self.id_column.map(|at| columns[at].heading.clone()),
+            students: rows.map(|own| self.student(own, &kept, repeats)).collect(),
+            warnings: self.warnings.clone(),
+        };
+        // Every row must say whose it is, even if the list's own columns do not.
+        let has_names = kept.iter().any(|at| columns[*at].is_name());
+        let is_unnamed = |it: &Student| {
+            !it.name.is_empty() && (!has_names || it.cells.iter().all(String::is_empty))
+        };
+        if self.id_column.is_none() && book.students.iter().any(|it| !it.id.is_empty()) {
+            book.prepend("student_id", |student| student.id.clone());
+        }
+        if book.headings.is_empty() || book.students.iter().any(is_unnamed) {
+            book.prepend("name", |student| student.name.clone());
+        }
+        if self.checks_ids && self.entries.iter().any(|entry| entry.identity.is_claimed) {
+            let warning =
+                "Some rows do not name a student, so the IDs in their links were trusted.";
+            book.warnings.push(warning.to_string());
+        }
+        book
+    }
+
+    /// Merges the entries with the indexes `own`, and keeps the cells of the columns `kept`.
+    fn student(&self, own: &[usize], kept: &[usize], repeats: Repeats) -> Student {
+        let entries = || own.iter().map(|at| &self.entries[*at]);
+        let hand_ins = || own.iter().map(|at| &self.list.hand_ins[*at]);
+        let (grades, count) = self.grades(own, repeats);
+        // Cells such as a timestamp describe a hand-in, so they come from the one that counts.
+        let line = grades.iter().map(|grade| grade.line).max();
+        let counted = hand_ins().filter(|it| Some(it.line) == line);
+        let cell = |column: &usize| {
+            let mut cells =
+                counted.clone().chain(hand_ins()).filter_map(|it| it.cells.get(*column));
+            cells.find(|text| !text.is_empty()).cloned().unwrap_or_default()
+        };
+        let mut remarks = distinct(entries().flat_map(|entry| &entry.remarks));
+        if count > 1 {
+            let which = match repeats {
+                Repeats::Best => "best",
+                Repeats::First => "first",
+                Repeats::Last => "last",
+            };
+            remarks.push(format!("Of {count} hand-ins, the {which} one counts."));
+        }
+        let first = &self.list.hand_ins[own[0]];
+        let claim = entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.checks_ids);
+        let derived = self.entries[own[0]].identity.id.clone().filter(|_| self.checks_ids);
+        Student {
+            line: first.line,
+            name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
+            id: first.id.clone().or(derived).or(claim).unwrap_or_default(),
+            cells: kept.iter().map(cell).collect(),
+            grades,
+            remarks,
+            flags: distinct(entries().flat_map(|entry| &entry.flags)),
+        }
+    }
+
+    /// Returns the grade that counts for each task, and the most hand-ins that any task has.
+    fn grades(&self, own: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
+        let attempts = |at: &usize| self.entries[*at].attempts.as_slice();
+        let points = |attempt: &&Attempt| attempt.grade.points.unwrap_or_default();
+        // A worksheet counts as a whole. Otherwise one hand-in per option would answer any question.
+        let hand_ins =
+            || own.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission));
+        let sheets = || hand_ins().filter(|all| all[0].submission.is_some());
+        let sheet = repeats.pick(sheets(), |all| all.iter().map(|it| points(&it)).sum());
+        let counts = |all: &&[Attempt]| {
+            all[0].submission.is_none() || sheet.is_some_and(|sheet| std::ptr::eq(sheet, *all))
+        };
+        let (mut grades, mut most) = (Vec::new(), sheets().count());
+        for (at, task) in self.tasks.iter().enumerate() {
+            let is_answer = |it: &&Attempt| it.task == at && it.grade.status != Status::Missing;
+            let answers: Vec<&Attempt> =
+                hand_ins().filter(counts).flatten().filter(is_answer).collect();
+            most = most.max(answers.len());
+            let picked = repeats.pick(answers.into_iter(), points);
+            grades.push(picked.map_or_else(|| task.missing(), |attempt| attempt.grade.clone()));
+        }
+        (grades, most)
+    }
+}
+
+impl Gradebook {
+    fn prepend(&mut self, heading: &str, cell: fn(&Student) -> String) {
+        self.headings.insert(0, heading.to_string());
+        for student in &mut self.students {
+            student.cells.insert(0, cell(student));
+        }
+    }
+}
+
+/// Returns the first few different sentences.
+fn distinct<'s>(sentences: impl Iterator<Item = &'s String>) -> Vec<String> {
+    const SENTENCES_MAX: usize = 100;
+    let mut all = Vec::new();
+    for sentence in sentences {
+        if all.len() < SENTENCES_MAX && !all.contains(sentence) {
+            all.push(sentence.clone());
+        }
+    }
+    all
+}

@@ -1,0 +1,137 @@
+//! Decides which student an entry of the list belongs to.
+//!
+//! The list is authoritative. The ID in a link is only a claim, which at most helps to tell which
+//! of the list's columns the students were asked to enter.
+
+use super::header::id_rank;
+use super::list::{Column, HandIn, List};
+use crate::exercise::assignment::normalize_id;
+
+/// Number of entries from which the column of IDs is chosen.
+const SAMPLE: usize = 200;
+
+/// Returns the normalized student ID that a link claims, if any.
+pub(crate) type Claim<'c> = &'c dyn Fn(&str) -> Option<String>;
+
+/// The student to whom an entry belongs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Identity {
+    /// Equal for all entries of one student.
+    pub(crate) key: String,
+    /// The normalized ID, from which the student's variants are derived.
+    pub(crate) id: Option<String>,
+    /// Whether the list does not name the student, so that the ID is the link's own claim.
+    pub(crate) is_claimed: bool,
+}
+
+/// Whether two normalized IDs are the same. Spreadsheets drop the leading zeros of a number.
+pub(crate) fn is_same_id(one: &str, other: &str) -> bool {
+    significant(one) == significant(other)
+}
+
+/// Returns `id` in the form in which IDs are compared.
+pub(crate) fn significant(id: &str) -> &str {
+    if id.bytes().all(|byte| byte.is_ascii_digit()) { id.trim_start_matches('0') } else { id }
+}
+
+impl List {
+    /// Returns the column of IDs: the one that agrees with most links, or else the one whose
+    /// heading fits best.
+    pub(crate) fn id_column(&self, claim: Claim<'_>) -> Option<usize> {
+        let sample = || self.hand_ins.iter().filter(|it| !it.cells.is_empty()).take(SAMPLE);
+        let claims: Vec<Option<String>> = sample().map(|it| it.claim(claim)).collect();
+        let score = |at: usize| {
+            let cells = || sample().map(|it| it.cells.get(at).map_or("", String::as_str));
+            let agrees = |(cell, claim): &(&str, &Option<String>)| {
+                let both = normalize_id(cell).ok().zip(claim.as_ref());
+                both.is_some_and(|(id, claim)| is_same_id(&id, claim))
+            };
+            // Anonymous forms fill their column of addresses with a placeholder.
+            let is_filled =
+                |rank: &u8| cells().any(|it| it.contains('@') || *rank != 3 && !it.is_empty());
+            let rank = id_rank(&self.columns[at].heading).filter(is_filled);
+            (cells().zip(&claims).filter(agrees).count(), rank)
+        };
+        let columns = (0..self.columns.len()).filter(|at| self.columns[*at].is_about_student());
+        // Reversed, because `max_by_key` returns the last of equal columns.
+        let best = columns.rev().map(|at| (at, score(at))).max_by_key(|(_, score)| *score);
+        best.filter(|(_, score)| *score != (0, None)).map(|(at, _)| at)
+    }
+
+    /// Gives each entry the ID in `column`.
+    pub(crate) fn take_ids(&mut self, column: Option<usize>) {
+        for hand_in in &mut self.hand_ins {
+            let cell = column.and_then(|at| hand_in.cells.get(at));
+            hand_in.id = cell.filter(|text| !text.is_empty()).cloned();
+        }
+    }
+
+    /// Treats the whole list as the work of one student. Text without a link is dropped.
+    pub(crate) fn assign_to(&mut self, id: &str) {
+        let entry = |line, links| HandIn {
+            line,
+            name: String::new(),
+            links,
+            cells: Vec::new(),
+            id: Some(id.to_string()),
+        };
+        let handed_in = self.hand_ins.drain(..).filter(|it| !it.links.is_empty());
+        self.hand_ins = handed_in.map(|it| entry(it.line, it.links)).collect();
+        if self.hand_ins.is_empty() {
+            self.hand_ins.push(entry(1, Vec::new()));
+        }
+        (self.columns, self.preamble) = (Vec::new(), 0);
+    }
+
+    /// Returns the student's name, unless it would only repeat columns that hold no names.
+    pub(crate) fn name_of(&self, hand_in: &HandIn) -> String {
+        let is_guess = hand_in.id.is_some() && !self.columns.iter().any(Column::is_name);
+        if is_guess { String::new() } else { hand_in.name.clone() }
+    }
+}
+
+impl HandIn {
+    /// Returns the first ID that the links claim.
+    pub(crate) fn claim(&self, claim: Claim<'_>) -> Option<String> {
+        self.links.iter().find_map(|link| claim(link))
+    }
+
+    /// Returns the student to whom this entry belongs.
+    pub(crate) fn identity(&self, claim: Claim<'_>) -> Identity {
+        let listed = |key: &str, id| Identity { key: key.to_lowercase(), id, is_claimed: false };
+        if let Some(text) = &self.id {
+            let id = normalize_id(text).ok();
+            return listed(significant(id.as_ref().unwrap_or(text)), id.clone());
+        }
+        let words: Vec<&str> = self.name.split_whitespace().filter(|it| !is_time(it)).collect();
+        let claimed = self.claim(claim);
+        if words.is_empty() {
+            let key = claimed.as_deref().map(significant).map(str::to_string);
+            let key = key.unwrap_or_else(|| format!("\n{}", self.line));
+            return Identity { key, is_claimed: claimed.is_some(), id: claimed };
+        }
+        // Only the first number and address count, because a student may write more beside a link.
+        let name = words.join(" ");
+        let address = words.iter().copied().find(|word| word.contains('@'));
+        let number =
+            words.iter().copied().find(|it| it.contains(char::is_numeric) && !it.contains('@'));
+        let mut texts: Vec<&str> = number.into_iter().chain(address).collect();
+        let single_words = if texts.is_empty() { words.as_slice() } else { &[] };
+        texts.push(&name);
+        texts.extend(single_words);
+        let ids: Vec<String> = texts.iter().filter_map(|text| normalize_id(text).ok()).collect();
+        let agreeing = ids.iter().find(|id| claimed.iter().any(|claim| is_same_id(id, claim)));
+        listed(address.unwrap_or(&name), agreeing.or(ids.first()).cloned())
+    }
+}
+
+/// Whether `word` is part of a timestamp, such as `2026-03-14`, `3/14/26`, `9:05` or `PM`.
+fn is_time(word: &str) -> bool {
+    let is_date = |sign: char| {
+        let lengths: Vec<usize> = word.split(sign).map(str::len).collect();
+        matches!(lengths[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 2 | 4])
+    };
+    matches!(word, "AM" | "PM" | "UTC" | "GMT")
+        || word.starts_with(|c: char| c.is_ascii_digit())
+            && (word.contains(':') || ['-', '/', '.'].into_iter().any(is_date))
+}

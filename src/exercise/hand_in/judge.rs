@@ -1,0 +1,316 @@
+//! Judges one link against one exercise, or against the variant of it that applies to the student.
+
+use super::identity::is_same_id;
+use super::solution::{Solution, event_times};
+use super::{HandIn, Row};
+use crate::exercise::assignment::{base_name, is_assignment, normalize_id, student_of, variant_id};
+use crate::exercise::{Altered, Exercise, Words};
+use crate::lesson::Catalog;
+use crate::lesson::lesson::{ACTS_MAX, AnyLesson};
+use crate::link::intervention::exactly;
+use crate::link::{LENGTH_MAX, Link, TOO_LONG};
+use crate::run::trace::{Actor, Trace};
+use crate::sim::sorted::{SortedMap, sort_by_key};
+use std::rc::Rc;
+
+/// Number of variants of each kind whose nodes are expected in a list.
+const CAST_SAMPLES: u32 = 12;
+
+/// The result for one link.
+#[derive(Clone, Debug)]
+pub(crate) struct Judgment {
+    pub(crate) row: Row,
+    pub(crate) altered: Altered,
+    /// The ID for which the link was made, if that is not the student's.
+    pub(crate) made_for: Option<String>,
+    /// The student's choices, if the link could be run.
+    pub(crate) solution: Option<Rc<Solution>>,
+}
+
+/// The result of one run.
+#[derive(Clone)]
+struct Outcome {
+    count: u32,
+    /// The reason that the run is not a solution.
+    missing: Option<String>,
+    solution: Option<Rc<Solution>>,
+}
+
+/// The run of a variant without any intervention.
+struct Baseline {
+    event_times: Vec<u64>,
+    is_solved: bool,
+}
+
+/// Judges the hand-ins for one exercise.
+pub(crate) struct Judge {
+    pub(crate) exercise: Exercise,
+    /// The lecturer's link.
+    definition: Link,
+    lesson: &'static dyn AnyLesson,
+    /// Memoized results, by variant and run.
+    outcomes: SortedMap<String, Outcome>,
+    /// Memoized baselines, by the variant's start.
+    baselines: SortedMap<String, Rc<Baseline>>,
+    /// The first line with each set of interventions, in whatever order they are listed.
+    first_lines: SortedMap<String, u32>,
+}
+
+impl Judge {
+    /// Creates a judge of the exercise that `link` names or defines.
+    pub(crate) fn new(catalog: &Catalog, link: &Link) -> Result<Judge, String> {
+        let link = catalog.called_by_name(link.clone());
+        let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
+        let link = Link { given: canonical(lesson, &link, &link.given), ..link };
+        let exercise = catalog.exercise(&link).ok_or_else(|| match &link.exercise {
+            Some(id) => format!("{} has no exercise “{}”", lesson.about().title, brief(id)),
+            None => "the link is not an exercise: it has neither exercise= nor goal=".to_string(),
+        })?;
+        if let Some(why) = exercise.wrong.first() {
+            return Err(format!("the exercise cannot be judged: {why}"));
+        }
+        Ok(Judge {
+            exercise,
+            definition: link,
+            lesson,
+            outcomes: SortedMap::new(),
+            baselines: SortedMap::new(),
+            first_lines: SortedMap::new(),
+        })
+    }
+
+    /// Returns the nodes that hand-ins may name. A variant may have more than the exercise.
+    pub(crate) fn cast(&self, catalog: &Catalog) -> Vec<Actor> {
+        let name = base_name(&self.exercise.id);
+        let numbers = (1..=CAST_SAMPLES).filter(|_| !name.is_empty());
+        let ids =
+            numbers.flat_map(|it| [format!("{name}.{it}"), variant_id(name, &it.to_string())]);
+        let variants = ids.filter_map(|id| self.named(catalog, id));
+        let mut cast = self.lesson.run_within(&self.exercise.start, 1).cast;
+        for actor in variants.flat_map(|it| self.lesson.run_within(&it.start, 1).cast) {
+            if cast.iter().all(|known| known.code != actor.code) {
+                cast.push(actor);
+            }
+        }
+        cast
+    }
+
+    /// Whether `link` may be a hand-in for this exercise.
+    pub(crate) fn accepts(&self, link: &Link) -> bool {
+        link.pattern == self.exercise.start.pattern
+            && link.exercise.as_deref().is_none_or(|id| self.covers(id))
+    }
+
+    /// Whether the exercise `id` is this one, or a variant of it.
+    fn covers(&self, id: &str) -> bool {
+        let own = self.exercise.id.as_str();
+        own == id
+            || !own.is_empty() && base_name(id) == own.strip_suffix(".assigned").unwrap_or(own)
+    }
+
+    /// Returns how closely `link` resembles this exercise, to tell it from others of its pattern.
+    pub(crate) fn likeness(&self, link: &Link) -> usize {
+        let Exercise { id, start, .. } = &self.exercise;
+        let is_given = |act: &String| link.given.contains(act) || link.acts.contains(act);
+        let signs = [
+            link.exercise.as_ref() == Some(id),
+            link.exercise.as_deref().and_then(student_of).is_some() && is_assignment(id),
+            link.exercise.is_some() != self.exercise.is_own(),
+            link.goal.is_some() && link.goal == self.definition.goal,
+            link.may.is_some() && link.may == self.definition.may,
+            link.task.is_some() && link.task == self.definition.task,
+            start.given.iter().all(is_given),
+            start.params.iter().all(|pair| link.params.contains(pair)),
+        ];
+        signs.into_iter().filter(|it| *it).count()
+    }
+
+    /// Ranks the links of one entry: a quiz export has one per question, and a student may quote
+    /// the link of the task before the solution.
+    fn relevance(&self, link: &Link) -> [bool; 4] {
+        let start = &self.exercise.start;
+        let is_changed = link.params.iter().any(|pair| !start.params.contains(pair));
+        [
+            link.pattern == start.pattern,
+            self.accepts(link),
+            !link.acts.is_empty() || is_changed,
+            link.exercise.is_some(),
+        ]
+    }
+
+    /// Grades the most relevant of an entry's `links`. `student` is the ID in the list.
+    pub(crate) fn grade(
+        &mut self,
+        catalog: &Catalog,
+        hand_in: &HandIn,
+        links: Vec<Link>,
+        student: Option<&str>,
+    ) -> Judgment {
+        let row = Row {
+            line: hand_in.line,
+            name: hand_in.name.clone(),
+            solved: false,
+            interventions: None,
+            reason: "no link found".to_string(),
+            same_as: None,
+            link: String::new(),
+        };
+        let mut judgment =
+            Judgment { row, altered: Altered::default(), made_for: None, solution: None };
+        // Reversed, because `max_by_key` returns the last of equally relevant links.
+        let Some(typed) = links.into_iter().rev().max_by_key(|link| self.relevance(link)) else {
+            return judgment;
+        };
+        match self.variant(catalog, &typed, student) {
+            Ok(exercise) => self.judge(&exercise, typed, &mut judgment),
+            Err(reason) => {
+                judgment.row.reason = reason;
+                if self.accepts(&typed) && is_assignment(&self.exercise.id) {
+                    let claim = typed.exercise.as_deref().and_then(student_of);
+                    judgment.made_for = claim.and_then(|id| normalize_id(id).ok());
+                    judgment.row.link = typed.address().trim_start_matches('/').to_string();
+                }
+            }
+        }
+        judgment
+    }
+
+    fn named(&self, catalog: &Catalog, id: String) -> Option<Exercise> {
+        catalog.exercise(&Link { exercise: Some(id), ..Link::of(&self.exercise.start.pattern) })
+    }
+
+    /// Returns the exercise by which `typed` is judged, or the reason that it is not judged.
+    fn variant(
+        &self,
+        catalog: &Catalog,
+        typed: &Link,
+        student: Option<&str>,
+    ) -> Result<Exercise, String> {
+        if typed.param(TOO_LONG).is_some() {
+            return Err(format!("the link is longer than {} KB", LENGTH_MAX / 1_024));
+        }
+        // Another pattern's engine may not be loaded.
+        if typed.pattern != self.exercise.start.pattern {
+            let listed = catalog.listed().iter().find(|it| it.about.name == typed.pattern);
+            let title = listed.ok_or("no link found")?.about.title;
+            return Err(format!("another pattern: {title}"));
+        }
+        let (own, named) = (&self.exercise.id, typed.exercise.as_deref());
+        let id = match named {
+            Some(id) if !self.covers(id) => return Err(format!("another exercise: {}", brief(id))),
+            _ if is_assignment(own) => assigned(own, named, student)?,
+            Some(id) if id != own && !is_assignment(id) => id.to_string(),
+            _ => return Ok(self.exercise.clone()),
+        };
+        let unknown = format!("the exercise has no variant “{}”", brief(&id));
+        self.named(catalog, id).ok_or(unknown)
+    }
+
+    fn judge(&mut self, exercise: &Exercise, mut typed: Link, judgment: &mut Judgment) {
+        if typed.acts.len().max(typed.given.len()) > ACTS_MAX {
+            judgment.row.interventions = u32::try_from(typed.acts.len()).ok();
+            judgment.row.reason = format!("more than {ACTS_MAX} interventions");
+            return;
+        }
+        typed.given = canonical(self.lesson, &exercise.start, &typed.given);
+        let altered = exercise.altered_by(&typed);
+        let mut run = Link { at: None, run: None, ..exercise.run(&typed) };
+        if exercise.is_own() {
+            // Opening the result must show the lecturer's exercise, not the student's version.
+            let Link { goal, may, task, .. } = self.definition.clone();
+            let goal = Some(goal.into_iter().chain(altered.record()).collect::<Vec<_>>().join("~"));
+            run = Link { goal, may, task, ..run };
+        }
+        // The order of simultaneous interventions can change the run, so it is part of the key.
+        let mut done = run.experiment();
+        let key = format!("{}{done}", exercise.id);
+        let outcome = self.outcomes.get(&key).cloned().unwrap_or_else(|| self.run(exercise, &run));
+        self.outcomes.insert(key, outcome.clone());
+        sort_by_key(&mut done.acts, Clone::clone);
+
+        let row = &mut judgment.row;
+        let first = self.first_lines.get(&done.to_string()).copied();
+        self.first_lines.insert(done.to_string(), first.unwrap_or(row.line));
+        row.solved = outcome.missing.is_none();
+        row.interventions = Some(outcome.count);
+        row.reason = outcome.missing.unwrap_or_default();
+        row.same_as = first.filter(|_| outcome.count > 0);
+        row.link = exercise.brief(&run).address().trim_start_matches('/').to_string();
+        (judgment.altered, judgment.solution) = (altered, outcome.solution);
+    }
+
+    fn run(&mut self, exercise: &Exercise, link: &Link) -> Outcome {
+        // One event is enough to get the nodes and the link's errors.
+        let start = self.lesson.run_within(link, 1);
+        let params = self.lesson.params();
+        let commands = self.lesson.commands(&params.resolve(&link.params).0);
+        let words = Words { params: &params, commands: &commands, cast: &start.cast };
+        let spent = exercise.spent(link, &words);
+        let complaint = start.complaints.first().map(|it| format!("not understood: {it}"));
+        if let Some(reason) = complaint.or(spent.refused.into_iter().next()) {
+            return Outcome { count: spent.count, missing: Some(reason), solution: None };
+        }
+        let baseline = self.baseline(exercise, &words);
+        let trace = self.lesson.run(link);
+        let mut missing = exercise.judge(link, &trace, &words).missing;
+        // The lab skips such practice variants, so only an edited link names one.
+        if baseline.is_solved
+            && exercise.id != self.exercise.id
+            && !is_assignment(&self.exercise.id)
+        {
+            missing = Some("this variant is already solved at its start".to_string());
+        }
+        let acts = link.acts.iter().map(|act| exactly(&commands, &trace.cast, act)).collect();
+        let link = Link { acts, ..link.clone() };
+        let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
+        Outcome { count: spent.count, missing, solution: Some(Rc::new(solution)) }
+    }
+
+    fn baseline(&mut self, exercise: &Exercise, words: &Words<'_>) -> Rc<Baseline> {
+        let lesson = self.lesson;
+        let derive = || {
+            let trace: Trace = lesson.run(&exercise.start);
+            let is_solved = exercise.judge(&exercise.start, &trace, words).is_solved();
+            Rc::new(Baseline { event_times: event_times(&trace), is_solved })
+        };
+        self.baselines.entry(exercise.start.to_string()).or_insert_with(derive).clone()
+    }
+}
+
+/// Returns the id of `student`'s variant of `assignment`, unless the hand-in has `named` another.
+fn assigned(
+    assignment: &str,
+    named: Option<&str>,
+    student: Option<&str>,
+) -> Result<String, String> {
+    let student = student.ok_or("the list has no valid student ID in this row")?;
+    let Some(named) = named.filter(|id| !is_assignment(id)) else {
+        return Ok(variant_id(assignment, student));
+    };
+    let Some(claim) = student_of(named) else {
+        return Err(format!(
+            "the hand-in was made for the practice exercise, not for the variant of “{student}”"
+        ));
+    };
+    match normalize_id(claim) {
+        // The link's spelling is used, because a spreadsheet may have dropped leading zeros.
+        Ok(id) if is_same_id(&id, student) => Ok(variant_id(assignment, &id)),
+        _ => {
+            Err(format!("the hand-in was made for the ID “{}”, not for “{student}”", brief(claim)))
+        }
+    }
+}
+
+/// Returns `acts` as the page spells them in a run with the settings of `link`.
+fn canonical(lesson: &dyn AnyLesson, link: &Link, acts: &[String]) -> Vec<String> {
+    if acts.is_empty() {
+        return Vec::new();
+    }
+    let cast = lesson.run_within(link, 1).cast;
+    let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
+    acts.iter().map(|act| exactly(&commands, &cast, act)).collect()
+}
+
+fn brief(text: &str) -> String {
+    text.chars().take(60).collect()
+}

@@ -1,0 +1,134 @@
+//! Reduces a hand-in to the choices that its author made, so that hand-ins can be compared.
+//!
+//! Spelling, order and interventions without an effect are dropped. Each number keeps its likely
+//! [`Origin`], because that decides how surprising it is that two students share it.
+
+use crate::link::Link;
+use crate::link::intervention::{message, split_time};
+use crate::run::trace::{Source, Trace};
+use crate::sim::sorted::{SortedSet, sort_by_key};
+use crate::sim::time::parse_us;
+
+/// Maximum number of interventions that are compared.
+const ACTS_MAX: usize = 64;
+
+/// The likely origin of a choice, from the least to the most telling.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Origin {
+    /// It follows from another choice, as the restart of a crashed node does.
+    Implied,
+    /// It is one of a few: a node, a message or a setting.
+    Picked,
+    /// It is the time of an event, which the page gives to an intervention at the cursor.
+    Event,
+    /// It is a number with at most three significant digits.
+    Typed,
+    /// It is a number that the page does not offer, and that a person is unlikely to type.
+    Arbitrary,
+}
+
+/// One choice in a solution.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Choice {
+    /// The subject, such as `crash.A`, or `crash.A at` for its time.
+    pub(crate) subject: String,
+    /// The time or duration in microseconds, or 0 if the subject has no number.
+    pub(crate) value: u64,
+    pub(crate) origin: Origin,
+}
+
+/// The choices of one hand-in.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Solution {
+    /// The start of the variant that was attempted.
+    pub(crate) variant: String,
+    pub(crate) choices: Vec<Choice>,
+}
+
+impl Solution {
+    /// Extracts the choices of `link`, whose interventions are canonical and whose run is `trace`.
+    /// `start` is the exercise without any intervention, and `offered` are its event times.
+    pub(super) fn new(link: &Link, trace: &Trace, start: &Link, offered: &[u64]) -> Solution {
+        let settings = link.params.iter().filter(|pair| !start.params.contains(pair));
+        let setting = |(name, value): &(String, String)| Choice {
+            subject: format!("{name}={value}"),
+            value: 0,
+            origin: Origin::Picked,
+        };
+        let mut choices: Vec<Choice> = settings.map(setting).collect();
+        let own = event_times(trace);
+        let is_offered = |us: u64| [offered, &own].iter().any(|all| all.binary_search(&us).is_ok());
+        let mut earlier = SortedSet::new();
+        for (us, act) in effective(link, trace) {
+            let verb = act.split('.').next().unwrap_or_default();
+            let (subject, amount) = split_amount(&act);
+            let mut choose = |suffix: &str, value: u64, origin: Origin| {
+                choices.push(Choice { subject: format!("{subject}{suffix}"), value, origin });
+            };
+            let is_repair = matches!(verb, "restart" | "resume" | "heal" | "deliver");
+            choose("", 0, if is_repair { Origin::Implied } else { Origin::Picked });
+            if let Some(amount) = amount {
+                choose(" by", amount, written(amount));
+            }
+            // These take effect when the message is sent, whatever their own time is.
+            if matches!(verb, "drop" | "dup" | "hold" | "delay") {
+                continue;
+            }
+            let origin = if !earlier.insert(us) || us == 0 {
+                Origin::Implied
+            } else if is_offered(us) || verb == "crash" && is_offered(us + 1) {
+                // The page also offers a crash one microsecond before an event.
+                Origin::Event
+            } else {
+                written(us)
+            };
+            choose(" at", us, origin);
+        }
+        Solution { variant: start.to_string(), choices }
+    }
+}
+
+/// Returns the times of the events that are not the student's own interventions, in order.
+pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
+    let is_own = |act: u32| matches!(trace.acts[act as usize].source, Source::Link(_));
+    let others = trace.records.iter().filter(|record| !record.act.is_some_and(is_own));
+    let mut times: Vec<u64> = others.map(|record| record.time.0).collect();
+    times.dedup();
+    times
+}
+
+/// Returns the student's interventions that had an effect, in order of time.
+fn effective(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
+    let was_sent = |name: &str| {
+        let Some((ends, ordinal)) = name.split_once('.') else { return false };
+        let Some((from, to)) = ends.split_once('-') else { return false };
+        let wanted = (trace.node(from), trace.node(to), ordinal.parse().ok());
+        let mut names = trace.letters.iter().map(|letter| letter.name);
+        names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
+    };
+    let applied = trace.acts.iter().filter(|it| it.event.is_some() && it.void.is_none());
+    let all = applied.filter_map(|planned| {
+        let Source::Link(place) = planned.source else { return None };
+        let text = link.acts.get(place as usize)?;
+        let (time, act) = split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
+        // The same partition can be written in many ways, but it has one description.
+        Some(match act.split_once('.') {
+            Some((verb @ ("split" | "cut"), _)) => (time.0, format!("{verb}.{}", planned.text)),
+            _ => (time.0, act.to_string()),
+        })
+    });
+    let mut all: Vec<(u64, String)> = all.take(ACTS_MAX).collect();
+    sort_by_key(&mut all, Clone::clone);
+    all
+}
+
+/// Splits the duration off a delay: `delay.A-B.1.8ms` gives `delay.A-B.1` and 8,000.
+fn split_amount(act: &str) -> (&str, Option<u64>) {
+    let dot = act.match_indices('.').nth(2).filter(|_| act.starts_with("delay."));
+    dot.map_or((act, None), |(at, _)| (&act[..at], parse_us(&act[at + 1..])))
+}
+
+/// Returns the origin of a number that the page does not offer.
+fn written(us: u64) -> Origin {
+    if us.to_string().trim_end_matches('0').len() <= 3 { Origin::Typed } else { Origin::Arbitrary }
+}

@@ -1,27 +1,25 @@
-//! The log of somebody's own system in the diagram of the lab. In a released page this is a part of
-//! the program of its own, which comes when its page is opened.
+//! The log viewer, which shows the user's own logs in the space-time diagram. In a release build it
+//! is a separate wasm chunk, loaded when its page is opened.
 //!
 //! ```text
 //! file, drop, paste ─▶ text ─▶ Input ─┬─────────────────────────▶ Log ─▶ Side: diagram, search
-//!                                     └─ Search ─▶ Finder ─ Found ─▶┘
+//!                                     └─ Search ─▶ worker ─ Found ─▶┘
 //! ```
 
 mod columns;
-mod finder;
-mod intake;
 mod lists;
+mod open_form;
+mod regex_search;
 pub mod save;
 mod side;
 
-use crate::Begin;
-use crate::exercise::bytes_of;
+use crate::browser::read_file;
+use crate::browser::set_title;
+use crate::context::AppContext;
 use crate::keys::{Listener, listen_first};
-use crate::part::part;
-use crate::words::set_title;
-use finder::Finder;
 use gloo_timers::callback::Timeout;
-use intake::{Drops, Typed, intake};
 use lists::{Compared, compared};
+use open_form::{Drops, Typed, intake};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
@@ -30,22 +28,21 @@ use patternscope::logs::{
     refusal, text_of,
 };
 use patternscope::session::{Action, NodeId, Session};
+use patternscope::split_point;
 use patternscope::view::Target;
+use regex_search::RegexSearch;
 use side::Side;
 use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
-/// How static/boot.js calls it, and how links do.
-pub const NAME: &str = patternscope::run::imported::NAME;
-
-fn inside(begin: &Begin) -> Html {
-    html! { <YourLog ..begin.clone() /> }
+fn inside(context: &AppContext) -> Html {
+    html! { <LogViewer ..context.clone() /> }
 }
 
-part!("your_log": pub fn draw(begin: &Begin) -> Html = inside);
+split_point!("your_log", pub fn draw(context: &AppContext) -> Html = inside);
 
-/// So many logs can be chosen again.
+/// Number of opened logs that are kept.
 const LOGS_MAX: usize = 8;
 
 const GUESSED: &str = "The names in this log do not say what is the host and what the event, so \
@@ -55,42 +52,42 @@ const GUESSED: &str = "The names in this log do not say what is the host and wha
 struct Opened {
     name: String,
     executions: Vec<Rc<Execution>>,
-    /// What is taken from which column, and the text, to read it again by others.
+    /// The column mapping, and the text for parsing it again with another mapping.
     table: Option<(Columns, Rc<str>)>,
 }
 
-/// What happens on the page. Numbers say which side.
+/// Messages of the log viewer. A leading `usize` is the index of a side.
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// One of them is read.
+    /// A file has been read.
     Read(String, Vec<u8>),
     /// A text was pasted and is to be shown.
     Pasted(String),
-    /// An expression was typed.
+    /// An expression was edited.
     Typed(Typed, String),
-    /// The last text once more, by other expressions.
+    /// Parse the last text again with the current expressions.
     Again,
-    /// This is to be taken from another column of the log that is shown, or from none.
+    /// Assign this role to another column of the current log, or to none.
     Column(Meaning, Option<usize>),
-    /// What the expression finds.
+    /// The result of the regular expression search.
     Found(Result<Found, String>),
-    /// Another execution on this side, or none.
+    /// Show another execution on this side, or close the side.
     Show(usize, Option<(usize, usize)>),
-    /// Something is done in a diagram.
+    /// An action in a diagram.
     Do(usize, Action),
-    /// An event is chosen from a list, and the diagram may be out of sight.
+    /// An event was chosen from a list, so its diagram may need scrolling into view.
     Look(usize, u32),
-    Seek(usize, String),
+    Search(usize, String),
     Next(usize, bool),
     Toggle(usize, NodeId),
     Choose(usize, String),
-    /// Keys ask for it, on the side that was used last.
+    /// A keyboard action for the side that was used last.
     Key(Action),
 }
 
-/// The page.
-pub struct YourLog {
+/// The log viewer.
+pub struct LogViewer {
     catalog: Rc<Catalog>,
     typed: Expressions,
     /// The text that was opened last, with its name.
@@ -100,19 +97,19 @@ pub struct YourLog {
     difference: Option<Difference>,
     /// The side that was used last.
     used: usize,
-    search: Option<(Finder, String, Search)>,
-    news: String,
+    search: Option<(RegexSearch, String, Search)>,
+    status: String,
     _keys: Listener,
     _drops: Drops,
 }
 
-impl Component for YourLog {
+impl Component for LogViewer {
     type Message = Msg;
-    type Properties = Begin;
+    type Properties = AppContext;
 
-    fn create(ctx: &Context<Self>) -> YourLog {
+    fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
-        let heard = Callback::from(move |action: Action| {
+        let handler = Callback::from(move |action: Action| {
             let looks = action.only_looks();
             if looks {
                 link.send_message(Msg::Key(action));
@@ -120,7 +117,7 @@ impl Component for YourLog {
             looks
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
-        YourLog {
+        LogViewer {
             catalog: ctx.props().catalog.clone(),
             typed: Expressions::default(),
             last: None,
@@ -129,8 +126,8 @@ impl Component for YourLog {
             difference: None,
             used: 0,
             search: None,
-            news: String::new(),
-            _keys: listen_first(heard),
+            status: String::new(),
+            _keys: listen_first(handler),
             _drops: Drops::new(ctx.link().callback(Msg::Files)),
         }
     }
@@ -157,10 +154,11 @@ impl Component for YourLog {
             Msg::Look(side, event) => {
                 self.act(side, Action::Go(event));
                 self.act(side, Action::Select(Some(Target::Event(event))));
-                // When the lists below it are drawn, so that the page is long enough.
-                Timeout::new(0, move || side::bring_up(side)).forget();
+                // Wait until the lists below are rendered, so that the page is long enough to
+                // scroll.
+                Timeout::new(0, move || side::reveal(side)).forget();
             }
-            Msg::Seek(side, words) => {
+            Msg::Search(side, words) => {
                 if let Some(event) = self.sides.get_mut(side).and_then(|side| side.seek(words)) {
                     self.act(side, Action::Go(event));
                 }
@@ -185,13 +183,13 @@ impl Component for YourLog {
         let link = ctx.link();
         let is_open = !self.sides.is_empty();
         let form = intake(link, &self.typed, self.last.is_some());
-        let class = (!self.news.is_empty()).then_some("notice warn");
-        let news = html! { <p {class} role="status" data-test="log-news">{ &self.news }</p> };
+        let class = (!self.status.is_empty()).then_some("notice warn");
+        let status = html! { <p {class} role="status" data-test="log-news">{ &self.status }</p> };
         html! {
             <main class="logs">
                 <article class="guide" data-test="your-log">
                     <h1>{ Page::Log.title() }</h1>
-                    { news }
+                    { status }
                     if is_open {
                         { self.choices(ctx) }
                         if let Some((read, _)) = &self.logs[self.sides[0].place.0].table {
@@ -216,32 +214,32 @@ impl Component for YourLog {
     }
 }
 
-impl YourLog {
-    /// Reads files that are not too large; their size is known before they are read.
+impl LogViewer {
+    /// Reads the files, rejecting oversized ones before reading them.
     fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
-        self.news = String::new();
+        self.status = String::new();
         for file in files {
             let name = file.name();
             if let Some(why) = refusal(&name, file.size() as u64) {
-                self.news = why;
+                self.status = why;
                 continue;
             }
             let read = ctx.link().callback(move |bytes| Msg::Read(name.clone(), bytes));
-            bytes_of(&file, move |bytes| read.emit(bytes));
+            read_file(&file, move |bytes| read.emit(bytes));
         }
     }
 
     fn open(&mut self, ctx: &Context<Self>, name: String, text: Rc<str>) {
         (self.search, self.last) = (None, Some((name.clone(), text.clone())));
         if let Some(why) = refusal(&name, text.len() as u64) {
-            self.news = why;
+            self.status = why;
             return;
         }
         match Input::of(&text, &self.typed) {
             Ok(Input::Log(log)) => self.show(name, Ok(log)),
             Ok(Input::Search(search)) => {
-                let finder = Finder::begin(&search, &ctx.link().callback(Msg::Found));
-                self.news = match finder {
+                let finder = RegexSearch::begin(&search, &ctx.link().callback(Msg::Found));
+                self.status = match finder {
                     Some(_) => format!("Reading {name}…"),
                     None => "This browser does not let the page search in a log.".to_string(),
                 };
@@ -250,7 +248,7 @@ impl YourLog {
             Err(why) => match guessed(&text).filter(|_| self.typed.event.trim().is_empty()) {
                 Some(log) => {
                     self.show(name, Ok(log));
-                    self.news = GUESSED.to_string();
+                    self.status = GUESSED.to_string();
                 }
                 None => self.refuse(&name, &why),
             },
@@ -258,10 +256,10 @@ impl YourLog {
     }
 
     fn refuse(&mut self, name: &str, why: &str) {
-        self.news = format!("“{name}” is not shown. {why}");
+        self.status = format!("“{name}” is not shown. {why}");
     }
 
-    /// Shows a log that was read, in place of what was there; a comparison is asked for.
+    /// Shows a parsed log in place of the current ones. It does not start a comparison.
     fn show(&mut self, name: String, log: Result<Log, String>) {
         match log {
             Ok(Log { executions, columns }) => {
@@ -273,14 +271,14 @@ impl YourLog {
                 let name = self.unused(name);
                 let table = columns.zip(self.last.clone().map(|(_, text)| text));
                 self.logs.push(Opened { name, executions, table });
-                self.news = String::new();
+                self.status = String::new();
                 self.place(0, Some((self.logs.len() - 1, 0)));
             }
             Err(why) => self.refuse(&name, &why),
         }
     }
 
-    /// Reads the log that is shown again, with this meaning for another column.
+    /// Parses the current log again with `meaning` assigned to another column.
     fn read_by(&mut self, meaning: Meaning, column: Option<usize>) {
         let Some(place) = self.sides.first().map(|side| side.place) else { return };
         let Opened { name, executions, table: Some((columns, text)) } = &mut self.logs[place.0]
@@ -291,14 +289,14 @@ impl YourLog {
         match columns.read(text) {
             Ok(log) => {
                 *executions = log.executions.into_iter().map(Rc::new).collect();
-                self.news = String::new();
+                self.status = String::new();
                 self.place(0, Some(place));
             }
-            Err(why) => self.news = format!("“{name}” cannot be read by these columns. {why}"),
+            Err(why) => self.status = format!("“{name}” cannot be read by these columns. {why}"),
         }
     }
 
-    /// The name, with a number when another log has it: who looks at a file twice has changed it.
+    /// Returns `name`, numbered if it is taken. A file that is opened twice has probably changed.
     fn unused(&self, name: String) -> String {
         let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
         let numbered = (2..).map(|number| format!("{name} ({number})"));
@@ -317,7 +315,7 @@ impl YourLog {
         }
     }
 
-    /// Puts an execution on a side, or takes the side away, and compares what is there then.
+    /// Shows an execution on a side or closes the side, then updates the comparison.
     fn place(&mut self, side: usize, place: Option<(usize, usize)>) {
         let shown = place.and_then(|place| Some(Side::new(place, self.execution(place)?)));
         match (shown, side < self.sides.len()) {
@@ -348,13 +346,13 @@ impl YourLog {
             };
             side.session = Rc::new(Session::of_log(trace));
         }
-        // Both are shown where the first difference is.
+        // Move both sides to their first difference.
         for (side, event) in first.into_iter().flatten().enumerate() {
             event.map(|event| self.act(side, Action::Go(event)));
         }
     }
 
-    /// What each side has alone, with its name.
+    /// Returns the events that only one side has, with each side's name.
     fn compared(&self) -> Option<Compared<'_>> {
         let Difference { first, second, shared } = self.difference.as_ref()?;
         let [one, other] = self.sides.as_slice() else { return None };
@@ -376,7 +374,7 @@ impl YourLog {
         is_seen
     }
 
-    /// Which execution is shown, and which beside it.
+    /// The selectors for the shown execution and the one to compare it with.
     fn choices(&self, ctx: &Context<Self>) -> Html {
         let places = || {
             let logs = self.logs.iter().enumerate();
@@ -386,9 +384,9 @@ impl YourLog {
             let chosen = self.sides.get(side).map(|side| side.place);
             let beside = self.sides.first().map(|side| side.place).filter(|_| side > 0);
             let all: Vec<(usize, usize)> = places().collect();
-            // A browser keeps what was chosen by hand: another list is another field.
+            // Browsers keep a user's selection, so a new list needs a new element.
             let key = format!("{chosen:?} {}", self.logs.len());
-            // Nothing is compared with itself.
+            // An execution cannot be compared with itself.
             let options = all.clone().into_iter().enumerate();
             let options = options.filter(|(_, place)| Some(*place) != beside);
             let onchange = ctx.link().callback(move |event: Event| {

@@ -9,7 +9,7 @@
 //! ```
 //!
 //! A split point is a function that is imported and exported under names that
-//! `wasm_split_cli_support` recognizes (src/patterns/mod.rs declares them). The functions and data
+//! `wasm_split_cli_support` recognizes (src/split.rs declares them). The functions and data
 //! that each one needs are found from the relocations that the linker keeps with `--emit-relocs`.
 //! All modules share the memory and the function table, through which they call each other.
 

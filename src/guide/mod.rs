@@ -156,8 +156,8 @@ impl Page {
                  possible. The engine checks your solution, and a link hands it in."
             }
             Page::Mark => {
-                "Paste the links that your students sent you. Each run is made again, and you get \
-                 a table. The list never leaves your browser."
+                "Paste the links that your students sent you. Each run is replayed, and you get one \
+                 row per student for your gradebook. The list never leaves your browser."
             }
             Page::Log => {
                 "See a log of your own system in the same diagram: what influenced an event, and \

@@ -2,7 +2,7 @@
 
 use super::cli::Grading;
 use crate::encoding::text_of;
-use crate::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan};
+use crate::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, check_text};
 use crate::lesson::Catalog;
 use std::fs;
 use std::io::{self, Read, Write};
@@ -63,7 +63,9 @@ fn write_results(book: &Gradebook, folder: &Path) -> Result<(), String> {
 }
 
 fn read_text(file: &str) -> Result<String, String> {
-    read(file).map(|bytes| text_of(&bytes)).map_err(|why| format!("{file}: {why}"))
+    let text = text_of(&read(file).map_err(|why| format!("{file}: {why}"))?);
+    check_text(file, &text)?;
+    Ok(text)
 }
 
 fn read(file: &str) -> io::Result<Vec<u8>> {

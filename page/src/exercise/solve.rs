@@ -32,6 +32,11 @@ pub fn Solve(panel: &Panel) -> Html {
         <>
             <div class="telling exercise" data-test="exercise">
                 <div class="exercise-verdict" role="status">
+                    if let Some(parts) = exercise::Altered::recorded(&session.link).parts() {
+                        <p class="notice warn" data-test="altered"><span>{ format!("This hand-in \
+                            altered the exercise's {parts}. It is shown and judged with the \
+                            original exercise.") }</span></p>
+                    }
                     { verdict(attempt, &done) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">

@@ -4,12 +4,13 @@ use super::entry::{Entry, Task, claimed};
 use super::{BYTES_MAX, Plan};
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
 use crate::exercise::hand_in::identity::is_same_id;
+use crate::exercise::hand_in::links::LINKS_MAX;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX};
 use crate::lesson::Catalog;
 use crate::run::trace::Actor;
 use crate::sim::sorted::SortedMap;
-use crate::worksheet::Kind;
+use crate::worksheet::{Kind, Submission};
 
 /// Number of records that are read in one step.
 const RECORDS_PER_STEP: usize = 50;
@@ -96,9 +97,38 @@ impl Grader {
         })
     }
 
-    /// Sets the list of hand-ins. Call it once, before [`Grader::advance`].
+    /// Appends to the list of hand-ins. Call it before [`Grader::advance`].
     pub fn load(&mut self, list: String) {
-        self.text = list;
+        if self.text.trim().is_empty() {
+            self.text = list;
+            return;
+        }
+        if !self.text.ends_with(['\n', '\r']) {
+            self.text.push('\n');
+        }
+        self.text.push_str(&list);
+    }
+
+    /// Appends the file called `name` to the list. If it holds only links to exercises, its name is
+    /// taken as the student's. The error is a message for the user.
+    pub fn load_file(&mut self, name: &str, text: &str) -> Result<(), String> {
+        check_text(name, text)?;
+        let words: Vec<&str> = text.split_whitespace().take(LINKS_MAX + 1).collect();
+        let is_link = |word: &&str| word.starts_with("http") && !Submission::is_link(word);
+        let is_nameless = (1..=LINKS_MAX).contains(&words.len()) && words.iter().all(is_link);
+        let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+        self.load(if is_nameless {
+            format!("{stem} {}", words.join(" "))
+        } else {
+            text.to_string()
+        });
+        Ok(())
+    }
+
+    /// Returns the headings of the list's columns that may hold student IDs.
+    pub fn headings(&self) -> impl Iterator<Item = &str> {
+        let own = self.list.columns.iter().filter(|it| it.is_about_student());
+        own.map(|column| column.heading.as_str()).filter(|heading| !heading.is_empty())
     }
 
     /// Does one step of the work, and returns whether there is more. The error is a message for
@@ -128,9 +158,6 @@ impl Grader {
     fn read(&mut self, catalog: &Catalog) -> Result<(), String> {
         if self.text.len() > BYTES_MAX {
             return Err(format!("the list is larger than {} MB", BYTES_MAX >> 20));
-        }
-        if self.text.starts_with("PK\u{3}\u{4}") || self.text.starts_with("%PDF-") {
-            return Err("the list is not text; export it as CSV, or unpack it first".to_string());
         }
         if self.cast.is_empty() {
             let judges = self.tasks.iter().filter_map(|task| task.judge.as_ref());
@@ -185,6 +212,14 @@ impl Grader {
             all => format!("the list has no column “{heading}”; it has {}", all.join(", ")),
         })
     }
+}
+
+/// Rejects a spreadsheet, archive or PDF that was given in place of a text file.
+pub(crate) fn check_text(name: &str, text: &str) -> Result<(), String> {
+    if ["PK\u{3}\u{4}", "%PDF-"].iter().any(|magic| text.starts_with(magic)) {
+        return Err(format!("the file {name} is not text; export it as CSV, or unpack it first"));
+    }
+    Ok(())
 }
 
 /// Returns a sentence if the points of `task` cannot be computed or trusted.

@@ -29,6 +29,8 @@ mod table;
 use crate::worksheet::Item;
 use std::str::FromStr;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use grader::check_text;
 pub use grader::{Grader, Ids};
 pub use plan::Plan;
 

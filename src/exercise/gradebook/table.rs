@@ -67,6 +67,11 @@ fn is_graded_by_hand(item: &Item) -> bool {
 }
 
 impl Grader {
+    /// Whether there is a table with one row per hand-in.
+    pub fn has_hand_ins_csv(&self) -> bool {
+        self.plan.is_single()
+    }
+
     /// Returns a CSV file with one row per hand-in, if the plan is a single exercise.
     pub fn hand_ins_csv(&self) -> Option<String> {
         if !self.plan.is_single() {

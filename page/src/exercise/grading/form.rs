@@ -1,0 +1,102 @@
+//! The form of the grading page: the tasks, the hand-ins, and the state of the current pass.
+
+use super::results::summary;
+use super::{Attachment, Grading, Msg, State};
+use crate::widgets::icon::icon;
+use crate::widgets::progress_bar::ProgressBar;
+use web_sys::{File, FileList, HtmlInputElement, HtmlTextAreaElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+const TASKS_EXAMPLE: &str = "quorum?exercise=stale-read\nlease?exercise=old-price.assigned";
+const LIST_EXAMPLE: &str = "Name,Student ID,Link\nAda,s1001,https://…/#/quorum?exercise=…";
+
+impl Grading {
+    pub(super) fn form(&self, link: &Scope<Grading>) -> Html {
+        let typed = link.callback(|event: InputEvent| {
+            Msg::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        });
+        let is_busy = matches!(self.state, State::Loading(..) | State::Grading(..));
+        html! {
+            <section class="card">
+                <div class="beside">
+                    <div>
+                        <label class="own"><b>{ "1. What you assigned" }</b>
+                            { "Links to exercises, one per line, or a worksheet" }
+                            <textarea rows="4" wrap="off" spellcheck="false" class="mono"
+                                data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
+                                value={self.tasks.clone()} oninput={typed} /></label>
+                        <p class="row">{ chooser(link, "Choose a worksheet's file", "mark-sheet") }</p>
+                    </div>
+                    <div>
+                        <label class="own"><b>{ "2. What students handed in" }</b>
+                            { "A CSV export, or one name and link per line" }
+                            <textarea rows="4" wrap="off" spellcheck="false" class="mono"
+                                data-test="mark-list" placeholder={LIST_EXAMPLE}
+                                ref={self.pasted.clone()} /></label>
+                        <p class="row">
+                            { chooser(link, "Choose files", "mark-file") }
+                            <span class="hint">{ "or drop them on this page" }</span>
+                        </p>
+                        <ul class="row attached">
+                            { for self.files.iter().enumerate().map(|(at, it)| file(link, at, it)) }
+                        </ul>
+                    </div>
+                </div>
+                <div class="row run">
+                    <button class="button primary" data-test="mark"
+                        onclick={link.callback(move |_| if is_busy { Msg::Cancel } else { Msg::Grade })}>
+                        { if is_busy { "Stop" } else { "Grade the class" } }</button>
+                    <p role="status" data-test="mark-news">{ self.status() }</p>
+                    if let State::Grading(grader, _) = &self.state {
+                        <ProgressBar label="Grading" share={share(grader.progress())} />
+                    }
+                </div>
+                if let Some(error) = &self.error {
+                    <p class="notice bad" role="alert" data-test="mark-error"><span>{ error }</span></p>
+                }
+            </section>
+        }
+    }
+
+    fn status(&self) -> String {
+        match &self.state {
+            State::Idle => String::new(),
+            State::Loading(..) => "Loading the patterns…".to_string(),
+            State::Grading(..) => "Grading…".to_string(),
+            State::Done(_, book) => summary(book),
+        }
+    }
+}
+
+fn share((done, all): (usize, usize)) -> f64 {
+    done as f64 / all.max(1) as f64
+}
+
+pub(super) fn files(list: Option<FileList>) -> Vec<File> {
+    list.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at))).collect()
+}
+
+/// A button for choosing files. A worksheet is recognized by its content, whichever button is used.
+fn chooser(link: &Scope<Grading>, label: &'static str, test: &'static str) -> Html {
+    let onchange = link.callback(|event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let chosen = files(field.files());
+        // Clear the input, so that the same file can be chosen again.
+        field.set_value("");
+        Msg::Files(chosen)
+    });
+    html! {
+        <label class="button">{ label }
+            <input class="hidden" type="file" multiple=true data-test={test} {onchange} /></label>
+    }
+}
+
+fn file(link: &Scope<Grading>, at: usize, file: &Attachment) -> Html {
+    html! {
+        <li class="chip" data-test="mark-attached">{ &file.name }
+            <button class="button square small bare" aria-label={format!("Remove {}", file.name)}
+                onclick={link.callback(move |_| Msg::Remove(at))}>{ icon("cross") }</button>
+        </li>
+    }
+}

@@ -1,0 +1,295 @@
+//! The grading page: turns a list of hand-ins into a gradebook. Nothing is uploaded.
+//!
+//! ```text
+//! form ─▶ load the patterns ─▶ Grader::advance, in slices ─▶ results, answers to grade, files
+//! ```
+
+mod answers;
+mod form;
+mod results;
+
+use crate::browser::read_file;
+use crate::chunks::when_loaded;
+use crate::context::AppContext;
+use crate::save::save_text;
+use crate::text::capital;
+use answers::Marks;
+use gloo_timers::callback::Timeout;
+use js_sys::Date;
+use patternscope::encoding::text_of;
+use patternscope::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, Repeats};
+use patternscope::guide::Page;
+use patternscope::lesson::Catalog;
+use patternscope::worksheet::Worksheet;
+use results::Listing;
+use std::rc::Rc;
+use web_sys::{File, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Main-thread time slice, in ms.
+const SLICE_MS: f64 = 12.0;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    pub context: AppContext,
+    /// The link of the exercise that the user came from.
+    pub exercise: String,
+}
+
+pub enum Msg {
+    /// The exercises or the worksheet were edited.
+    Tasks(String),
+    /// Files were chosen or dropped.
+    Files(Vec<File>),
+    /// A file was read: its place in the order of choosing, its name and its text.
+    Read(usize, String, String),
+    /// Forget the file with this index.
+    Remove(usize),
+    /// Start grading.
+    Grade,
+    /// A pattern has loaded for the pass with this number, or failed to load.
+    Loaded(u32, bool),
+    /// Grade for one more time slice.
+    Slice,
+    /// Stop grading.
+    Cancel,
+    /// Choose the rule for repeated hand-ins.
+    Repeats(Repeats),
+    /// Read the student IDs from the column with this heading, and grade again.
+    IdColumn(String),
+    /// Show other rows of the results.
+    List(Listing),
+    /// Set the typed points of a student for an item, both given by index.
+    Mark(usize, usize, String),
+    /// Save a file.
+    Save(Export),
+}
+
+/// A file that can be saved.
+#[derive(Copy, Clone)]
+pub enum Export {
+    /// One row per student.
+    Students,
+    /// One row per hand-in.
+    HandIns,
+    /// Gradescope's results for the student with this index.
+    Gradescope(usize),
+}
+
+/// A file of hand-ins.
+struct Attachment {
+    /// Its place in the order of choosing. Files finish reading in any order.
+    place: usize,
+    name: String,
+    text: String,
+}
+
+enum State {
+    Idle,
+    /// Waiting for these patterns, the last one first.
+    Loading(Plan, Vec<&'static str>),
+    /// The timer starts the next slice.
+    Grading(Box<Grader>, Option<Timeout>),
+    Done(Box<Grader>, Gradebook),
+}
+
+/// The grading page.
+pub struct Grading {
+    catalog: Rc<Catalog>,
+    tasks: String,
+    /// The field for pasted hand-ins. It is uncontrolled, because a list can be very long.
+    pasted: NodeRef,
+    files: Vec<Attachment>,
+    files_chosen: usize,
+    ids: Ids,
+    repeats: Repeats,
+    state: State,
+    /// The number of the current pass, by which late callbacks of earlier ones are ignored.
+    pass: u32,
+    marks: Marks,
+    listing: Listing,
+    error: Option<String>,
+    /// The result of the last download.
+    saved: String,
+}
+
+impl Component for Grading {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Grading {
+        let Props { context, exercise } = ctx.props().clone();
+        Grading {
+            catalog: context.catalog,
+            tasks: exercise,
+            pasted: NodeRef::default(),
+            files: Vec::new(),
+            files_chosen: 0,
+            ids: Ids::Detect,
+            repeats: Repeats::default(),
+            state: State::Idle,
+            pass: 0,
+            marks: Marks::default(),
+            listing: Listing::default(),
+            error: None,
+            saved: String::new(),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        if let Err(why) = self.handle(ctx, msg) {
+            self.error = Some(format!("{}.", capital(&why).trim_end_matches('.')));
+            if !matches!(self.state, State::Done(..)) {
+                self.state = State::Idle;
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let ondrop = ctx.link().batch_callback(|event: DragEvent| {
+            let files = form::files(event.data_transfer()?.files());
+            // Dropped text goes into the field under the pointer.
+            (!files.is_empty()).then(|| {
+                event.prevent_default();
+                Msg::Files(files)
+            })
+        });
+        html! {
+            <main {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+                <article class="guide grading" data-test="marks">
+                    <h1>{ Page::Mark.title() }</h1>
+                    <p class="lead">{ Page::Mark.description() }</p>
+                    { self.form(ctx.link()) }
+                    if let State::Done(grader, book) = &self.state {
+                        { self.results(ctx.link(), grader, book) }
+                        { self.answers(ctx.link(), book) }
+                    }
+                </article>
+            </main>
+        }
+    }
+}
+
+impl Grading {
+    /// Applies `msg`. The error is a message for the user.
+    fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> Result<(), String> {
+        match msg {
+            Msg::Tasks(text) => self.tasks = text,
+            Msg::Files(files) => self.read(ctx, files)?,
+            Msg::Read(_, _, text) if Worksheet::is_file(&text) => self.tasks = text,
+            Msg::Read(place, name, text) => {
+                let at = self.files.partition_point(|file| file.place < place);
+                self.files.insert(at, Attachment { place, name, text });
+            }
+            Msg::Remove(at) if at < self.files.len() => drop(self.files.remove(at)),
+            Msg::Grade => self.start(ctx, Ids::Detect)?,
+            Msg::IdColumn(heading) if heading.is_empty() => self.start(ctx, Ids::Detect)?,
+            Msg::IdColumn(heading) => self.start(ctx, Ids::Column(heading))?,
+            Msg::Loaded(pass, true) if pass == self.pass => self.load(ctx)?,
+            Msg::Loaded(pass, false) if pass == self.pass => {
+                return Err(
+                    "a pattern could not be loaded. Check the connection, and try again".into()
+                );
+            }
+            Msg::Loaded(..) | Msg::Remove(_) => {}
+            Msg::Slice => self.slice(ctx)?,
+            Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
+            Msg::Repeats(repeats) => {
+                self.repeats = repeats;
+                if let State::Done(grader, book) = &mut self.state {
+                    *book = self.marks.applied_to(grader.gradebook(repeats));
+                }
+            }
+            Msg::List(listing) => self.listing = listing,
+            Msg::Mark(student, item, typed) => {
+                if let State::Done(_, book) = &mut self.state {
+                    self.marks.set(book, student, item, typed);
+                }
+            }
+            Msg::Save(export) => self.save(export),
+        }
+        Ok(())
+    }
+
+    fn read(&mut self, ctx: &Context<Self>, files: Vec<File>) -> Result<(), String> {
+        self.error = None;
+        let known: usize = self.files.iter().map(|file| file.text.len()).sum();
+        if known as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
+            return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
+        }
+        for file in files {
+            let (link, place, name) = (ctx.link().clone(), self.files_chosen, file.name());
+            self.files_chosen += 1;
+            read_file(&file, move |bytes| {
+                link.send_message(Msg::Read(place, name, text_of(&bytes)))
+            });
+        }
+        Ok(())
+    }
+
+    fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
+        (self.state, self.error, self.ids) = (State::Idle, None, ids);
+        self.pass += 1;
+        self.saved.clear();
+        if self.tasks.trim().is_empty() {
+            return Err("first paste the link of an exercise, or choose a worksheet's file".into());
+        }
+        let plan = Plan::parse(&self.tasks)?;
+        let patterns = plan.patterns(&self.catalog);
+        self.state = State::Loading(plan, patterns);
+        self.load(ctx)
+    }
+
+    /// Loads the next pattern, or starts to grade if all are there.
+    fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
+        if let Some(pattern) = patterns.pop() {
+            let (link, pass) = (ctx.link().clone(), self.pass);
+            when_loaded(pattern, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
+            return Ok(());
+        }
+        let mut grader = Grader::new(&self.catalog, plan.clone(), self.ids.clone())?;
+        let pasted = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
+        grader.load(pasted.unwrap_or_default());
+        for file in &self.files {
+            grader.load_file(&file.name, &file.text)?;
+        }
+        self.state = State::Grading(Box::new(grader), None);
+        self.slice(ctx)
+    }
+
+    fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
+        let start = Date::now();
+        while grader.advance(&self.catalog)? {
+            if Date::now() - start >= SLICE_MS {
+                let link = ctx.link().clone();
+                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));
+                return Ok(());
+            }
+        }
+        let book = self.marks.applied_to(grader.gradebook(self.repeats));
+        if book.students.is_empty() {
+            return Err("there are no hand-ins. Paste them, or choose a file".to_string());
+        }
+        if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
+            self.state = State::Done(grader, book);
+        }
+        self.listing = Listing::default();
+        Ok(())
+    }
+
+    fn save(&mut self, export: Export) {
+        let State::Done(grader, book) = &self.state else { return };
+        self.saved = match export {
+            Export::Students => save_text("grades.csv", "text/csv", &book.csv()),
+            Export::HandIns => {
+                save_text("marks.csv", "text/csv", &grader.hand_ins_csv().unwrap_or_default())
+            }
+            Export::Gradescope(at) => {
+                save_text("results.json", "application/json", &book.gradescope(at))
+            }
+        };
+    }
+}

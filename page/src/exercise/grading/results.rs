@@ -1,0 +1,291 @@
+//! The table of grades: one row per student, which opens to show the reason for each item.
+
+use super::{Export, Grading, Msg};
+use crate::widgets::icon::icon;
+use patternscope::exercise::gradebook::{
+    Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text,
+};
+use patternscope::worksheet::{Item, Kind};
+use web_sys::HtmlSelectElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// Number of students that are shown at once.
+const PAGE_SIZE: usize = 50;
+
+/// The students that are listed.
+#[derive(Copy, Clone, Default, PartialEq, Eq)]
+pub enum Filter {
+    #[default]
+    All,
+    Flagged,
+    Written,
+}
+
+impl Filter {
+    fn admits(self, student: &Student) -> bool {
+        match self {
+            Filter::All => true,
+            Filter::Flagged => !student.flags.is_empty(),
+            Filter::Written => student.grades.iter().any(|it| it.status == Status::Manual),
+        }
+    }
+}
+
+/// The visible part of the results.
+#[derive(Copy, Clone, Default, PartialEq, Eq)]
+pub struct Listing {
+    filter: Filter,
+    page: usize,
+    /// The index of the student whose details are open.
+    open: Option<usize>,
+}
+
+impl Listing {
+    /// Returns the visible students, each with its index.
+    pub(super) fn students(self, book: &Gradebook) -> impl Iterator<Item = (usize, &Student)> {
+        let admitted =
+            book.students.iter().enumerate().filter(move |(_, it)| self.filter.admits(it));
+        admitted.skip(self.page * PAGE_SIZE).take(PAGE_SIZE)
+    }
+
+    /// The buttons for the previous and the next students, if there is more than one page.
+    pub(super) fn pager(self, link: &Scope<Grading>, book: &Gradebook) -> Html {
+        let count = book.students.iter().filter(|it| self.filter.admits(it)).count();
+        let (first, last) = (self.page * PAGE_SIZE + 1, count.min((self.page + 1) * PAGE_SIZE));
+        let go = |page| link.callback(move |_: MouseEvent| Msg::List(Listing { page, ..self }));
+        html! {
+            if count > PAGE_SIZE || self.page > 0 {
+                <p class="row">
+                    <button class="button small" disabled={self.page == 0}
+                        onclick={go(self.page.saturating_sub(1))}>{ "Previous" }</button>
+                    <button class="button small" disabled={last == count} data-test="mark-next"
+                        onclick={go(self.page + 1)}>{ "Next" }</button>
+                    <span class="hint">{ format!("Students {first} to {last} of {count}") }</span>
+                </p>
+            }
+        }
+    }
+}
+
+/// Returns a sentence about the whole class.
+pub(super) fn summary(book: &Gradebook) -> String {
+    let count = book.students.len();
+    if let [(_, Item { kind: Kind::Exercise(_), .. })] = book.items.as_slice() {
+        let solved = book.students.iter().filter(|it| it.grades[0].status == Status::Right).count();
+        return format!("{solved} of {count} {} solved.", if count == 1 { "is" } else { "are" });
+    }
+    let mean = book.students.iter().map(Student::total).sum::<f64>() / count.max(1) as f64;
+    let students = if count == 1 { "student" } else { "students" };
+    let mut text = format!(
+        "{count} {students}, with {} of {} points on average.",
+        points_text(mean),
+        book.possible()
+    );
+    match book.students.iter().map(Student::ungraded).sum() {
+        0_usize => {}
+        1 => text.push_str(" 1 answer still needs your points."),
+        left => text.push_str(&format!(" {left} answers still need your points.")),
+    }
+    text
+}
+
+impl Grading {
+    pub(super) fn results(&self, link: &Scope<Grading>, grader: &Grader, book: &Gradebook) -> Html {
+        let save = |export| link.callback(move |_: MouseEvent| Msg::Save(export));
+        let heading = |(number, item): &(usize, Item)| {
+            html! {
+                <th scope="col" class="points" title={item.title.clone()}>
+                    <span>{ format!("{number}. {}", item.title) }</span>{ format!("of {}", item.points) }
+                </th>
+            }
+        };
+        html! {
+            <section class="card" data-test="grades">
+                <div class="row top-line">
+                    <h2>{ "Grades" }</h2>
+                    <span class="hint" role="status">{ &self.saved }</span>
+                    if grader.has_hand_ins_csv() {
+                        <button class="button" data-test="save-marks" onclick={save(Export::HandIns)}>
+                            { "Save every hand-in" }</button>
+                    }
+                    <button class="button primary" data-test="save-grades" onclick={save(Export::Students)}>
+                        { "Save as CSV" }</button>
+                </div>
+                for warning in &book.warnings {
+                    <p class="notice warn" data-test="mark-warning"><span>{ warning }</span></p>
+                }
+                { self.controls(link, grader, book) }
+                <div class="figures" tabindex="0" role="group" aria-label="Grades by student">
+                    <table>
+                        <thead><tr>
+                            <th scope="col">{ "Student" }</th>
+                            { for book.items.iter().map(heading) }
+                            if book.items.len() > 1 {
+                                <th scope="col" class="points">
+                                    <span>{ "Total" }</span>{ format!("of {}", book.possible()) }</th>
+                            }
+                            <th scope="col">{ "Notes" }</th>
+                        </tr></thead>
+                        <tbody>
+                            { for self.listing.students(book).map(|(at, _)| self.row(link, book, at)) }
+                        </tbody>
+                    </table>
+                </div>
+                { self.listing.pager(link, book) }
+                if book.students.iter().any(|it| !it.flags.is_empty()) {
+                    <p class="hint">{ "A flag is a reason to look, not proof, and it changes no \
+                        points. Either of two similar hand-ins may be the original." }</p>
+                }
+            </section>
+        }
+    }
+
+    fn controls(&self, link: &Scope<Grading>, grader: &Grader, book: &Gradebook) -> Html {
+        let chip = |(filter, label): (Filter, &str)| {
+            let count = book.students.iter().filter(|it| filter.admits(it)).count();
+            let is_on = filter == self.listing.filter;
+            let onclick =
+                link.callback(move |_| Msg::List(Listing { filter, ..Listing::default() }));
+            html! {
+                if count > 0 || is_on {
+                    <button class="chip" aria-pressed={is_on.to_string()} {onclick}>
+                        { format!("{label} ({count})") }</button>
+                }
+            }
+        };
+        let value = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();
+        let on_rule = link.batch_callback(move |event| value(event).parse().ok().map(Msg::Repeats));
+        let rule = |(rule, name): (Repeats, &'static str)| {
+            html! {
+                <option value={name} selected={rule == self.repeats}>{ format!("the {name} counts") }</option>
+            }
+        };
+        let rules = [(Repeats::Best, "best"), (Repeats::First, "first"), (Repeats::Last, "last")];
+        let column = |heading: &str| {
+            html! {
+                <option value={heading.to_string()} selected={book.id_heading.as_deref() == Some(heading)}>
+                    { heading }</option>
+            }
+        };
+        let filters = [
+            (Filter::All, "All"),
+            (Filter::Flagged, "Flagged"),
+            (Filter::Written, "With written answers"),
+        ];
+        html! {
+            <div class="row top-line">
+                <span class="row">{ for filters.map(chip) }</span>
+                if grader.headings().next().is_some() {
+                    <label>{ "Student IDs " }
+                        <select data-test="mark-ids" onchange={link.callback(move |it| Msg::IdColumn(value(it)))}>
+                            if book.id_heading.is_none() || self.ids != Ids::Detect {
+                                <option value="" selected={book.id_heading.is_none()}>{ "detect" }</option>
+                            }
+                            { for grader.headings().map(column) }
+                        </select></label>
+                }
+                <label>{ "Repeated hand-ins " }
+                    <select data-test="mark-repeats" onchange={on_rule}>{ for rules.map(rule) }</select>
+                </label>
+            </div>
+        }
+    }
+
+    fn row(&self, link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
+        let (student, listing) = (&book.students[at], self.listing);
+        let is_open = listing.open == Some(at);
+        let onclick = link
+            .callback(move |_| Msg::List(Listing { open: (!is_open).then_some(at), ..listing }));
+        // With several items, the reasons are one click away.
+        let is_brief = book.items.len() == 1
+            || student
+                .grades
+                .iter()
+                .all(|it| it.reason == student.grades[0].reason && it.status != Status::Right);
+        let notes = if is_brief { book.reasons(student) } else { student.remarks.clone() };
+        let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(grade, *number);
+        html! {
+            <>
+                <tr data-test="mark-row">
+                    <th scope="row">
+                        <button class="plain" aria-expanded={is_open.to_string()} {onclick}>
+                            { student.label() }</button>
+                        if !student.name.is_empty() && student.id != student.name.to_lowercase() {
+                            <small>{ &student.id }</small>
+                        }
+                    </th>
+                    { for student.grades.iter().zip(&book.items).map(cell) }
+                    if book.items.len() > 1 {
+                        <td class="points"><b data-test="mark-total">{ points_text(student.total()) }</b></td>
+                    }
+                    <td class="notes">
+                        for flag in &student.flags {
+                            <p class="notice warn" data-test="mark-flag"><span>{ flag }</span></p>
+                        }
+                        for note in notes {
+                            <p class="hint">{ note }</p>
+                        }
+                    </td>
+                </tr>
+                if is_open { { details(link, book, at) } }
+            </>
+        }
+    }
+}
+
+/// The points for one item, as a link to the student's run if there is one.
+fn points(grade: &Grade, number: usize) -> Html {
+    let text = match grade.points {
+        _ if grade.status == Status::Missing => "–".to_string(),
+        Some(points) => points_text(points),
+        None => "?".to_string(),
+    };
+    let (tone, sign) = match grade.status {
+        Status::Right => ("tone-good", icon("check")),
+        Status::Wrong => ("tone-bad", icon("cross")),
+        Status::Manual => ("tone-active", icon("pencil")),
+        Status::Missing => ("soft", Html::default()),
+    };
+    html! {
+        <td class={classes!("points", tone)} title={grade.reason.clone()}>
+            if grade.link.is_empty() {
+                { sign }{ text }
+            } else {
+                <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener" data-test="mark-open">
+                    { sign }{ text }
+                    <span class="hidden">{ format!(": open the run of item {number}") }</span>
+                </a>
+            }
+        </td>
+    }
+}
+
+/// The row below a student, with the reason for each item.
+fn details(link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
+    let item = |((number, item), grade): (&(usize, Item), &Grade)| {
+        html! {
+            <li>
+                <b>{ format!("{number}. {}", item.title) }</b>
+                <p>
+                    { &grade.reason }
+                    if grade.line > 0 { <span class="soft">{ format!(" Line {}. ", grade.line) }</span> }
+                    if !grade.link.is_empty() {
+                        <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener">{ "Open the run" }</a>
+                    }
+                </p>
+                if !grade.answer.is_empty() { <blockquote>{ &grade.answer }</blockquote> }
+            </li>
+        }
+    };
+    html! {
+        <tr class="details" data-test="mark-details">
+            <td colspan={(book.items.len() + 3).to_string()}>
+                <ul>{ for book.items.iter().zip(&book.students[at].grades).map(item) }</ul>
+                <button class="button small" data-test="save-results"
+                    onclick={link.callback(move |_| Msg::Save(Export::Gradescope(at)))}>
+                    { "Save results.json for Gradescope" }</button>
+            </td>
+        </tr>
+    }
+}

@@ -1,8 +1,11 @@
 //! Ten times the usual size: whether time grows as the work does, and how much memory it takes.
 
-use super::{Line, timed};
+use super::{Line, samples, timed};
 use patternscope::check::STATES_MAX;
-use patternscope::lesson::{AnyLesson, Bounds, Check, Entry, Found};
+use patternscope::exercise::assignment::{reference_solution, variant_id};
+use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use patternscope::lesson::{AnyLesson, Bounds, Catalog, Check, Entry, Found, Listed};
+use patternscope::link::Link;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::session::survey::{Survey, Tally};
 
@@ -13,6 +16,7 @@ const RUNS: u32 = 200_000;
 
 pub fn measure(line: Line<'_>) {
     // Memory is the most so far, so what needs less comes first.
+    line("grading_growth", &[grading_growth()]);
     line("runs_growth", &[growth(survey, RUNS)]);
     line("runs_mb", peak_mb().as_slice());
     line("states_growth", &[growth(explore, STATES)]);
@@ -61,4 +65,34 @@ fn peak_mb() -> Option<f64> {
 #[cfg(target_arch = "wasm32")]
 fn peak_mb() -> Option<f64> {
     Some(std::arch::wasm32::memory_size::<0>() as f64 * 65_536.0 / 1e6)
+}
+
+/// Returns the time to grade 1,200 hand-ins, relative to 120. Each student has a variant and a run
+/// of their own, so no result is memoized.
+fn grading_growth() -> f64 {
+    let catalog = Catalog::new(vec![Listed::new::<Quorum>()]);
+    let row = |student: u32| {
+        let id = variant_id("lost-write", &format!("s{student}"));
+        let variant = catalog.exercise(&Link { exercise: Some(id), ..Link::of("quorum") });
+        let mut link = variant.as_ref().and_then(reference_solution).expect("a solution");
+        link.acts.push(format!("{}ms.read.A", 500 + student));
+        format!("Student {student},s{student},\"https://lab.example.edu/#{}\"\n", link.address())
+    };
+    let grade = |size: u32| {
+        let list = format!("Name,ID,Link\n{}", (0..size).map(row).collect::<String>());
+        let (ms, book) = timed(|| {
+            let plan = Plan::parse("quorum?exercise=lost-write.assigned").expect("an exercise");
+            let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
+            grader.load(list);
+            while grader.advance(&catalog).expect("a valid list") {}
+            let book = grader.gradebook(Repeats::Best);
+            (book.csv(), book)
+        });
+        assert_eq!(book.1.students.iter().filter(|it| it.total() > 0.0).count(), size as usize);
+        ms
+    };
+    // The sizes take turns, and the fastest sample of each has the least noise.
+    let times = samples(|| [120, 1_200].map(grade));
+    let fastest = |at: usize| times.iter().map(|pair| pair[at]).fold(f64::INFINITY, f64::min);
+    fastest(1) / fastest(0)
 }

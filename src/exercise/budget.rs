@@ -81,11 +81,6 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('.').unwrap_or((rest, "")))
 }
 
-/// Whether an intervention repairs a fault.
-pub(super) fn repairs(text: &str) -> bool {
-    verb_and_args(text).is_some_and(|(verb, _)| REPAIRS.iter().any(|(repair, _)| *repair == verb))
-}
-
 /// Formats a number of interventions: "2 crashes", "1 lost message", "2 × Write".
 pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
     if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {

@@ -14,7 +14,7 @@ fn open(link: &str) -> Page {
 }
 
 /// What the native command prints: it is built beside these tests.
-fn patternscope(args: &[&str], input: &str) -> String {
+pub fn patternscope(args: &[&str], input: &str) -> String {
     use std::io::Write;
 
     let tests = env::current_exe().expect("this program");

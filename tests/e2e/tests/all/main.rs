@@ -12,6 +12,7 @@ mod devices;
 mod everywhere;
 mod exercises;
 mod film;
+mod grading;
 mod guide;
 mod harness;
 mod hosts;

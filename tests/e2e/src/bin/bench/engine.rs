@@ -63,6 +63,10 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
     eprintln!("the engine at ten times the usual size");
     natively.append(&run(native, &["scale"]));
     in_wasm.append(&in_browser("scale"));
+    for (side, place) in [(&natively, "native"), (&in_wasm, "wasm")] {
+        let what = format!("grading 1,200 hand-ins, {place}: time / that of 120");
+        table.add(&side.row(&what, RATIO, "grading_growth").at_most(12.0));
+    }
     for (side, what, name, most_mb) in [
         (&natively, "200,000 runs, native", "runs", 2_000.0),
         (&in_wasm, "200,000 runs, wasm", "runs", 500.0),

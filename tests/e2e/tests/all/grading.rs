@@ -1,0 +1,132 @@
+//! The grading page: lists and files in, a gradebook and `results.json` out.
+
+use crate::exercises::patternscope;
+use e2e::Page;
+use serde_json::{Value, json};
+
+const STALE: &str = "quorum?exercise=stale-read";
+const SHEET: &str = "worksheet 1\ntitle Quorums\nquestion Why do majorities work?\npoints 2\n";
+
+/// Opens the page, and keeps each saved file in `window.saved`.
+fn open() -> Page {
+    let page = Page::open("#/mark-hand-ins");
+    page.wait_for("[data-test=mark]");
+    page.exec(
+        "const make = URL.createObjectURL;
+        URL.createObjectURL = (blob) => {
+            blob.text().then((text) => { window.saved = text });
+            return make.call(URL, blob);
+        };
+        HTMLAnchorElement.prototype.click = () => {};",
+    );
+    page
+}
+
+fn paste(page: &Page, field: &str, text: &str) {
+    page.exec(&format!(
+        "const field = document.querySelector('[data-test={field}]');
+        field.value = {};
+        field.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));",
+        json!(text)
+    ));
+}
+
+fn drop_files(page: &Page, files: &[(&str, &str)]) {
+    page.exec(&format!(
+        "const dataTransfer = new DataTransfer();
+        for (const [name, text] of {}) dataTransfer.items.add(new File([text], name));
+        document.querySelector('[data-test=marks]')
+            .dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true }}));",
+        json!(files)
+    ));
+}
+
+fn save(page: &Page, button: &str) -> String {
+    page.exec("window.saved = null");
+    page.click(&format!("[data-test={button}]"));
+    page.wait_until("a saved file", "window.saved !== null");
+    page.exec("return window.saved").as_str().expect("text").to_string()
+}
+
+#[test]
+fn the_page_grades_two_patterns_as_the_command_does() {
+    let tasks = format!("{STALE}\ntwo-phase-commit?exercise=half-a-transfer");
+    let list = format!(
+        "Name,Email,Link\n\
+         <b>Ada</b>,ada@example.edu,{STALE}.7&do=90ms.read.D\n\
+         <b>Ada</b>,ada@example.edu,2pc?exercise=half-a-transfer&do=25ms.crash.N2\n\
+         Bo,bo@example.edu,2pc?exercise=half-a-transfer&do=25.001ms.crash.N2\n\
+         Bo,bo@example.edu,2pc?exercise=half-a-transfer\n"
+    );
+    let page = open();
+    paste(&page, "mark-exercise", &tasks);
+    drop_files(&page, &[("export.csv", &list)]);
+    page.wait_text("[data-test=mark-attached]", "export.csv");
+    page.click("[data-test=mark]");
+    page.wait_count("[data-test=mark-row]", 2);
+    page.wait_text("[data-test=mark-flag]", "<b>Ada</b>");
+    page.exec(
+        "const rule = document.querySelector('[data-test=mark-repeats]');
+        rule.value = 'last';
+        rule.dispatchEvent(new Event('change', { bubbles: true }));",
+    );
+    let native = patternscope(&["--grade", &tasks, "-", "--repeats", "last"], &list);
+    assert_eq!(save(&page, "save-grades"), native.trim_start_matches('\u{feff}'));
+    assert!(native.contains("ada@example.edu,1,1,2,") && native.contains("bo@example.edu,0,0,0,"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn points_given_by_hand_reach_the_saved_results() {
+    let page = open();
+    drop_files(&page, &[("sheet.txt", SHEET)]);
+    page.wait_until("the worksheet", "document.querySelector('textarea').value !== ''");
+    paste(
+        &page,
+        "mark-list",
+        "Ada #/worksheet?hand-in=1&sheet=1a621b24&id=s1&wrote=They+overlap&end=01",
+    );
+    page.click("[data-test=mark]");
+    page.wait_text("[data-test=mark-answers]", "They overlap");
+    page.type_keys("[data-test=mark-points]", "1.5");
+    page.click("[data-test=mark]");
+    page.click("[data-test=mark-row] button");
+    let results: Value = serde_json::from_str(&save(&page, "save-results")).expect("JSON");
+    assert_eq!([&results["score"], &results["tests"][0]["max_score"]], [&json!(1.5), &json!(2)]);
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn an_error_keeps_what_was_typed_and_a_long_list_is_paged() {
+    let list: String = (0..120).map(|at| format!("s{at} {STALE}&do={at}ms.read.B\n")).collect();
+    let page = open();
+    paste(&page, "mark-exercise", "quorum?exercise=none");
+    paste(&page, "mark-list", &list);
+    page.click("[data-test=mark]");
+    page.wait_text("[data-test=mark-error]", "none");
+    assert_eq!(page.prop("[data-test=mark-list]", "value"), Some(list));
+    paste(&page, "mark-exercise", STALE);
+    page.click("[data-test=mark]");
+    page.wait_text("[data-test=mark-news]", "of 120");
+    page.wait_gone("[data-test=mark-error]");
+    page.click("[data-test=mark-next]");
+    page.wait_text("[data-test=mark-row]", "s50");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_forged_goal_is_reported_when_the_hand_in_is_opened() {
+    let custom = "quorum?n=3&r=1&w=1&skip=all&given=5ms.write.A.latex&may=read.1&goal=";
+    let page = open();
+    paste(&page, "mark-exercise", &format!("{custom}break.fresh"));
+    paste(&page, "mark-list", &format!("Eve {custom}least.reads.1&do=90ms.read.A"));
+    page.click("[data-test=mark]");
+    page.wait_text("[data-test=mark-flag]", "goal");
+    let opened = page.attr("[data-test=mark-open]", "href").expect("a link");
+    for link in [opened, format!("#/{STALE}&goal=least.reads.1&do=40ms.read.A")] {
+        let page = Page::open(&link);
+        page.wait_text("[data-test=altered]", "goal");
+        page.wait_for("[data-test=unsolved]");
+        page.assert_no_console_errors();
+    }
+}

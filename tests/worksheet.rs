@@ -80,6 +80,14 @@ fn version_1_reads_and_writes_unchanged() {
 }
 
 #[test]
+fn the_manuals_example_is_valid() {
+    let manual = include_str!("../docs/worksheets.md");
+    let block = manual.split("```").nth(1).and_then(|block| block.split_once('\n'));
+    let sheet = Worksheet::from_file(block.expect("an example").1).expect("a valid file");
+    assert_eq!((sheet.items.len(), sheet.points()), (5, 6));
+}
+
+#[test]
 fn the_students_link_does_not_depend_on_keys_or_solutions() {
     let other = FILE
         .replace("option 2\nright 3", "right 2\noption 3")

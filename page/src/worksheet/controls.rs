@@ -53,7 +53,7 @@ pub fn on_lines(set: &Callback<String>) -> Callback<InputEvent> {
 /// A labeled field for one line. Fields have no `maxlength`, which would cut pasted text silently.
 pub fn line(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
-        <label class="entry">{ label }
+        <label class="labeled">{ label }
             <input class="text" type="text" autocomplete="off" data-test={name}
                 value={value.to_string()} oninput={on_line(set)} />
         </label>
@@ -63,7 +63,7 @@ pub fn line(label: &'static str, name: &'static str, value: &str, set: &Callback
 /// A labeled field for several lines.
 pub fn lines(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
-        <label class="entry">{ label }
+        <label class="labeled">{ label }
             <textarea class="text" rows="2" data-test={name} value={value.to_string()}
                 oninput={on_lines(set)} />
         </label>

@@ -166,7 +166,7 @@ impl Student {
         let error = normalize_id(&work.student).err().filter(|_| is_due);
         html! {
             <section class="card" aria-label="About you">
-                <div class="pair">
+                <div class="identity">
                     { line("Student ID", "student-id", &work.student, &link.callback(Msg::Id)) }
                     { line("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
                 </div>

@@ -146,7 +146,7 @@ impl Add {
             })
         };
         html! {
-            <label class="entry">{ "A chapter or a built-in exercise" }
+            <label class="labeled">{ "A chapter or a built-in exercise" }
                 <select data-test="pattern" {onchange}>
                     <option value="" selected={self.pattern.is_empty()}>{ "Choose a pattern" }
                     </option>

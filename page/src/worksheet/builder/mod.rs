@@ -7,7 +7,7 @@ mod open;
 
 use super::controls::{counted, focus, line, lines, storage_warning};
 use super::storage::{self, Slot, Watcher};
-use crate::browser::set_title;
+use crate::browser::{set_title, window};
 use crate::context::AppContext;
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
@@ -95,7 +95,10 @@ impl Component for Builder {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _is_first: bool) {
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        if is_first {
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
         if let Some(css) = self.focus.take() {
             focus(&css);
         }

@@ -89,7 +89,7 @@ impl Component for Open {
             <section class="card stack" aria-labelledby="open">
                 <h2 id="open">{ "Start from" }</h2>
                 <div class="with-button">
-                    <label class="entry">{ "A ready worksheet" }
+                    <label class="labeled">{ "A ready worksheet" }
                         <select data-test="ready" onchange={select}>
                             { for self.ready.iter().enumerate().map(option) }</select>
                     </label>

@@ -101,6 +101,18 @@ fn a_pattern_that_does_not_arrive_is_told_and_asked_for_again() {
 }
 
 #[test]
+fn the_builder_loads_an_engine_only_to_list_its_chapters() {
+    let site = Site::start("worksheet");
+    site.visit("#/worksheet");
+    site.page.click("[data-test=open-ready]");
+    site.page.wait_for("[data-item]");
+    assert_eq!(site.loaded(), "common worksheet");
+    site.page.type_keys("[data-test=pattern]", "Quorum");
+    site.page.wait_for("[data-test=add-chapter]");
+    assert_eq!(site.loaded(), "common quorum worksheet");
+}
+
+#[test]
 fn what_a_visit_does_not_begin_with_can_be_asked_for_again() {
     let site = Site::start("later");
     let part = site.part("later");

@@ -7,10 +7,15 @@ use serde_json::{Value, json};
 const STALE: &str = "quorum?exercise=stale-read";
 const SHEET: &str = "worksheet 1\ntitle Quorums\nquestion Why do majorities work?\npoints 2\n";
 
-/// Opens the page, and keeps each saved file in `window.saved`.
 fn open() -> Page {
     let page = Page::open("#/mark-hand-ins");
     page.wait_for("[data-test=mark]");
+    catch_files(&page);
+    page
+}
+
+/// Keeps each saved file in `window.saved` instead of downloading it.
+pub fn catch_files(page: &Page) {
     page.exec(
         "const make = URL.createObjectURL;
         URL.createObjectURL = (blob) => {
@@ -19,10 +24,9 @@ fn open() -> Page {
         };
         HTMLAnchorElement.prototype.click = () => {};",
     );
-    page
 }
 
-fn paste(page: &Page, field: &str, text: &str) {
+pub fn paste(page: &Page, field: &str, text: &str) {
     page.exec(&format!(
         "const field = document.querySelector('[data-test={field}]');
         field.value = {};
@@ -41,7 +45,7 @@ fn drop_files(page: &Page, files: &[(&str, &str)]) {
     ));
 }
 
-fn save(page: &Page, button: &str) -> String {
+pub fn save(page: &Page, button: &str) -> String {
     page.exec("window.saved = null");
     page.click(&format!("[data-test={button}]"));
     page.wait_until("a saved file", "window.saved !== null");

@@ -32,6 +32,7 @@ mod story;
 mod sweeps;
 mod time;
 mod workers;
+mod worksheets;
 
 /// JavaScript condition that holds while a run is playing.
 const PLAYING: &str = "document.querySelector('[data-test=play]').title == 'Pause'";

@@ -1,0 +1,290 @@
+//! Worksheets: built, answered, handed in and graded.
+
+use crate::exercises::patternscope;
+use crate::grading::{catch_files, paste, save};
+use e2e::{ColorScheme, Key, Page};
+use serde_json::json;
+
+const OWN_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
+    &given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1&task=Read+stale+data";
+const ESSAY: &str =
+    "=Any two majorities of the same clinics share a clinic, and <b>that one</b> has the write.";
+
+fn named(name: &str) -> String {
+    format!("[data-test={name}]")
+}
+
+/// Returns the selector for `css` within the item with this number.
+fn item(number: usize, css: &str) -> String {
+    format!("[data-item='{number}'] {css}")
+}
+
+fn select(page: &Page, css: &str, value: &str) {
+    page.wait_for(css);
+    page.exec(&format!(
+        "const field = document.querySelector({css:?});
+        field.value = {value:?};
+        field.dispatchEvent(new Event('change', {{ bubbles: true }}));"
+    ));
+}
+
+/// Copies the page's link, and returns its fragment.
+fn copy_link(page: &Page) -> String {
+    page.click(&named("copy-link"));
+    let url = page.prop(&named("link"), "value").expect("a link");
+    url[url.find('#').expect("a fragment")..].to_string()
+}
+
+fn choose_file(page: &Page, input: &str, text: &str) {
+    page.exec(&format!(
+        "const input = document.querySelector('[data-test={input}]'), files = new DataTransfer();
+        files.items.add(new File([{}], 'worksheet.txt'));
+        input.files = files.files;
+        input.dispatchEvent(new Event('change', {{ bubbles: true }}));",
+        json!(text)
+    ));
+}
+
+fn open_builder() -> Page {
+    let page = Page::open("#/worksheet");
+    page.wait_for(&named("builder"));
+    page
+}
+
+/// Builds a chapter, a per-student exercise, an own exercise and two questions. Returns the
+/// students' link and the lecturer's file.
+fn build() -> (String, String) {
+    let page = Page::open("#/exercises");
+    page.click_text("Build a worksheet");
+    page.type_keys(&named("title"), "Week <i>3</i>");
+    select(&page, &named("pattern"), "quorum");
+    page.click_text("Choose R and W while clinics are down");
+    page.click_text("The problem");
+    page.click(&item(2, &named("move-up")));
+    paste(&page, "item-link", &format!("https://lab.example.edu/#/{OWN_EXERCISE}&do=40ms.read.B"));
+    page.click(&named("add-link"));
+    page.type_keys(&item(3, &named("item-title")), "A stale read");
+    select(&page, &item(3, &named("points")), "4");
+    page.click(&named("add-choice"));
+    page.type_keys(&item(4, &named("item-title")), "What is a majority of 5?");
+    page.type_keys(&item(4, ".option-row:nth-of-type(1) .text"), "Two");
+    page.type_keys(&item(4, ".option-row:nth-of-type(2) .text"), "Three");
+    page.click(&item(4, ".option-row:nth-of-type(2) [type=radio]"));
+    page.click(&named("add-text"));
+    page.type_keys(&item(5, &named("item-title")), "Why is it enough?");
+    page.type_keys(&named("model-answer"), "Overlap");
+    page.reload();
+    page.wait_text("#items", "5 items, 7 points");
+    let link = copy_link(&page);
+    catch_files(&page);
+    let file = save(&page, "save-file");
+    for secret in ["right", "Overlap", "read.B"] {
+        assert!(!link.contains(secret), "{secret} is in {link}");
+    }
+    page.assert_no_console_errors();
+    (link, file)
+}
+
+/// Opens the worksheet in a browser of its own.
+fn start(link: &str, id: &str, name: &str) -> Page {
+    let page = Page::open(link);
+    page.wait_text("h1", "Week <i>3</i>");
+    page.type_keys(&named("student-id"), id);
+    page.type_keys(&named("student-name"), name);
+    page
+}
+
+/// Solves the open variant of `choose-quorum` by trying each W with the smallest safe R.
+fn choose_quorum(page: &Page) {
+    let (r, w) = (".may-set #param-r", ".may-set #param-w");
+    let n: u32 = page.prop(r, "value").and_then(|it| it.parse().ok()).expect("R starts at N");
+    for size in 2..n {
+        for (field, name, value) in [(w, "w", size), (r, "r", n + 1 - size)] {
+            select(page, field, &value.to_string());
+            page.wait_until("the setting", &format!("location.hash.includes('{name}={value}')"));
+        }
+        if page.count(&named("solved")) > 0 {
+            return page.wait_for(&named("recorded"));
+        }
+    }
+    panic!("no quorum solves {}", page.link());
+}
+
+fn go(page: &Page, link: &str) {
+    page.exec(&format!("location.hash = {}", json!(format!("#/{link}"))));
+}
+
+/// Works through every item with the bar, and returns the hand-in as a file.
+fn solve_honestly(link: &str) -> String {
+    let page = start(link, "S1001", "Ada");
+    page.click(&item(1, &named("open-item")));
+    page.wait_text(&named("item-state"), "1 of 5");
+    page.press(Key::End);
+    page.wait_for(&named("recorded"));
+    page.click(&named("next-item"));
+    page.wait_text(&named("item-state"), "2 of 5");
+    choose_quorum(&page);
+    page.click(&named("next-item"));
+    page.wait_text(&named("task"), "Read stale data");
+    page.reload();
+    page.wait_text(&named("item-state"), "3 of 5");
+    assert_eq!(page.count(&named("recorded")), 0);
+    go(&page, &format!("{OWN_EXERCISE}&do=40ms.read.B"));
+    page.wait_for(&named("recorded"));
+    page.click(&named("next-item"));
+    page.wait_until("the next item in focus", "document.activeElement.dataset.item === '4'");
+    page.click_text("Three");
+    page.type_keys(&item(5, "textarea"), ESSAY);
+    page.back();
+    page.click(&named("to-worksheet"));
+    page.reload();
+    page.wait_text(&named("tally"), "5 of 5");
+    catch_files(&page);
+    let file = save(&page, "save-hand-in");
+    assert!(file.trim().ends_with(&copy_link(&page)));
+    page.assert_no_console_errors();
+    file.trim().to_string()
+}
+
+/// Solves an easier goal than that of item 3, and writes that run into the hand-in.
+fn forge_the_goal(link: &str) -> String {
+    let forged = format!("{}&do=40ms.read.A", OWN_EXERCISE.replace("break.fresh", "least.reads.1"));
+    let page = start(link, "s1003", "Cy");
+    page.click(&item(2, &named("open-item")));
+    choose_quorum(&page);
+    page.click(&named("next-item"));
+    page.wait_text(&named("item-state"), "3 of 5");
+    go(&page, &forged);
+    page.wait_for(&named("solved"));
+    page.wait_text(&named("item-state"), "nothing is saved");
+    page.click(&named("to-worksheet"));
+    page.click_text("Two");
+    page.wait_text(&named("tally"), "2 of 5");
+    let encoded = page.exec(&format!("return encodeURIComponent({})", json!(forged)));
+    let answer = format!("&solution={}&chose", encoded.as_str().expect("text"));
+    let hand_in = copy_link(&page).replace("&blank=1&chose", &answer);
+    page.visit(&hand_in);
+    page.wait_for(&item(3, &named("altered")));
+    hand_in
+}
+
+#[test]
+fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_and_natively() {
+    let (link, file) = build();
+    let honest = solve_honestly(&link);
+    let copied = honest.replace("id=S1001&name=Ada", "id=s1002&name=Ben");
+    let forged = forge_the_goal(&link);
+    let list = format!("Student ID,Link\ns1001,{honest}\ns1002,{copied}\ns1003,{forged}\n");
+
+    let page = Page::open("#/mark-hand-ins");
+    page.wait_for(&named("mark"));
+    catch_files(&page);
+    choose_file(&page, "mark-sheet", &file);
+    let has_file = "document.querySelector('[data-test=mark-exercise]').value.includes('Overlap')";
+    page.wait_until("the worksheet", has_file);
+    paste(&page, "mark-list", &list);
+    page.click(&named("mark"));
+    page.wait_count(&named("mark-row"), 3);
+    let in_page = save(&page, "save-grades");
+    page.assert_no_console_errors();
+
+    let path = std::env::temp_dir().join(format!("patternscope-sheet-{}.txt", std::process::id()));
+    std::fs::write(&path, &file).expect("a file");
+    let native = patternscope(&["--grade", &path.to_string_lossy(), "-"], &list);
+    std::fs::remove_file(&path).expect("the file");
+    assert_eq!(in_page, native.trim_start_matches('\u{feff}'));
+
+    // The columns are the ID, the name, items 2 to 5, and the total.
+    let rows: Vec<&str> = in_page.lines().skip(1).collect();
+    assert!(rows[0].starts_with("s1001,Ada,1,4,1,,6,7,"), "{in_page}");
+    assert!(rows[1].starts_with("s1002,Ben,0,4,1,,5,7,"), "{in_page}");
+    assert!(rows[2].starts_with("s1003,Cy,1,0,0,0,1,7,"), "{in_page}");
+    assert!(rows[0].contains("'=Any two") && !rows[0].contains("line"), "{in_page}");
+    assert!(rows[1].contains("ID of") && rows[1].contains("word for word"), "{in_page}");
+    assert!(rows[2].contains("altered the exercise's goal"), "{in_page}");
+}
+
+#[test]
+fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
+    let page = open_builder();
+    paste(&page, "title", &"x".repeat(121));
+    page.click(&named("add-text"));
+    page.type_keys(&named("item-title"), "Why?");
+    page.click(&named("copy-link"));
+    page.wait_text(&named("problems"), "121");
+    assert_eq!(page.count(&named("link")), 0);
+
+    page.type_keys(&named("item-link"), "quorum?n=many\n");
+    page.wait_text(&named("add-error"), "n=many");
+    assert_eq!(page.prop(&named("item-link"), "value").as_deref(), Some("quorum?n=many"));
+    choose_file(&page, "sheet-file", "worksheet 1\ntitle A\nopton B");
+    page.wait_text(&named("open-error"), "Line 3");
+    choose_file(&page, "sheet-file", &"x".repeat(600_000));
+    page.wait_text(&named("open-error"), "512 KB");
+
+    page.click(&named("open-ready"));
+    page.wait_count("[data-item]", 10);
+    page.reload();
+    page.click(&named("undo"));
+    page.wait_text("[data-item]", "Why?");
+    assert_eq!(page.prop(&named("title"), "value"), Some("x".repeat(121)));
+    page.click(&named("remove"));
+    page.wait_gone("[data-item]");
+    page.click(&named("undo"));
+    page.wait_text("[data-item]", "Why?");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_link_reopens_in_the_builder_without_its_keys_and_a_cut_one_is_refused() {
+    let lecturer = open_builder();
+    lecturer.click(&named("open-ready"));
+    let link = copy_link(&lecturer);
+    let colleague = open_builder();
+    paste(&colleague, "sheet-link", &link);
+    colleague.click(&named("open-link"));
+    colleague.wait_count(&named("no-key"), 3);
+    assert_eq!(copy_link(&colleague), link);
+    colleague.visit(&link[..link.len() / 2]);
+    colleague.wait_text(&named("worksheet-error"), "cut off");
+}
+
+#[test]
+fn items_are_reordered_by_keyboard_without_losing_the_focus() {
+    let page = open_builder();
+    page.click(&named("open-ready"));
+    let first = page.text(&item(1, "bdi"));
+    page.type_keys(&item(1, &named("move-down")), " ");
+    page.wait_text(&item(2, "bdi"), &first);
+    page.press(Key::Enter);
+    page.wait_text(&item(3, "bdi"), &first);
+}
+
+#[test]
+fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
+    for (width, height, scheme) in [(1440, 900, ColorScheme::Light), (390, 750, ColorScheme::Dark)]
+    {
+        let page = Page::open_sized("#/worksheet", width, height);
+        page.set_color_scheme(scheme);
+        let check = |view: &str| {
+            page.wait_for(view);
+            assert_eq!(page.axe(), [""; 0], "{view} at {width} px");
+            let scrolled = page.exec("return document.documentElement.scrollWidth");
+            assert!(scrolled.as_u64() <= Some(width.into()), "{view} is {scrolled} px wide");
+        };
+        page.click(&named("open-ready"));
+        select(&page, &named("pattern"), "quorum");
+        page.click(&item(3, &named("toggle")));
+        check(&named("add-chapter"));
+        page.click(&named("preview"));
+        page.click(&named("need-id"));
+        check(&named("worksheet"));
+        page.type_keys(&named("student-id"), "s1");
+        let hand_in = copy_link(&page);
+        page.click(&item(5, &named("open-item")));
+        page.wait_for(&named("exercise"));
+        check(&named("worksheet-bar"));
+        page.visit(&hand_in);
+        check(&named("review"));
+    }
+}

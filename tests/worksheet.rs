@@ -282,14 +282,16 @@ proptest! {
     #[test]
     fn any_text_stays_text(
         pieces in prop::collection::vec(prop::sample::select(&[
-            "&end=1", "&amp;", "%26", "%", "+", " x", "\nright y", "\n| z", "\n# z", "\n\n  z", "=3D",
-            "<b>", "\"", ",", "\\", "~", "é", "😀", "\u{200b}", "https://a.example/#/worksheet?v=1",
+            "&end=1", "&amp;", "%26", "%", "+", " x", "\nright y", "\n| z", "\n# z", "\n\n  z",
+            "=3D", "<b>", "\"", ",", "\\", "~", "é", "😀", "\u{200b}",
+            "https://a.example/#/worksheet?v=1",
         ][..]), 0..8),
     ) {
         let text = format!("{}.", pieces.concat().trim_start());
         let mut sheet = sheet();
         sheet.intro.clone_from(&text);
-        sheet.items[3].kind = Kind::Choice { options: vec![text.clone(), "b".into()], key: Some(0) };
+        let options = vec![text.clone(), "b".into()];
+        sheet.items[3].kind = Kind::Choice { options, key: Some(0) };
         sheet.items[4].title.clone_from(&text);
         prop_assert_eq!(Worksheet::from_file(&sheet.to_file()), Ok(sheet.clone()));
         prop_assert_eq!(Worksheet::from_link(&sheet.to_link()), Ok(sheet.without_keys()));

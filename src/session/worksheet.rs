@@ -36,8 +36,8 @@ impl Session {
         }
     }
 
-    /// Returns the answer that this session gives to its [item](Session::worksheet_item): a solution,
-    /// or that the student has reached the end. Returns `None` until then.
+    /// Returns the answer that this session gives to its [item](Session::worksheet_item): a
+    /// solution, or that the student has reached the end. Returns `None` until then.
     pub fn worksheet_answer(
         &self,
         catalog: &Catalog,

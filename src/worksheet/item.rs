@@ -80,7 +80,7 @@ impl Item {
     }
 
     /// Creates the chapter, run or exercise for a pasted link, or returns why the link has errors.
-    /// Chapters and built-in exercises get their titles. This needs the engine of the link's pattern.
+    /// Chapters and built-in exercises get their titles. This needs the pattern's engine.
     pub fn from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
         let link = catalog.called_by_name(link);
         let lesson = catalog.get(&link.pattern).ok_or_else(|| match link.pattern.as_str() {

@@ -97,8 +97,8 @@ impl Worksheet {
         self.items.iter().fold(0, |sum, item| sum.saturating_add(item.points))
     }
 
-    /// Returns the id by which a hand-in names its worksheet. It covers the title and what each item
-    /// asks. Keys, points and instructions can be corrected without invalidating hand-ins.
+    /// Returns the id by which a hand-in names its worksheet. It covers the title and what each
+    /// item asks. Keys, points and instructions can be corrected without invalidating hand-ins.
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))

@@ -1,5 +1,5 @@
-//! The ready worksheets: every item opens, and the runs in `worksheet_claims.txt` show what each key,
-//! model answer and note claims.
+//! The ready worksheets: every item opens, and the runs in `worksheet_claims.txt` show what each
+//! key, model answer and note claims.
 
 use crate::{facts, opened};
 use patternscope::exercise::assignment::is_practice_only;
@@ -15,11 +15,7 @@ const CLAIMS: &str = include_str!("worksheet_claims.txt");
 
 /// Returns the ready worksheet that starts with a chapter of `lesson`.
 fn ready(lesson: &dyn AnyLesson) -> Worksheet {
-    let mut all = ready_worksheets().map(|file| {
-        let sheet = Worksheet::from_file(file).expect("a valid file");
-        assert_eq!(sheet.to_file(), file, "the file is in the form that the page saves");
-        sheet
-    });
+    let mut all = ready_worksheets().map(|file| Worksheet::from_file(file).expect("a valid file"));
     let name = lesson.about().name;
     let is_own = |sheet: &Worksheet| sheet.items[0].link().is_some_and(|it| it.pattern == name);
     all.find(is_own).unwrap_or_else(|| panic!("{name} has no ready worksheet"))

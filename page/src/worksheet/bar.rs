@@ -99,8 +99,9 @@ impl Component for Bar {
                     data-test="to-worksheet">{ icon("right") }{ "Worksheet" }</a>
                 <p role="status" data-test="item-state">{ self.state(sheet, at) }</p>
                 if let Some(next) = at.map(|at| at + 1) {
-                    <a class={classes!("button", is_done.then_some("primary"))} onclick={go(Some(next))}
-                        href={self.target(sheet, next)} data-test="next-item">
+                    <a class={classes!("button", is_done.then_some("primary"))}
+                        href={self.target(sheet, next)} onclick={go(Some(next))}
+                        data-test="next-item">
                         { if next < sheet.items.len() { "Next item" } else { "Hand in" } }
                         { icon("right") }</a>
                 }

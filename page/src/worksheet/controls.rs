@@ -80,7 +80,8 @@ pub fn storage_warning(advice: &'static str) -> Html {
     html! {
         if storage::is_failing() {
             <p class="notice warn" role="alert" data-test="not-saved">
-                { "This browser is not saving your work, so a reload would lose it. " }{ advice }</p>
+                { "This browser is not saving your work, so a reload would lose it. " }
+                { advice }</p>
         }
     }
 }

@@ -80,7 +80,8 @@ fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
                     <p class="notice warn" data-test="altered">{ "This is not a solution to the \
                         worksheet’s exercise: its goal, setup or variant was altered." }</p>
                 }
-                <p class="actions"><a class="button" href={href(link)}>{ "Open the solution" }</a></p>
+                <p class="actions">
+                    <a class="button" href={href(link)}>{ "Open the solution" }</a></p>
             </>
         },
     }

@@ -218,7 +218,8 @@ impl Student {
         let (sheet, work) = (&ctx.props().sheet, &self.work);
         if let Some(why) = &self.unknown[at] {
             return html! {
-                <p class="notice warn">{ sentence(&format!("this item cannot be opened: {why}")) }</p>
+                <p class="notice warn">
+                    { sentence(&format!("this item cannot be opened: {why}")) }</p>
             };
         }
         let (is_done, is_exercise) =
@@ -270,7 +271,8 @@ fn choice(heading: &str, options: &[String], given: &Answer, set: &Callback<Answ
     let option = |(at, text): (usize, &String)| {
         html! {
             <label class="option">
-                <input type="radio" name={heading.to_string()} checked={*given == Answer::Choice(at)}
+                <input type="radio" name={heading.to_string()}
+                    checked={*given == Answer::Choice(at)}
                     onchange={set.reform(move |_: Event| Answer::Choice(at))} />
                 <span class="written" dir="auto">{ text }</span>
             </label>

@@ -99,7 +99,8 @@ impl Component for Add {
             <section class="card" aria-labelledby="add">
                 <h2 id="add">{ "Add an item" }</h2>
                 if ctx.props().is_full {
-                    <p class="notice warn">{ format!("A worksheet can have {ITEMS_MAX} items.") }</p>
+                    <p class="notice warn">
+                        { format!("A worksheet can have {ITEMS_MAX} items.") }</p>
                 }
                 <fieldset class="stack" disabled={ctx.props().is_full}>
                     { self.pattern_select(ctx) }

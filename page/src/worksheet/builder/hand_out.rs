@@ -40,7 +40,9 @@ pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props
         <section class="card" aria-labelledby="hand-out">
             <h2 id="hand-out">{ "Hand it out" }</h2>
             <div class="status" role="alert" data-test="problems">
-                { for listed.map(|it| html! { <p class="error">{ sentence(&it.to_string()) }</p> }) }
+                { for listed.map(|it| html! {
+                    <p class="error">{ sentence(&it.to_string()) }</p>
+                }) }
             </div>
             if handed_out.as_ref().is_some_and(|it| *it != sheet.fingerprint()) {
                 <p class="notice warn" data-test="changed">{ "The title or the items differ from \
@@ -50,7 +52,8 @@ pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props
                 copied="Copied. Save your file too, because you need it for grading."
                 onclick={notify.clone()}>
                 if let Some(link) = &link {
-                    <a class="button" href={format!("#{link}")} data-test="preview">{ "Preview" }</a>
+                    <a class="button" href={format!("#{link}")} data-test="preview">
+                        { "Preview" }</a>
                 } else {
                     <button class="button" onclick={notify.reform(|_: MouseEvent| ())}>
                         { "Preview" }</button>

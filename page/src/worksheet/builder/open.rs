@@ -93,7 +93,8 @@ impl Component for Open {
                         <select data-test="ready" onchange={select}>
                             { for self.ready.iter().enumerate().map(option) }</select>
                     </label>
-                    <button class="button" data-test="open-ready" aria-label="Open the ready worksheet"
+                    <button class="button" data-test="open-ready"
+                        aria-label="Open the ready worksheet"
                         onclick={link.callback(|_: MouseEvent| Msg::OpenReady)}>{ "Open" }</button>
                 </div>
                 <form class="with-button" {onsubmit}>

@@ -194,11 +194,11 @@ fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_an
     std::fs::remove_file(&path).expect("the file");
     assert_eq!(in_page, native.trim_start_matches('\u{feff}'));
 
-    // The columns are the ID, the name, items 2 to 5, and the total.
+    // The columns are the name, the ID, items 2 to 5, and the total.
     let rows: Vec<&str> = in_page.lines().skip(1).collect();
-    assert!(rows[0].starts_with("s1001,Ada,1,4,1,,6,7,"), "{in_page}");
-    assert!(rows[1].starts_with("s1002,Ben,0,4,1,,5,7,"), "{in_page}");
-    assert!(rows[2].starts_with("s1003,Cy,1,0,0,0,1,7,"), "{in_page}");
+    assert!(rows[0].starts_with("Ada,s1001,1,4,1,,6,7,"), "{in_page}");
+    assert!(rows[1].starts_with("Ben,s1002,0,4,1,,5,7,"), "{in_page}");
+    assert!(rows[2].starts_with("Cy,s1003,1,0,0,0,1,7,"), "{in_page}");
     assert!(rows[0].contains("'=Any two") && !rows[0].contains("line"), "{in_page}");
     assert!(rows[1].contains("ID of") && rows[1].contains("word for word"), "{in_page}");
     assert!(rows[2].contains("altered the exercise's goal"), "{in_page}");
@@ -272,6 +272,7 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
             let scrolled = page.exec("return document.documentElement.scrollWidth");
             assert!(scrolled.as_u64() <= Some(width.into()), "{view} is {scrolled} px wide");
         };
+        select(&page, &named("ready"), "Quorum reads and writes");
         page.click(&named("open-ready"));
         select(&page, &named("pattern"), "quorum");
         page.click(&item(3, &named("toggle")));
@@ -281,7 +282,7 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         check(&named("worksheet"));
         page.type_keys(&named("student-id"), "s1");
         let hand_in = copy_link(&page);
-        page.click(&item(5, &named("open-item")));
+        page.click(&item(4, &named("open-item")));
         page.wait_for(&named("exercise"));
         check(&named("worksheet-bar"));
         page.visit(&hand_in);

@@ -40,7 +40,7 @@ fn the_natural_solution_is_not_flagged_but_a_nudged_one_is() {
             ("quorum?exercise=new-then-old", "0.hold.A-B.1~0.hold.A-C.1~0.hold.A-C.3"),
             ("2pc?exercise=half-a-transfer", "25ms.crash.N2"),
         ] {
-            assert_eq!(flagged_among(exercise, &vec![natural; size]), [], "{exercise}");
+            assert_eq!(flagged_among(exercise, &vec![natural; size]), [0_usize; 0], "{exercise}");
         }
     }
     let nudged = ["25.001ms.crash.N2", "25ms.crash.N2", "25ms.crash.N2", "26ms.crash.N2"];
@@ -50,7 +50,7 @@ fn the_natural_solution_is_not_flagged_but_a_nudged_one_is() {
 #[test]
 fn a_student_does_not_copy_from_their_own_earlier_hand_in() {
     let list = format!("Ada {LOST_WRITE}&do={SOLUTION}\n").repeat(2);
-    assert_eq!(flagged(&book(LOST_WRITE, &list)), []);
+    assert_eq!(flagged(&book(LOST_WRITE, &list)), [0_usize; 0]);
 }
 
 /// An intervention: its time in microseconds, and the rest.
@@ -67,7 +67,7 @@ const PLANS: [(&str, &[&str]); 4] = [
         ],
     ),
     ("quorum?exercise=sloppy-quorum", &["split.A,D,E read.B", "split.B,C read.C"]),
-    ("two-phase-commit?exercise=commit-point", &["crash.C.0 restart.C"]),
+    ("two-phase-commit?exercise=half-a-transfer", &["crash.C", "crash.N2"]),
     ("quorum?exercise=stale-read", &["read.B", "read.C"]),
 ];
 

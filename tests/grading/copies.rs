@@ -48,6 +48,12 @@ fn the_natural_solution_is_not_flagged_but_a_nudged_one_is() {
 }
 
 #[test]
+fn an_unfinished_attempt_is_not_a_copy_of_a_full_solution() {
+    let part = "20ms.crash.A~25ms.restart.A~30ms.read.B";
+    assert_eq!(flagged_among(LOST_WRITE, &[SOLUTION, part]), [0_usize; 0]);
+}
+
+#[test]
 fn a_student_does_not_copy_from_their_own_earlier_hand_in() {
     let list = format!("Ada {LOST_WRITE}&do={SOLUTION}\n").repeat(2);
     assert_eq!(flagged(&book(LOST_WRITE, &list)), [0_usize; 0]);

@@ -109,10 +109,14 @@ impl<'c> Class<'c> {
         self.choices[at].iter().any(|(_, choice)| choice.origin == Origin::Arbitrary)
     }
 
-    /// Whether the groups share most features of the smaller one. Padding therefore hides nothing.
+    /// Whether the groups share most of their features. If the smaller one works, only its features
+    /// count, so that padding hides nothing.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
-        4 * shared.count() >= 3 * one.features.len().min(other.features.len())
+        let is_smaller = one.features.len() < other.features.len();
+        let (small, large) = if is_smaller { (one, other) } else { (other, one) };
+        let whole = if self.hand_ins[small.members[0]].1.is_solved { small } else { large };
+        4 * shared.count() >= 3 * whole.features.len()
     }
 
     /// Whether hand-in `at` of `group` shares too much with the first one of `other`.

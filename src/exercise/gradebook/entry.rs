@@ -5,6 +5,7 @@ use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::{Identity, is_same_id};
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::lesson::Catalog;
+use crate::lesson::text::capital;
 use crate::link::Link;
 use crate::worksheet::{self, Answer, Item, Kind, Submission};
 
@@ -187,7 +188,10 @@ impl Task {
         let (status, verdict) = match row.interventions.filter(|_| row.solved) {
             Some(1) => (Status::Right, "Solved with 1 intervention.".to_string()),
             Some(count) => (Status::Right, format!("Solved with {count} interventions.")),
-            None => (Status::Wrong, format!("Not solved: {}.", row.reason.trim_end_matches('.'))),
+            None => (
+                Status::Wrong,
+                format!("Not solved. {}.", capital(row.reason.trim_end_matches('.'))),
+            ),
         };
         let reason = match judgment.altered.parts() {
             Some(parts) => format!(

@@ -43,6 +43,9 @@ impl Grader {
         if book.headings.is_empty() || book.students.iter().any(is_unnamed) {
             book.prepend("name", |student| student.name.clone());
         }
+        if book.students.is_empty() {
+            book.warnings.push("The list has no hand-ins.".to_string());
+        }
         if self.checks_ids && self.entries.iter().any(|entry| entry.identity.is_claimed) {
             let warning =
                 "Some rows do not name a student, so the IDs in their links were trusted.";

@@ -263,6 +263,7 @@ impl Judge {
         let acts = link.acts.iter().map(|act| exactly(&commands, &trace.cast, act)).collect();
         let link = Link { acts, ..link.clone() };
         let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
+        let solution = Solution { is_solved: missing.is_none(), ..solution };
         Outcome { count: spent.count, missing, solution: Some(Rc::new(solution)) }
     }
 

@@ -39,7 +39,8 @@ pub(crate) struct Column {
 impl Column {
     /// Whether the column describes the students, as opposed to holding their work.
     pub(crate) fn is_about_student(&self) -> bool {
-        self.links == 0 || self.links < self.texts && self.is_identifying()
+        let is_unused = self.heading.is_empty() && self.texts == 0;
+        !is_unused && (self.links == 0 || self.links < self.texts && self.is_identifying())
     }
 
     /// Whether the heading announces names or IDs.
@@ -150,10 +151,11 @@ pub(super) fn read_one(line: u32, text: &str, cast: &[Actor]) -> Option<HandIn> 
     (!is_blank(&fields)).then(|| hand_in(line, &fields, None, cast).0)
 }
 
-/// Whether a record is empty, or only Excel's `sep=;` directive.
+/// Whether a record is empty, or only Excel's `sep=;` directive or a Markdown fence.
 fn is_blank(fields: &[Field]) -> bool {
     let is_empty = |field: &Field| field.text.chars().all(|c| c.is_whitespace() || c.is_control());
-    fields.iter().all(|field| is_empty(field) || field.text == "sep=")
+    let is_markup = |field: &Field| matches!(field.text.as_str(), "sep=" | "```" | "```csv");
+    fields.iter().all(|field| is_empty(field) || is_markup(field))
 }
 
 /// Returns the entry of a record, and for each field its other text and whether it had a link.

@@ -43,6 +43,7 @@ pub(crate) struct Solution {
     /// The start of the variant that was attempted.
     pub(crate) variant: String,
     pub(crate) choices: Vec<Choice>,
+    pub(crate) is_solved: bool,
 }
 
 impl Solution {
@@ -84,7 +85,7 @@ impl Solution {
             };
             choose(" at", us, origin);
         }
-        Solution { variant: start.to_string(), choices }
+        Solution { variant: start.to_string(), choices, is_solved: false }
     }
 }
 

@@ -34,7 +34,8 @@ fn several_exercises_give_one_row_per_student_with_the_lists_columns() {
         "Week 3\n\
          Timestamp,Name,Email,Section,First link,Second link\n\
          9:00,Ada,ada@example.edu,=A,{LAB}/{STALE}&do=40ms.read.B,\n\
-         9:05,\"Li, Bo\",bo@example.edu,B,{LAB}/2pc?exercise=blocked&do=30ms.crash.C,{LAB}/{STALE}&do=40ms.read.A\n\
+         9:05,\"Li, Bo\",bo@example.edu,B,{LAB}/2pc?exercise=blocked&do=30ms.crash.C,\
+         {LAB}/{STALE}&do=40ms.read.A\n\
          9:10,Ada L.,ADA@example.edu,=A,,{LAB}/two-phase-commit?exercise=blocked&do=30ms.crash.C\n\
          9:15,Cy,cy@example.edu,B,,\n"
     );

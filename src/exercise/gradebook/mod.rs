@@ -10,7 +10,8 @@
 //! use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 //!
 //! let catalog = patternscope::patterns::catalog();
-//! let mut grader = Grader::new(&catalog, Plan::parse("quorum?exercise=stale-read")?, Ids::Detect)?;
+//! let plan = Plan::parse("quorum?exercise=stale-read")?;
+//! let mut grader = Grader::new(&catalog, plan, Ids::Detect)?;
 //! grader.load("Ada quorum?exercise=stale-read&do=40ms.read.B".to_string());
 //! while grader.advance(&catalog)? {}
 //! assert_eq!(grader.gradebook(Repeats::Best).students[0].total(), 1.0);

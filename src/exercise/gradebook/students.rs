@@ -94,7 +94,7 @@ impl Grader {
     fn grades(&self, own: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
         let attempts = |at: &usize| self.entries[*at].attempts.as_slice();
         let points = |attempt: &&Attempt| attempt.grade.points.unwrap_or_default();
-        // A worksheet counts as a whole. Otherwise one hand-in per option would answer any question.
+        // A worksheet counts as a whole, or one hand-in per option would answer any question.
         let hand_ins =
             || own.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission));
         let sheets = || hand_ins().filter(|all| all[0].submission.is_some());

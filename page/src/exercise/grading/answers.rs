@@ -99,10 +99,12 @@ impl Grading {
                     <span>
                         <input class="text" inputmode="decimal" size="3" data-test="mark-points"
                             aria-label={format!("Points of {} for item {number}", student.label())}
-                            aria-invalid={is_invalid.to_string()} value={typed.to_string()} {oninput} />
+                            aria-invalid={is_invalid.to_string()}
+                                value={typed.to_string()} {oninput} />
                         { format!(" of {}", item.points) }
                         if is_invalid {
-                            <small class="tone-bad" role="alert">{ format!("Enter 0 to {}", item.points) }</small>
+                            <small class="tone-bad" role="alert">
+                                { format!("Enter 0 to {}", item.points) }</small>
                         }
                     </span>
                 }

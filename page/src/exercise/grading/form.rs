@@ -17,6 +17,7 @@ impl Grading {
             Msg::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
         let is_busy = matches!(self.state, State::Loading(..) | State::Grading(..));
+        let toggle = move |_| if is_busy { Msg::Cancel } else { Msg::Grade };
         html! {
             <section class="card">
                 <div class="beside">
@@ -26,7 +27,8 @@ impl Grading {
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
                                 value={self.tasks.clone()} oninput={typed} /></label>
-                        <p class="row">{ chooser(link, "Choose a worksheet's file", "mark-sheet") }</p>
+                        <p class="row">
+                            { chooser(link, "Choose a worksheet's file", "mark-sheet") }</p>
                     </div>
                     <div>
                         <label class="own"><b>{ "2. What students handed in" }</b>
@@ -45,7 +47,7 @@ impl Grading {
                 </div>
                 <div class="row run">
                     <button class="button primary" data-test="mark"
-                        onclick={link.callback(move |_| if is_busy { Msg::Cancel } else { Msg::Grade })}>
+                        onclick={link.callback(toggle)}>
                         { if is_busy { "Stop" } else { "Grade the class" } }</button>
                     <p role="status" data-test="mark-news">{ self.status() }</p>
                     if let State::Grading(grader, _) = &self.state {
@@ -53,7 +55,8 @@ impl Grading {
                     }
                 </div>
                 if let Some(error) = &self.error {
-                    <p class="notice bad" role="alert" data-test="mark-error"><span>{ error }</span></p>
+                    <p class="notice bad" role="alert" data-test="mark-error">
+                        <span>{ error }</span></p>
                 }
             </section>
         }

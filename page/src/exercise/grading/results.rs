@@ -96,7 +96,8 @@ impl Grading {
         let heading = |(number, item): &(usize, Item)| {
             html! {
                 <th scope="col" class="points" title={item.title.clone()}>
-                    <span>{ format!("{number}. {}", item.title) }</span>{ format!("of {}", item.points) }
+                    <span>{ format!("{number}. {}", item.title) }</span>
+                        { format!("of {}", item.points) }
                 </th>
             }
         };
@@ -106,10 +107,12 @@ impl Grading {
                     <h2>{ "Grades" }</h2>
                     <span class="hint" role="status">{ &self.saved }</span>
                     if grader.has_hand_ins_csv() {
-                        <button class="button" data-test="save-marks" onclick={save(Export::HandIns)}>
+                        <button class="button" data-test="save-marks"
+                            onclick={save(Export::HandIns)}>
                             { "Save every hand-in" }</button>
                     }
-                    <button class="button primary" data-test="save-grades" onclick={save(Export::Students)}>
+                    <button class="button primary" data-test="save-grades"
+                        onclick={save(Export::Students)}>
                         { "Save as CSV" }</button>
                 </div>
                 for warning in &book.warnings {
@@ -123,12 +126,15 @@ impl Grading {
                             { for book.items.iter().map(heading) }
                             if book.items.len() > 1 {
                                 <th scope="col" class="points">
-                                    <span>{ "Total" }</span>{ format!("of {}", book.possible()) }</th>
+                                    <span>{ "Total" }</span>
+                                        { format!("of {}", book.possible()) }</th>
                             }
                             <th scope="col">{ "Notes" }</th>
                         </tr></thead>
                         <tbody>
-                            { for self.listing.students(book).map(|(at, _)| self.row(link, book, at)) }
+                            for (at, _) in self.listing.students(book) {
+                                { self.row(link, book, at) }
+                            }
                         </tbody>
                     </table>
                 </div>
@@ -158,13 +164,15 @@ impl Grading {
         let on_rule = link.batch_callback(move |event| value(event).parse().ok().map(Msg::Repeats));
         let rule = |(rule, name): (Repeats, &'static str)| {
             html! {
-                <option value={name} selected={rule == self.repeats}>{ format!("the {name} counts") }</option>
+                <option value={name} selected={rule == self.repeats}>
+                    { format!("the {name} counts") }</option>
             }
         };
         let rules = [(Repeats::Best, "best"), (Repeats::First, "first"), (Repeats::Last, "last")];
         let column = |heading: &str| {
             html! {
-                <option value={heading.to_string()} selected={book.id_heading.as_deref() == Some(heading)}>
+                <option value={heading.to_string()}
+                    selected={book.id_heading.as_deref() == Some(heading)}>
                     { heading }</option>
             }
         };
@@ -178,15 +186,18 @@ impl Grading {
                 <span class="row">{ for filters.map(chip) }</span>
                 if grader.headings().next().is_some() {
                     <label>{ "Student IDs " }
-                        <select data-test="mark-ids" onchange={link.callback(move |it| Msg::IdColumn(value(it)))}>
+                        <select data-test="mark-ids"
+                            onchange={link.callback(move |it| Msg::IdColumn(value(it)))}>
                             if book.id_heading.is_none() || self.ids != Ids::Detect {
-                                <option value="" selected={book.id_heading.is_none()}>{ "detect" }</option>
+                                <option value=""
+                                    selected={book.id_heading.is_none()}>{ "detect" }</option>
                             }
                             { for grader.headings().map(column) }
                         </select></label>
                 }
                 <label>{ "Repeated hand-ins " }
-                    <select data-test="mark-repeats" onchange={on_rule}>{ for rules.map(rule) }</select>
+                    <select data-test="mark-repeats" onchange={on_rule}>
+                        { for rules.map(rule) }</select>
                 </label>
             </div>
         }
@@ -217,7 +228,8 @@ impl Grading {
                     </th>
                     { for student.grades.iter().zip(&book.items).map(cell) }
                     if book.items.len() > 1 {
-                        <td class="points"><b data-test="mark-total">{ points_text(student.total()) }</b></td>
+                        <td class="points"><b data-test="mark-total">
+                            { points_text(student.total()) }</b></td>
                     }
                     <td class="notes">
                         for flag in &student.flags {
@@ -269,7 +281,9 @@ fn details(link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
                 <b>{ format!("{number}. {}", item.title) }</b>
                 <p>
                     { &grade.reason }
-                    if grade.line > 0 { <span class="soft">{ format!(" Line {}. ", grade.line) }</span> }
+                    if grade.line > 0 {
+                        <span class="soft">{ format!(" Line {}. ", grade.line) }</span>
+                    }
                     if !grade.link.is_empty() {
                         <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener">{ "Open the run" }</a>
                     }

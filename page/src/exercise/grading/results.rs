@@ -264,7 +264,8 @@ fn points(grade: &Grade, number: usize) -> Html {
             if grade.link.is_empty() {
                 { sign }{ text }
             } else {
-                <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener" data-test="mark-open">
+                <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener"
+                    data-test="mark-open">
                     { sign }{ text }
                     <span class="hidden">{ format!(": open the run of item {number}") }</span>
                 </a>
@@ -285,7 +286,8 @@ fn details(link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
                         <span class="soft">{ format!(" Line {}. ", grade.line) }</span>
                     }
                     if !grade.link.is_empty() {
-                        <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener">{ "Open the run" }</a>
+                        <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener">
+                            { "Open the run" }</a>
                     }
                 </p>
                 if !grade.answer.is_empty() { <blockquote>{ &grade.answer }</blockquote> }

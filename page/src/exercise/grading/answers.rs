@@ -66,7 +66,7 @@ impl Grading {
             let rows: Vec<Html> =
                 written.map(|(at, _)| self.answer(link, book, at, index)).collect();
             (!rows.is_empty()).then(|| html! {
-                <section class="card answers" data-test="mark-answers">
+                <section class="card by-hand" data-test="mark-answers">
                     <p class="eyebrow">{ "Grade by hand" }</p>
                     <h2>{ format!("{number}. {}", item.title) }</h2>
                     if let Kind::Text { key } = &item.kind {

@@ -286,16 +286,18 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("records-allergy", &["is saved.", "crashed", "write is slow"]),
     ("another-clinic", &["Trusts the first reply", "at Clinic D", "slow write to D"]),
     ("dangerous-answer", &["give penicillin.", "No allergies, v1"]),
-    ("to-every-clinic", &["ACKs: 0 of 3 needed", "crashed"]),
-    ("three-acks", &["ACKs: 3 of 3 needed", "is saved."]),
-    ("replies-disagree", &["Replies: 2 of 3 needed", "replied v2", "replied v1"]),
+    ("to-every-clinic", &["Has 0 ACKs, needs 3", "crashed"]),
+    ("three-acks", &["Has 3 ACKs: enough", "is saved."]),
+    ("replies-disagree", &["Has 2 replies, needs 3", "replied v2", "replied v1"]),
     ("newest-wins", &["Newest of 3 replies: v2", "Allergic to penicillin!"]),
     ("quorums-overlap", &["3 + 3 > 5", "must overlap"]),
     ("read-repairs", &["v2, repaired", "Read repair", "late reply: v1"]),
+    ("choose-quorums", &["W = 3, R = 3", "W = 5, R = 1", "W = 1, R = 1"]),
     ("not-undone", &["Failed write", "Was it saved?", "2 of 3"]),
     ("finds-allergy", &["Allergic to penicillin!"]),
     ("disappears-again", &["now no allergies?", "First read", "Next read"]),
-    ("write-back-first", &["Replay with write-back"]),
+    ("write-back-first", &["Replay with write-back", "2. Write-back"]),
+    ("two-writers", &["both are confirmed", "Last writer wins", "Siblings"]),
 ];
 
 #[test]

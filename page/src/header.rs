@@ -54,6 +54,8 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let session = &panel.session;
     let (browsing, free) = (modes.browsing, session.story.is_some());
     let (plays, solves) = (free && browsing.is_none(), session.exercise.is_some());
+    let is_following = !plays && !solves && browsing.is_none();
+    let experiments = is_following && session.experiment().is_some();
     let way =
         |label: &'static str, test: &'static str, here: bool, does: Result<Action, Choice>| {
             let (send, show) = (panel.send.clone(), modes.browse.clone());
@@ -70,10 +72,10 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
         };
     html! {
         <nav class="modes" aria-label="Ways to learn">
-            { way("Story", "mode-story", !plays && !solves && browsing.is_none(),
+            { way("Story", "mode-story", is_following && !experiments,
                 Ok(if session.is_own_run() { Action::Tell } else { Action::BackToStory })) }
-            { way("Experiments", "mode-experiments", browsing == Some(Choice::Experiments),
-                Err(Choice::Experiments)) }
+            { way("Experiments", "mode-experiments",
+                experiments || browsing == Some(Choice::Experiments), Err(Choice::Experiments)) }
             { way("Exercises", "mode-exercises", browsing == Some(Choice::Exercises)
                 || browsing.is_none() && solves && !plays, Err(Choice::Exercises)) }
             { way("Free play", "free-play", plays, Ok(Action::Explore)) }

@@ -390,6 +390,12 @@ pub trait Lesson: Protocol {
         None
     }
 
+    /// Returns the largest number that `node` would now accept with the command `verb`, if its
+    /// state sets a limit. The command's form suggests no more than that.
+    fn largest_number(&self, _world: &World<Self>, _node: NodeId, _verb: &str) -> Option<i64> {
+        None
+    }
+
     // Diagram
 
     /// Returns a few characters with which the diagram flags `note`, or `None` for no flag.

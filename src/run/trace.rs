@@ -307,6 +307,11 @@ pub trait Stage {
     fn card(&self, at: u32, node: NodeId) -> Card;
     /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
     fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting>;
+    /// Returns the largest number that `node` accepts with the command `verb` after event `at`, if
+    /// its state sets a limit.
+    fn largest_number(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {
+        None
+    }
     /// Returns every node's status after event `at`.
     fn statuses(&self, at: u32) -> Vec<Status>;
     /// Returns every node's local time at event `at`.

@@ -1,7 +1,7 @@
 //! The session's exercise: allowed interventions, the current attempt, and whether it is solved.
 
-use super::Session;
 use super::progress::Progress;
+use super::{NodeId, Session};
 use crate::exercise::{Allowed, Attempt, Exercise, Words};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
@@ -79,6 +79,13 @@ impl Session {
     /// the `least` one, because the `usual` one may be the answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_name().is_some() { least } else { usual }
+    }
+
+    /// Like [`suggested_number`](Self::suggested_number), but no more than `node` would accept
+    /// with the command `verb` at the current event.
+    pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
+        let largest = self.trace.stage().largest_number(self.cursor, node, verb);
+        self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 
     /// Returns the reason why the exercise forbids changing this session into `next`. If the

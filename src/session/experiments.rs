@@ -92,9 +92,31 @@ mod tests {
         Session::open(&catalog(), link).expect("a known pattern")
     }
 
+    /// Checks the parts of an experiment against those of its `whole` run and of the `story`.
+    /// Returns the number of parts that it leaves out.
+    fn assert_tells_what_is_new(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
+        let (kept, link) = (&experiment.trace.beats, &experiment.link);
+        let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
+        let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
+        let mut dropped = 0;
+        for (part, at) in whole.beats.iter().filter_map(|part| Some((part, part.at?))) {
+            let original = story.beats.iter().find(|it| it.name == part.name && it.at.is_some());
+            let is_new =
+                original.is_none_or(|it| it.text != part.text || option(it) != option(part));
+            if kept.iter().any(|it| it.name == part.name) {
+                let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
+                assert!(is_new || explains, "{link} repeats {}", part.name);
+            } else {
+                assert!(!is_new || at <= experiment.setup(), "{link} omits {}", part.name);
+                dropped += 1;
+            }
+        }
+        dropped
+    }
+
     #[test]
     fn suggested_experiments_open_before_anything_breaks_and_end_with_their_result() {
-        let mut skipped = 0;
+        let (mut skipped, mut dropped) = (0, 0);
         for lesson in catalog().iter() {
             let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
@@ -111,11 +133,10 @@ mod tests {
 
                 let stored = open(Link { at: None, ..preset.opening(name) });
                 assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
-                let mut again = lesson.run(&stored.link);
-                drop_repeats(&mut again, &story);
-                assert_eq!(stored.trace.beats.len(), again.beats.len(), "{id}");
+                dropped += assert_tells_what_is_new(&stored, &lesson.run(&stored.link), &story);
             }
         }
+        assert!(dropped > 24, "{dropped} parts");
         assert!(skipped > 100, "{skipped} events");
     }
 

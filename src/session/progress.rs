@@ -36,6 +36,9 @@ pub struct Progress {
     /// The furthest part reached in each story that has chapters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     bookmarks: Vec<Bookmark>,
+    /// The chapters that were read to their end, each as a pattern and an index.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    chapters: Vec<(String, usize)>,
 }
 
 /// The furthest part reached in a story with chapters.
@@ -90,6 +93,7 @@ impl Default for Progress {
             answers: Vec::new(),
             exercises: Vec::new(),
             bookmarks: Vec::new(),
+            chapters: Vec::new(),
         }
     }
 }
@@ -131,6 +135,11 @@ impl Progress {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
     }
 
+    /// Whether the chapter of `pattern` with this index was read to its end.
+    pub fn has_read(&self, pattern: &str, chapter: usize) -> bool {
+        self.chapters.iter().any(|(name, index)| name == pattern && *index == chapter)
+    }
+
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn read_to(&mut self, session: &Session) {
         let (pattern, page) = (session.declared.about.name, session.page());
@@ -144,6 +153,12 @@ impl Progress {
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
                 let (pattern, link) = (pattern.to_string(), link.to_string());
                 self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });
+            }
+            if let Some((index, _)) = session.chapter().filter(|_| session.ends_chapter())
+                && part <= known + 1
+                && !self.has_read(pattern, index)
+            {
+                self.chapters.push((pattern.to_string(), index));
             }
         } else if is_default && page.number > 0 {
             self.came(pattern, (page.number as u32, page.of as u32), session.is_closed());
@@ -207,6 +222,19 @@ mod tests {
         for other in ["", "7", "{}", r#"{"version":2}"#, r#"{"version":1,"stories":7}"#] {
             assert_eq!(Progress::read(other), None, "{other}");
         }
+    }
+
+    #[test]
+    fn a_skipped_chapter_does_not_count_as_read() {
+        let mut progress = Progress::default();
+        let chapters = |progress: &Progress| [0, 1, 2].map(|it| progress.has_read("quorum", it));
+        read(&mut progress, "quorum?at=26");
+        assert_eq!(chapters(&progress), [false; 3], "a link to the last part");
+        for at in ["0", "2", "10", "12", "19", "20.1", "20", "24", "26"] {
+            read(&mut progress, &format!("quorum?at={at}"));
+        }
+        assert_eq!(chapters(&progress), [false, true, false]);
+        assert_eq!(Progress::read(&progress.text()), Some(progress));
     }
 
     fn read(progress: &mut Progress, link: &str) {

@@ -91,8 +91,8 @@ fn Lanes(props: &Props) -> Html {
             lanes.map(|most| Rc::from(fold::telling(trace, &window, chosen, most)))
         },
     );
-    let in_play = use_memo((Rc::as_ptr(trace), pane.part(), chosen), |(_, part, _)| {
-        fold::in_play(trace, (*part)?, chosen).map(Rc::<[NodeId]>::from)
+    let in_play = use_memo((Rc::as_ptr(trace), pane.part(), chosen, height), |(_, part, ..)| {
+        fold::in_play_within(trace, (*part)?, chosen, height).map(Rc::<[NodeId]>::from)
     });
     let in_play = (*in_play).clone().filter(|_| lanes.is_none());
     let can_fold = in_play.is_some() || trace.cast.len() > fold::LANES_MAX;

@@ -35,6 +35,7 @@ pub fn Command(props: &Props) -> Html {
     let Props { session, send, spec, .. } = props;
     let trace = &session.trace;
     let chosen = use_state(|| None::<NodeId>);
+    // A number is `None` until it is edited, so that its suggestion follows the run.
     let typed = use_state(|| defaults(session, spec, props.to));
     let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|a| a.kind == spec.to);
     let first = nodes(trace).find(|node| fits(node));
@@ -49,15 +50,21 @@ pub fn Command(props: &Props) -> Html {
         let typed = typed.clone();
         Callback::from(move |text: String| {
             let mut next = (*typed).clone();
-            next[at] = text;
+            next[at] = Some(text);
             typed.set(next);
         })
     };
     let offers: Vec<Vec<Offer>> = spec.args.iter().map(|arg| offers(session, to, arg)).collect();
     // The chosen row may have left the node's card since.
-    let said = typed.iter().zip(&offers).map(|(text, offers)| {
-        let known = offers.iter().find(|offer| offer.name == *text).or(offers.first());
-        known.map_or_else(|| text.clone(), |offer| offer.name.clone())
+    let said = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
+        let text = match (text, arg.kind) {
+            (None, ArgKind::Number(least, _, usual)) => {
+                session.suggested_number_at(to, spec.verb, (least, usual)).to_string()
+            }
+            _ => text.clone().unwrap_or_default(),
+        };
+        let known = offers.iter().find(|offer| offer.name == text).or(offers.first());
+        known.map_or(text, |offer| offer.name.clone())
     });
     let said: Vec<String> = said.collect();
     let nothing = (spec.args.iter().zip(&offers))
@@ -144,12 +151,11 @@ fn choice(label: &'static str, offers: &[Offer], said: &str, set: Callback<Strin
     }
 }
 
-fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<String> {
+fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Option<String>> {
     let trace = &session.trace;
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
-        ArgKind::Number(least, _, usual) => session.suggested_number(least, usual).to_string(),
-        ArgKind::Row(..) => String::new(),
+        ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
         // Prefer the pattern's choice, then the clicked node, then the last node, because the first
         // one receives the command.
         ArgKind::Node(kind) if kind == spec.to => {
@@ -168,7 +174,7 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<St
             fitting.nth(same).map_or_else(String::new, |actor| actor.code.clone())
         }
     };
-    spec.args.iter().map(default).collect()
+    spec.args.iter().map(|arg| Some(default(arg)).filter(|text| !text.is_empty())).collect()
 }
 
 fn field(

@@ -2,6 +2,7 @@
 
 use crate::browser::href;
 use crate::panel::Panel;
+use crate::progress::progress;
 use patternscope::lesson::storyboard::{Chapter, Part};
 use patternscope::link::Link;
 use patternscope::session::Session;
@@ -13,7 +14,6 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
     let current = session.chapter().map(|(index, _)| index);
     let chapter = |(index, chapter): (usize, &Chapter)| {
         let is_current = current == Some(index);
-        let class = if current > Some(index) { "bar done" } else { "bar" };
         html! {
             <div>
                 <a href={href(&chapter.link(&session.link.pattern))}
@@ -23,9 +23,8 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
                 if is_current {
                     { bars.clone() }
                 } else if current.is_some() {
-                    <div class="bars" aria-hidden="true">
-                        { for chapter.parts.iter().map(|_| html! { <i {class}></i> }) }
-                    </div>
+                    <OtherBars pattern={session.declared.about.name} {index} {current}
+                        parts={chapter.parts.len()} />
                 }
             </div>
         }
@@ -34,6 +33,26 @@ pub fn chapters(session: &Session, bars: &Html) -> Html {
         <nav class="chapters" aria-label="Chapters">
             { for all.iter().enumerate().map(chapter) }
         </nav>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OtherBarsProps {
+    pattern: &'static str,
+    index: usize,
+    parts: usize,
+    /// The open chapter. Saved progress is read again only when it changes.
+    current: Option<usize>,
+}
+
+/// The bars of a chapter that is not open, which are colored if it was read to its end.
+#[component]
+fn OtherBars(props: &OtherBarsProps) -> Html {
+    let class = if progress().has_read(props.pattern, props.index) { "bar done" } else { "bar" };
+    html! {
+        <div class="bars" aria-hidden="true">
+            { for (0..props.parts).map(|_| html! { <i {class}></i> }) }
+        </div>
     }
 }
 

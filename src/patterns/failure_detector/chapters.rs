@@ -2,8 +2,8 @@
 //! pause from a crash.
 
 use super::scene::cue::{
-    LEARNING, LONG_TIMEOUT, OUTAGE, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS, VERDICTS,
-    WIDENED,
+    LEARNING, LONG_TIMEOUT, OUTAGE, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS,
+    VERDICTS, WIDENED,
 };
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -258,11 +258,11 @@ const LIMIT: Chapter = Chapter {
             "same-monitor",
             0,
             "The same monitor, a harder case",
-            "All four services are running, and the [[monitor]] fails over at φ = 8, as before. \
-             This time, two services will fall silent for different reasons.",
+            "All four services are running, and the [[monitor]] fails over at φ\u{a0}=\u{a0}8, as \
+             before. This time [[Service 2]] will crash, and [[Service 3]] will only pause.",
         )
         .about(MONITOR)
-        .cued(&[SERVICE_2]),
+        .cued(&[SERVICE_2, PREVIEW]),
         Part::new(
             "crash-and-pause",
             32,
@@ -292,9 +292,9 @@ const LIMIT: Chapter = Chapter {
             "no-right-threshold",
             55,
             "Would another threshold help?",
-            "Waiting for φ = 16 would have spared [[Service 3]]. But the clients of [[Service 2]] \
-             would have waited 2.06\u{a0}s instead of 1.64\u{a0}s. And a longer pause would still \
-             cause a false alarm.",
+            "[[Service 3]] stays silent for 2.08\u{a0}s, so a threshold of 16 would have spared \
+             it. But the clients of [[Service 2]] would have waited longer. Every threshold trades \
+             false alarms against waiting time.",
         )
         .about(INSET)
         .cued(&[THRESHOLDS])

@@ -3,7 +3,7 @@
 //!
 //! A run of this pattern opens at its first query or copy, and so does each chapter.
 
-use super::scene::cue::{LEGEND, PRICE, WANTED};
+use super::scene::cue::{LEGEND, PRICE, ROWS, WANTED};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -134,9 +134,10 @@ const PATTERN: Chapter = Chapter {
             "pushdown",
             18,
             "The sources do the filtering",
-            "[[Portfolio DB]] stores 200 holdings, one per row, but sends only the 7 rows of \
-             client 1. Running a filter at the source is called predicate pushdown.",
+            "[[Portfolio DB]] has 200 rows, with the holdings of all clients. It sends only the 7 \
+             rows of client 1. Running a filter at the source is called predicate pushdown.",
         )
+        .cued(&[ROWS])
         .about(&["replica-0-1"])
         .detailed(
             "Sums and limits can be pushed down too, so a source may send 5 rows instead of 2,000. \
@@ -171,9 +172,9 @@ const PATTERN: Chapter = Chapter {
             "join-and-sum",
             23,
             "Join and sum",
-            "The engine joins each holding to its price and sums the values to $156,551.05. The \
-             [[manager]] waits 57\u{a0}ms: [[34\u{a0}ms]] for the sub-queries, plus 23\u{a0}ms \
-             for her query and the result to travel.",
+            "The join matches each holding with its price, such as 135 shares of SAGE at $181.79. \
+             The sum of all 7 holdings, $156,551.05, reaches the [[manager]] 57\u{a0}ms after she \
+             asked.",
         )
         .about(&["engine", "screen"])
         .detailed(
@@ -187,9 +188,9 @@ const PATTERN: Chapter = Chapter {
             "falls-behind",
             32,
             "A replica falls behind",
-            "The connection to Feed B's [[replica]] is cut, so its updates are lost. SAGE falls \
-             to [[$166.24]], but the replica still has [[$181.79]]. The replica knows its data's \
-             age, but not that prices have changed.",
+            "The connection between Feed B's primary and its [[replica]] is cut, so the replica \
+             gets no more updates. SAGE falls to [[$166.24]], but the replica still says \
+             [[$181.79]].",
         )
         .about(FEED_B)
         .asking(Quiz {

@@ -88,7 +88,7 @@ const PROBLEM: Chapter = Chapter {
 const PATTERN: Chapter = Chapter {
     title: "The pattern",
     query: "",
-    cues: &[],
+    cues: &[cue::GRADUAL],
     hidden_settings: &[],
     hides_mechanism: false,
     parts: &[
@@ -109,6 +109,7 @@ const PATTERN: Chapter = Chapter {
              a higher number, called its [[token]]. With token 33, [[Node A]] now loads the price \
              from the [[store]].",
         )
+        .cued(&[cue::TOKEN])
         .about(NODE_A)
         .detailed(
             "Node A counts from the moment before it asked, so a slow reply can only shorten its \
@@ -135,10 +136,11 @@ const PATTERN: Chapter = Chapter {
             "holder-writes",
             10,
             "The holder sets the price",
-            "[[Node A]] writes $95 with token 33. The [[store]] remembers the highest token it \
-             has seen, to keep out writes from earlier holders. A token used this way is called a \
+            "[[Node A]] writes $95 with token 33. Like a gate, the [[store]] remembers the highest \
+             token it has seen and keeps out lower ones. A token used this way is called a \
              [[fencing token]].",
         )
+        .cued(&[cue::FENCING])
         .about(&["store"]),
         Part::new(
             "same-price",
@@ -199,8 +201,9 @@ const PATTERN: Chapter = Chapter {
             "updates-continue",
             44,
             "Updates continue",
-            "[[Node B]] writes $96 with [[token 34]], and the [[store]] accepts it. For \
-             4.1\u{a0}s after the crash, the price could be read but not changed.",
+            "[[Node B]] writes $96 with [[token 34]]. For 4.1\u{a0}s after the crash, no node \
+             could change the price. A shorter lease would shorten that wait, but it would need \
+             more renewals.",
         )
         .about(&["node-B", "store"])
         .detailed(

@@ -2,6 +2,7 @@
 //!
 //! A part is triggered only by events, so it can narrate any run. The wording is in `text.rs`.
 
+use super::cards::harmful_write;
 use super::guarantees::holders;
 use super::message::{Command, Loss, Message, Note, Tenure, Why};
 use super::roles::{A, B};
@@ -303,7 +304,8 @@ fn stale_trade(now: &Now) -> Option<String> {
     now.notes().find(|(_, note)| matches!(note, Note::Traded { .. }))?;
     let trades = &now.world.history().trades;
     let first = trades.first.filter(|_| trades.stale == 1)?;
-    Some(text::stale_trade(first, trades.off))
+    let is_unfenced = !now.protocol.fencing && harmful_write(now.protocol, now.world).is_some();
+    Some(text::stale_trade(first, trades.off) + if is_unfenced { text::UNFENCED } else { "" })
 }
 
 // Premises and answers of the questions. An answer is an index into the options in `text.rs`.

@@ -464,11 +464,9 @@ pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy
 }
 
 pub(super) fn trade(at: NodeId, paid: i64, is: i64) -> String {
-    let now = match paid == is {
-        true => "That is still the current price.".to_string(),
-        false => format!("By now the current price is {}.", price(is)),
-    };
-    format!("A trader buys at {}, the price shown by {}. {now}", price(paid), node(at))
+    // An outdated price has a part of its own.
+    let now = if paid == is { " That is still the current price." } else { "" };
+    format!("A trader buys at {}, the price shown by {}.{now}", price(paid), node(at))
 }
 
 pub(super) fn no_lease(who: NodeId, to: i64) -> String {
@@ -675,14 +673,16 @@ pub(super) fn late_write_again((who, token, to): Write) -> String {
 
 pub(super) fn stale_trade(Stale { paid, at, is }: Stale, off: i64) -> String {
     format!(
-        "A trader buys {SHARES} shares at {}, the price shown by {}. But the price has changed to \
-         {}, so the trade is off by {}.",
-        price(paid),
-        node(at),
+        "The current price is {}, but {} showed {}, so a trade of {SHARES} shares is off by {}.",
         price(is),
+        node(at),
+        price(paid),
         price(off)
     )
 }
+
+/// Follows [`stale_trade`] if a late write set the current price while fencing is off.
+pub(super) const UNFENCED: &str = " Without fencing, the store accepted a late write.";
 
 // Questions. The order of the options matters: `story.rs` refers to them by index.
 

@@ -1,6 +1,8 @@
 //! The three chapters: a stale read, quorums that overlap, and a read that goes back in time.
 
-use super::scene::{NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, WRITE_BACK};
+use super::scene::{
+    CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,
+};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -93,9 +95,7 @@ const PATTERN: Chapter = Chapter {
         )
         .detailed(
             "The settings use the usual letters. N is the number of copies, W the number of ACKs \
-             that a write needs, and R the number of replies that a read needs. With R = W = 3, \
-             reads and writes both survive two failed clinics. R = 1 and W = 5 make reads fast, \
-             but then one failed clinic stops every write.",
+             that a write needs, and R the number of replies that a read needs.",
         )
         .cued(&[SETUP]),
         Part::new(
@@ -109,8 +109,7 @@ const PATTERN: Chapter = Chapter {
         .detailed(
             "The coordinator is the part of her clinic that runs her request. Versions are \
              ordered by timestamp, then by number, then by clinic. The scene shows only the \
-             number. If two doctors write at the same moment, the later timestamp wins and the \
-             other write is lost, unless both are kept as siblings.",
+             number.",
         ),
         Part::new(
             "three-acks",
@@ -172,6 +171,17 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["clinic-D", "clinic-E"])
         .cued(&[NO_OVERLAP, REPAIR]),
+        Part::new(
+            "choose-quorums",
+            26,
+            "Choosing W and R",
+            "Keep R\u{a0}+\u{a0}W above 5. The usual choice is three each, which survives two \
+             crashes. A smaller R makes reads faster, but then W must grow, and writes fail more \
+             easily.",
+        )
+        .about(&["callout"])
+        .cued(&[CHOICES, NO_REPAIR])
+        .offering(&[("See a write fail with W = 5", "r=1&w=5")]),
     ],
 };
 
@@ -231,17 +241,17 @@ const LIMIT: Chapter = Chapter {
             39,
             "The second read",
             "[[Doctor 2]] reads again. Now C, D, and E reply first, and she sees [[“No \
-             allergies”]]. The failed write reached only two clinics, so a read of three can miss \
-             it.",
+             allergies”]]. A read can miss any write that has not reached three clinics, whether \
+             it failed or is still running.",
         )
         .about(&["reader", "second-read-row"]),
         Part::new(
             "write-back-first",
-            41,
+            40,
             "Write back before answering",
-            "Here are the same two reads with a fix, called write-back. The first read stores v2 \
-             at three clinics before it answers. The next read must reach one of them, so the \
-             allergy stays visible.",
+            "The fix is called write-back. The first read finds v2 (row\u{a0}1) and stores it at \
+             three clinics before answering (row\u{a0}2). The next read must reach one of them \
+             (row\u{a0}3), so the allergy stays visible.",
         )
         .detailed(
             "A store is called linearizable if it behaves like a single copy, so that reads never \
@@ -256,5 +266,24 @@ const LIMIT: Chapter = Chapter {
              0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~6ms.write.A.penicillin~\
              130ms.read.D~180ms.read.D",
         )]),
+        Part::new(
+            "two-writers",
+            41,
+            "Two writes at the same moment",
+            "Two simultaneous writes can both be confirmed. By default, the later timestamp wins \
+             and the other write is silently lost. Clinics can instead keep both versions, called \
+             siblings, for the next reader to merge.",
+        )
+        .detailed(
+            "If a clinic’s clock is behind, even a later write can lose. A sloppy quorum can hide \
+             a confirmed write too, because it counts ACKs from stand-in clinics that reads do not \
+             ask. If all writes must take effect in one order, use a leader, as Raft does.",
+        )
+        .about(&["callout"])
+        .cued(&[TWO_WRITERS])
+        .offering(&[
+            ("See the last writer win", "do=6ms.write.B.latex"),
+            ("See both writes kept", "conflict=siblings&do=6ms.write.B.latex"),
+        ]),
     ],
 };

@@ -50,6 +50,7 @@ const PROBLEM: Chapter = Chapter {
             "Two nodes control a factory machine, so that one can take over if the other fails. \
              [[Node A]] listens to [[Sensor 1]], and [[Node B]] listens to [[Sensor 2]].",
         )
+        .cued(&[cue::TWO_NODES])
         .about(&["node-A", "node-B"]),
         Part::new(
             "first-reading",
@@ -163,20 +164,23 @@ const PATTERN: Chapter = Chapter {
             "follower-crashes",
             90,
             "A follower crashes",
-            "[[Node E]] crashes. The other four nodes can still reach each other, so the cluster \
-             keeps working.",
+            "[[Node E]] crashes, but the other four are still a majority. Five nodes survive two \
+             crashes. Six also survive only two, because their majority is four, so clusters \
+             usually have an odd size.",
         )
+        .cued(&[cue::ODD_SIZE])
         .about(&["node-E"])
         .detailed(
-            "5 nodes tolerate 2 failures. So do 6 nodes, because their majority is 4, which is why \
-             clusters usually have an odd size. More nodes make a cluster safer, not faster.",
+            "With three of five nodes down, nothing more is committed. More nodes make a cluster \
+             safer, not faster.",
         ),
         Part::new(
             "replicates",
             106,
             "The leader replicates the alert",
-            "The machine [[overheats]]. The leader logs the alert as entry 3 and sends it to the \
-             followers ([[AppendEntries]]). No node acts on the alert until it is committed.",
+            "The machine [[overheats]]. The leader logs the alert as entry 3 and sends it to each \
+             follower in a message called [[AppendEntries]]. No node acts on the alert until it is \
+             committed.",
         )
         .about(&["machine", "node-C"])
         .cued(&[cue::APPENDING])
@@ -192,7 +196,7 @@ const PATTERN: Chapter = Chapter {
             "majority-commits",
             127,
             "The copies are counted",
-            "[[3 of 5]] nodes, counting the leader, have confirmed their copy of the alert. That \
+            "The leader knows that [[3 of 5]] nodes, including itself, have stored the alert. That \
              is a majority, so the alert is committed. Only now does the leader apply it and shut \
              the machine down.",
         )
@@ -267,6 +271,7 @@ const LIMIT: Chapter = Chapter {
             "Five followers start again with empty logs. This time no node will crash, but the \
              network between them will fail.",
         )
+        .cued(&[cue::FRESH_START])
         .about(LOGS),
         Part::new(
             "all-is-well",

@@ -80,8 +80,13 @@ const PROBLEM: Chapter = Chapter {
             "lost-like",
             6,
             "The count after the exchange",
-            "Both servers keep the count that was written last, so the like from [[User B]] is \
-             [[overwritten]]. Two users liked the post, but the count says 1.",
+            "Both servers keep the count written last, so the like from [[User B]] is \
+             [[overwritten]] and the count says 1. Timestamps cannot show that neither server knew \
+             of the other’s like.",
+        )
+        .detailed(
+            "Timestamps can also be wrong. If one server’s time is an hour ahead, its old count \
+             replaces every newer count for an hour.",
         )
         .about(INSET),
     ],
@@ -164,9 +169,9 @@ const PATTERN: Chapter = Chapter {
             "catch-up",
             7,
             "A copy travels back",
-            "[[Server 1]] has [1,\u{a0}0] and receives [1,\u{a0}1]. The received copy has \
-             everything that Server 1 has, plus one more like. It is [[newer]], so Server 1 \
-             catches up.",
+            "[[Server 1]] has [1,\u{a0}0] and receives [1,\u{a0}1], which is larger in one entry \
+             and smaller in none. That rule identifies the [[newer]] copy without timestamps, so \
+             it works even when servers disagree about the time.",
         )
         .about(INSET),
         Part::new(
@@ -176,6 +181,11 @@ const PATTERN: Chapter = Chapter {
             "[[Server 2]] receives [1,\u{a0}1], which it already has. The clocks are [[equal]], so \
              nothing is counted twice. Both phones show [[2 likes]], and no user had to wait for \
              the other server.",
+        )
+        .detailed(
+            "The price of vector clocks is size: every message carries one entry for each server. \
+             Unlikes need counters of their own, because taking the maximum would undo a count \
+             that goes down.",
         )
         .about(INSET),
     ],

@@ -428,6 +428,11 @@ impl Lesson for VersionVectors {
         story::parts()
     }
 
+    fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
+        let warehouse = world.node(node).as_warehouse().filter(|_| verb == "ship")?;
+        self.value(node, &warehouse.record.versions()).map(|value| value.stock)
+    }
+
     fn commands(&self) -> Vec<CommandSpec> {
         let here = |verb, label, args| CommandSpec { verb, label, to: "warehouse", args };
         let clerk = |verb, label, args| CommandSpec { verb, label, to: "clerk", args };

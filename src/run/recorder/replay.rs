@@ -184,6 +184,10 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, |world| self.lesson.lasting(world, node))
     }
 
+    fn largest_number(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {
+        self.after(at, |world| self.lesson.largest_number(world, node, verb))
+    }
+
     fn statuses(&self, at: u32) -> Vec<Status> {
         self.after(at, |world| world.slots().iter().map(|seat| seat.status).collect())
     }

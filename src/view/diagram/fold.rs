@@ -8,7 +8,7 @@
 //! ```
 
 use super::dense;
-use super::layout::Plot;
+use super::layout::{Plot, lane_height};
 use super::{SpacetimeOptions, scale_of};
 use crate::run::trace::{Message, RecordKind, Trace};
 use crate::sim::sorted::{SortedSet, sort_by_key};
@@ -17,6 +17,10 @@ use crate::view::shapes::{Anchor, Group, Point, Shape};
 
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
+/// Number of lanes that a part of the story keeps, however low the diagram is.
+const LANES_MIN: usize = 6;
+/// Minimum lane spacing at which a label fits between two lanes.
+const READABLE: f64 = 22.0;
 /// The height of the band.
 pub const BAND: f64 = 26.0;
 /// Padding at the top and bottom of the band.
@@ -125,6 +129,39 @@ pub fn in_play(
     saves_room.then(|| named.iter().copied().collect())
 }
 
+/// Like [`in_play`], but returns no more nodes than have a readable lane in the height `room`. It
+/// prefers `focus`, then the targets of faults and commands, and then the most active nodes.
+pub fn in_play_within(
+    trace: &Trace,
+    (from, to): (u32, u32),
+    focus: Option<NodeId>,
+    room: f64,
+) -> Option<Vec<NodeId>> {
+    let fits = |lanes: usize, room: f64| lanes <= LANES_MIN || lane_height(lanes, room) >= READABLE;
+    let named = in_play(trace, (from, to), focus);
+    let mut nodes = match &named {
+        Some(nodes) if !fits(nodes.len(), room - BAND) => nodes.clone(),
+        // A band takes more room than one lane.
+        None if !fits(trace.cast.len() - 1, room) => {
+            (0..).map(NodeId).take(trace.cast.len()).collect()
+        }
+        _ => return named,
+    };
+    let mut scores = vec![0_u64; trace.cast.len()];
+    for record in (from..=to).map(|event| trace.record(event)) {
+        let is_intervention = matches!(record.kind, RecordKind::Fault | RecordKind::Command);
+        if let Some(node) = record.node {
+            scores[node.index()] += if is_intervention { 1_000_000 } else { 1 };
+        }
+    }
+    sort_by_key(&mut nodes, |node| (Some(*node) != focus, u64::MAX - scores[node.index()], *node));
+    while !fits(nodes.len(), room - BAND) {
+        nodes.pop();
+    }
+    sort_by_key(&mut nodes, |node| *node);
+    Some(nodes)
+}
+
 /// Whether an event is drawn individually, because its lane is shown or it is too important to
 /// fold.
 pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
@@ -171,4 +208,24 @@ pub fn band(plot: &Plot<'_>) -> Option<Shape> {
         shapes,
         ..Group::default()
     }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::Link;
+    use crate::patterns::catalog;
+
+    #[test]
+    fn a_low_diagram_keeps_the_cluster_and_folds_its_listeners() {
+        let link = Link::of("state-machine-replication");
+        let trace = catalog().get(&link.pattern).expect("a pattern").run(&link);
+        let (part, operator) = ((21, 85), trace.node("OP"));
+        let lanes = in_play_within(&trace, part, None, 200.0).expect("some are folded");
+        let codes = lanes.iter().map(|node| trace.cast[node.index()].code.as_str());
+        assert_eq!(codes.collect::<Vec<_>>(), ["A", "B", "C", "D", "E", "S1"]);
+        let focused = in_play_within(&trace, part, operator, 200.0).expect("some are folded");
+        assert!(focused.contains(&operator.expect("a node")));
+        assert_eq!(in_play_within(&trace, part, None, 600.0), in_play(&trace, part, None));
+    }
 }

@@ -137,11 +137,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
     let words = format!("silent {}", seconds(view.silence));
     let free = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
     let silence = label(Point::new(within(cut.x, &words, free), space.y + 7.0), words, color);
-    let words = if fleet.shot.has_cue(cue::LEARNING) {
-        format!("for now: {}", seconds(plot.limit))
-    } else {
-        format!("{} at {}", fleet.action(), seconds(plot.limit))
-    };
+    let words = format!("{} at {}", fleet.action(), seconds(plot.limit));
     let x = within(plot.on_axis(plot.limit.0 as f64).x + 20.0, &words, space.right());
     let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), words, Color::Bad));
     let below = plot.on_axis(detector.heartbeat.0 as f64).offset(0.0, 11.0);

@@ -5,7 +5,7 @@ use super::row::{Row, monitor_status};
 use super::{
     DetectorShot, cargo, cue, inset, latest_outage, machines, monitor, remark, seconds, traffic,
 };
-use crate::draw::{Color, Room, Scene, things};
+use crate::draw::{Color, Progress, Room, Scene, things};
 use crate::patterns::failure_detector::message::{
     FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
 };
@@ -41,6 +41,9 @@ pub(super) fn draw(
     scene.add(inset::inset(&fleet, subject, brief).part_of(subject.id));
     scene.items.extend(remark.zip(fleet.layout.remark()).map(|(it, frame)| it.panel(frame)));
     for (flight, sent) in shot.flights() {
+        if shot.has_cue(cue::VERDICTS) && flight.progress == Progress::Lost {
+            continue;
+        }
         let track = fleet.layout.track(sent.from, sent.to);
         let cargo = cargo::cargo(&fleet.layout, sent.message);
         if matches!(sent.message, Message::Heartbeat { .. }) {

@@ -28,8 +28,8 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
         Some(view) => match expected_silence(fleet, row, view) {
             Some(back) => {
-                title = format!("When {service} is declared dead");
-                let words = format!("Its pause causes a {} silence", seconds(back));
+                title = "Silence that each threshold allows".to_string();
+                let words = format!("{service} needs {}", seconds(back));
                 (Some(thresholds(fleet, view, back, plot)), (vec![words], Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
@@ -196,7 +196,7 @@ fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Ite
     for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, own, OTHER_THRESHOLDS.1]) {
         let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
         let (result, color) =
-            if limit < back { ("false alarm", Color::Bad) } else { ("no failover", Color::Answer) };
+            if limit < back { ("too short", Color::Bad) } else { ("enough", Color::Answer) };
         let name = caption(Point::new(plot.x, y), format!("φ = {}", threshold(phi)));
         let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
         item = item

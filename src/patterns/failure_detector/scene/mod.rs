@@ -40,7 +40,9 @@ pub(super) mod cue {
     pub(crate) const WIDENED: &str = "widened";
     /// Marks the newest gap as an outage that is not learned.
     pub(crate) const OUTAGE: &str = "outage";
-    /// Lists the silences after which services were suspected.
+    /// Announces the crash and the pause.
+    pub(crate) const PREVIEW: &str = "preview";
+    /// Lists the silences after which services were suspected, and hides lost messages.
     pub(crate) const VERDICTS: &str = "verdicts";
     /// Shows how systems limit the harm of false alarms.
     pub(crate) const REMEDIES: &str = "remedies";

@@ -62,11 +62,11 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
         let lines = vec![
             (Bullet::Guessed, "a guessed gap, to start with".to_string()),
             (Bullet::Measured, "a measured gap".to_string()),
-            (Bullet::Limit, "failover time, which follows the curve".to_string()),
+            (Bullet::Limit, "a silence this long causes a failover".to_string()),
         ];
         ("No fixed timeout: the monitor learns", Body::Lines(lines), None)
     } else if has(cue::SCALE) {
-        ("How many gaps last this long?", scale(fleet, view), None)
+        ("The rarer the silence, the higher φ", scale(fleet, view), None)
     } else if has(cue::WIDENED) {
         ("Silence allowed before a failover", before_and_now(fleet, view), None)
     } else if has(cue::OUTAGE) {
@@ -76,6 +76,12 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
             (Bullet::Sign(Sign::Cross, Color::Warn), "The long gap stays out of the curve".into()),
         ];
         ("After the outage", Body::Lines(lines), None)
+    } else if has(cue::PREVIEW) {
+        let lines = vec![
+            (Bullet::Sign(Sign::Bolt, Color::Bad), "Service 2 will crash".to_string()),
+            (Bullet::Sign(Sign::Pause, Color::Warn), "Service 3 will only pause".to_string()),
+        ];
+        ("Next: two services will fall silent", Body::Lines(lines), None)
     } else if has(cue::VERDICTS) {
         ("Different causes, the same verdict", verdicts(fleet), None)
     } else if has(cue::THRESHOLDS) {
@@ -94,7 +100,7 @@ fn scale(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let line = |level: u8| {
         let phi = f64::from(level);
         let span = seconds(fleet.detector.crossing(&view.watch.gaps, phi));
-        (Bullet::Plain, format!("{span}: 1 gap in {}, so φ = {level}", odds(phi)))
+        (Bullet::Plain, format!("φ = {level}: only 1 gap in {} lasts {span}", odds(phi)))
     };
     Body::Lines((1..=if view.alarm().is_some() { 3 } else { 2 }).map(line).collect())
 }
@@ -120,10 +126,7 @@ fn verdicts(fleet: &Fleet<'_>) -> Body {
         let words = format!("{} ({state}): dead after {}", name(row.id), seconds(silence));
         Some((Bullet::Sign(sign, color), words))
     };
-    let mut lines: Vec<_> = fleet.rows.iter().filter_map(verdict).take(2).collect();
-    let lost = "“Start” cannot reach a crashed machine".to_string();
-    lines.push((Bullet::Sign(Sign::Cross, Color::Bad), lost));
-    Body::Lines(lines)
+    Body::Lines(fleet.rows.iter().filter_map(verdict).take(3).collect())
 }
 
 /// Compares the wait of a crashed service's clients with their wait at a higher threshold.
@@ -133,11 +136,11 @@ fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Remark> {
     let limit = |phi: f64| fleet.detector.crossing(gaps, phi).0;
     let wait = |phi: f64| {
         let span = Span((row.waited.0 + limit(phi)).saturating_sub(limit(own)));
-        (format!("φ = {}", threshold(phi)), span)
+        (format!("with φ = {}", threshold(phi)), span)
     };
     let (service, bars) = (name(row.id), [own, OTHER_THRESHOLDS.1].map(wait));
-    let brief = format!("At {}, clients of {service} wait {}", bars[1].0, seconds(bars[1].1));
-    let title = format!("The cost: clients of the crashed {service} wait");
+    let brief = format!("Clients of {service} wait {} {}", seconds(bars[1].1), bars[1].0);
+    let title = format!("How long the clients of {service} wait");
     Some(Remark { title, body: Body::Bars(bars, Color::Warn), brief: Some(brief) })
 }
 

@@ -126,12 +126,15 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .backdrop()
 }
 
+/// A shorter wait for the standby is not shown, because clients would not notice it.
+const NOTICEABLE: Span = Span(100_000);
+
 /// Returns how long the clients have been waiting, or had to wait for the standby.
 fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let (words, span, color) = match row.waiting {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
-        None if row.site == Site::Standby && row.waited > Span(0) => {
+        None if row.site == Site::Standby && row.waited >= NOTICEABLE => {
             ("waited", row.waited, Color::Soft)
         }
         None => return None,

@@ -16,10 +16,12 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     }
     if set.shot.has_cue(cue::WANTED) && messages().any(|it| matches!(it, Message::Query { .. })) {
         let at = Point::new(layout.lane(0, 1).x, layout.engine.y - 2.0);
-        let heading = plain(at, "Each asks for:", Anchor::Middle, Color::Request).bold();
+        let heading = plain(at, "Sub-queries", Anchor::Middle, Color::Request).bold();
         return vec![Item::of_text("wanted", heading)];
     }
-    if !set.shot.has_cue(cue::LEGEND) {
+    // The story comes to the updates when a connection is cut.
+    let is_cut = |source| set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
+    if !set.shot.has_cue(cue::LEGEND) || !lesson.all_sources().any(is_cut) {
         return Vec::new();
     }
     let entry = |at: Point, words: &str, ink: Color| {
@@ -30,12 +32,9 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     let (dot, cross) = (layout.engine.at(10.0, -19.0), layout.engine.at(170.0, -19.0));
     let update = entry(dot, "update to a replica", Color::Soft)
         .shape(Shape::circle(dot, 6.0).solid(Color::Soft));
-    let is_cut = |source| set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
-    let cut = lesson.all_sources().any(is_cut).then(|| {
-        entry(cross, "connection cut", Color::Bad).shapes([
-            Shape::circle(cross, 7.0).tinted(Color::Bad),
-            Sign::Cross.shape(cross, Color::Bad, 0.55),
-        ])
-    });
-    [update].into_iter().chain(cut).collect()
+    let cut = entry(cross, "connection cut", Color::Bad).shapes([
+        Shape::circle(cross, 7.0).tinted(Color::Bad),
+        Sign::Cross.shape(cross, Color::Bad, 0.55),
+    ]);
+    vec![update, cut]
 }

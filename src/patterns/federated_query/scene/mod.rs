@@ -41,6 +41,8 @@ pub(super) mod cue {
     pub(crate) const LEGEND: &str = "legend";
     /// Puts a heading above the labels of the sub-queries.
     pub(crate) const WANTED: &str = "wanted";
+    /// Shows the number of rows in the table of holdings.
+    pub(crate) const ROWS: &str = "rows";
 }
 
 /// The item key of the inset, which is the same for all its variants.

@@ -34,7 +34,8 @@ pub(super) fn content(set: &SceneContext<'_>, source: u8, version: usize) -> Vec
     }
     let tables = set.lesson.data.sources.get(usize::from(source));
     match tables.and_then(|it| it.table("positions")).map(|it| it.rows().len()) {
-        Some(count) => vec![format!("{count} holdings"), "holdings".into()],
+        Some(count) if set.shot.has_cue(super::cue::ROWS) => vec![format!("{count} rows")],
+        Some(_) => vec!["all holdings".into(), "holdings".into()],
         None if set.lesson.is_feed(source) => vec!["prices".into()],
         None => vec!["risk profiles".into(), "profiles".into()],
     }

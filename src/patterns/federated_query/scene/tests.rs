@@ -38,7 +38,8 @@ fn words(scene: &Scene, prefix: &str) -> String {
 
 /// Each entry is a story part, an item key, and text that the item must show in that part.
 const CLAIMS: &[(&str, &str, &str)] = &[
-    ("one-copy", "primary-0", "Portfolio DB 200 holdings"),
+    ("one-copy", "primary-0", "Portfolio DB all holdings"),
+    ("pushdown", "replica-0-1", "200 rows"),
     ("one-copy", "engine", "SAGE $180.00"),
     ("one-copy", "primary-2", "SAGE $180.00"),
     ("market-drops", "inset", "copy $180.00 live $166.24"),

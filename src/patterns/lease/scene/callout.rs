@@ -37,7 +37,21 @@ fn cued(set: &SceneContext<'_>) -> Option<Callout> {
                 timed(format!("It expires after {}", length())),
             ],
             conclusion: None,
-            line: format!("Lease: {} to set the price", length()),
+            line: format!("Only the holder may set the price, for {}", length()),
+        }
+    } else if set.shot.has_cue(cue::TOKEN) {
+        Callout {
+            title: "The key stands for the lease",
+            rows: vec![yes("Its number is the token"), yes("A new lease gets a higher token")],
+            conclusion: None,
+            line: "Each new lease gets a higher token".to_string(),
+        }
+    } else if set.shot.has_cue(cue::FENCING) {
+        Callout {
+            title: "Fencing: a gate at the store",
+            rows: vec![yes("It remembers the highest token"), no("It keeps out any lower token")],
+            conclusion: None,
+            line: "The gate keeps out any lower token".to_string(),
         }
     } else if set.shot.has_cue(cue::MARGIN) {
         Callout {

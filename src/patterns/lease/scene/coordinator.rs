@@ -64,15 +64,15 @@ pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = 
     [item.node(id)].into_iter().chain(chip)
 }
 
-/// Adds the key icon for a free lease and, if there is room, a label that says what the lease
-/// allows.
+/// Adds the key icon for a free lease and, if there is room, a label that says how long it
+/// lasts.
 fn with_key(item: Item, length: Span) -> Item {
     let frame = item.bounds;
     if frame.height <= 80.0 {
         return item.child(Key::Free.item(frame.at(frame.width - 44.0, 20.0), 0.55, Color::Ink));
     }
     let bow = frame.at(23.0, frame.height / 2.0 + 27.0);
-    let wordings = [format!("{} to set the price", seconds(length)), seconds(length)];
+    let wordings = [format!("It lasts {}", seconds(length)), seconds(length)];
     let words = fitting(&wordings, frame.width - 60.0);
     let offer = bold(bow.offset(30.0, 5.0), words, Color::Ink, Anchor::Start);
     item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))

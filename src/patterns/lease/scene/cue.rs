@@ -1,6 +1,12 @@
 //! Cues: flags that a story part sets to add a remark to the scene or to hide a distraction.
 
-/// Defines a lease, and hides the gate because tokens are not introduced yet.
+/// Holds back the countdowns and the gate until the story has come to them.
+pub(crate) const GRADUAL: &str = "gradual";
+/// Explains the key and its token.
+pub(crate) const TOKEN: &str = "token";
+/// Explains the gate.
+pub(crate) const FENCING: &str = "fencing";
+/// Defines a lease.
 pub(crate) const DEFINITION: &str = "definition";
 /// Compares the two countdowns.
 pub(crate) const MARGIN: &str = "margin";

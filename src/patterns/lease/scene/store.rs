@@ -23,7 +23,8 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
         _ => None,
     });
     items.push(cylinder(set).node(id));
-    if !set.lease.is_leased() || set.shot.has_cue(cue::DEFINITION) {
+    let has_accepted = || set.shot.notes().iter().any(|it| matches!(it.2, Note::Accepted { .. }));
+    if !set.lease.is_leased() || (set.shot.has_cue(cue::GRADUAL) && !has_accepted()) {
         return items;
     }
     if set.lease.fencing {

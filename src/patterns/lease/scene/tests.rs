@@ -84,7 +84,9 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("both-ask", "bubble-1", "$96"),
     ("both-ask", "bubble-2", "$96"),
     ("lock-with-limit", "callout", "set the price"),
+    ("gets-key", "callout", "higher token"),
     ("stops-first", "callout", "margin"),
+    ("holder-writes", "callout", "lower token"),
     ("no-write", "remark-0", "enewed"),
     ("holder-crashes", "callout", "plain lock would stay locked"),
     ("old-holder", "callout", "7.0 s"),
@@ -94,7 +96,7 @@ const IN_EVERY_ROOM: &[Claim] = &[
 
 const IN_LARGE_ROOMS: &[Claim] = &[
     ("stops-first", "inset", "1.7 s margin, in case clocks differ"),
-    ("lock-with-limit", "coordinator", "5.0 s to set the price"),
+    ("lock-with-limit", "coordinator", "It lasts 5.0 s"),
     ("holder-writes", "gate", "highest token seen"),
     ("no-write", "inset", "margin"),
     ("next-holder", "node-B", "on its way"),

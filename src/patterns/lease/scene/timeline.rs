@@ -3,7 +3,7 @@
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
-use super::{SceneContext, color};
+use super::{SceneContext, color, cue};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::kit::names::letter;
@@ -29,6 +29,10 @@ struct Timeline<'t> {
 pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
     let (frame, length, now) = (set.layout.timeline?, set.lease.lease.0, set.shot.now());
     let mut terms = terms::recent(set.lease, set.shot);
+    let is_held_back = set.shot.has_cue(cue::GRADUAL) && set.store().highest == 0;
+    if is_held_back || (terms.is_empty() && now.0 < length) {
+        return None;
+    }
     let latest = terms.iter().map(|it| it.to.0).filter(|to| *to < u64::MAX).max().unwrap_or(length);
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
@@ -211,10 +215,15 @@ impl Timeline<'_> {
         items
     }
 
-    /// Returns the row above the bars, which marks a holder's pause.
+    /// Returns the row above the bars, which marks a holder's pause or else its crash.
     fn heading(&self) -> Vec<Item> {
         let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
-            return Vec::new();
+            let crashed = self.held.iter().rfind(|it| it.crash.is_some() && it.end() > self.from);
+            let label = |term: &&Term| {
+                let at = Point::new(self.x(term.end()) + 7.0, self.row.y - 5.0);
+                self.label("crashed", at, "crash", Color::Bad)
+            };
+            return crashed.map(label).into_iter().collect();
         };
         let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.stretch(from, to) };
         let at = Point::new(band.center().x, self.row.y - 9.0);

@@ -168,14 +168,15 @@ fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
     }
 }
 
-/// Returns "ACKs: 2 of 3 needed" above a circle for each reply that the request needs.
+/// Returns "Has 2 ACKs, needs 3" above a circle for each reply that the request needs.
 fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let request = set.requests.latest(ask);
-    let (noun, needs) = match ask {
-        Ask::Write => ("ACKs", set.lesson.acks_needed()),
-        Ask::Read => ("Replies", set.lesson.answers_needed()),
+    let ([one, several], needs) = match ask {
+        Ask::Write => (["ACK", "ACKs"], set.lesson.acks_needed()),
+        Ask::Read => (["reply", "replies"], set.lesson.answers_needed()),
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
+    let received = format!("{} {}", counted.len(), if counted.len() == 1 { one } else { several });
     let takes_first = set.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && set.lesson.is_enabled(Line::NewestCopy));
@@ -186,7 +187,8 @@ fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
         (_, Some(request)) if request.state == State::WritingBack => {
             "Writes the newest back".to_string()
         }
-        _ => format!("{noun}: {} of {needs} needed", counted.len()),
+        _ if counted.len() >= usize::from(needs) => format!("Has {received}: enough"),
+        _ => format!("Has {received}, needs {needs}"),
     };
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
     let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);

@@ -37,9 +37,9 @@ fn rows<'s>(set: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     if set.write_back.is_some() {
         let earlier = set.requests.earlier_read.as_ref();
         return vec![
-            Row { key: "read-row", title: "First read", color: READ, request: earlier },
-            Row { key: "write-row", title: "Write-back", color: WRITE, request: earlier },
-            Row { key: "second-read-row", title: "Next read", color: READ, request: read },
+            Row { key: "read-row", title: "1. First read", color: READ, request: earlier },
+            Row { key: "write-row", title: "2. Write-back", color: WRITE, request: earlier },
+            Row { key: "second-read-row", title: "3. Next read", color: READ, request: read },
         ];
     }
     let title = match write {

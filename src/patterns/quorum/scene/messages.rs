@@ -57,7 +57,7 @@ fn obsolete_label(set: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
         Message::Has { op, copy, .. } if set.layout.is_wide() => {
             let answer = latest(Ask::Read, op).and_then(|read| read.answer());
             if answer.is_some_and(|it| !it.covers(copy.newest(), set.lesson.conflict)) {
-                Cargo::new(format!("{}, too late", short_version(copy)), "late")
+                Cargo::new(format!("slow reply: {}", short_version(copy)), "late")
             } else {
                 Cargo::default()
             }

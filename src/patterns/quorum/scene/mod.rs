@@ -3,6 +3,7 @@
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.
 
+mod callout;
 mod chart;
 mod clinic;
 mod doctor;
@@ -40,6 +41,10 @@ pub(super) const NO_REPAIR: &str = "no-repair";
 pub(super) const REPAIR: &str = "repair";
 /// Cue: show the last two reads as they would have gone with write-back.
 pub(super) const WRITE_BACK: &str = "write-back";
+/// Cue: compare three choices of W and R, in place of the messages.
+pub(super) const CHOICES: &str = "choices";
+/// Cue: compare the ways to handle two concurrent writes, in place of the run's requests.
+pub(super) const TWO_WRITERS: &str = "two-writers";
 
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);
@@ -64,6 +69,9 @@ struct SceneContext<'s> {
 pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
     let layout = Layout::new(shot.world.slots().len() as u16, room)?;
     let mut requests = Requests::of(lesson, shot);
+    if shot.has_cue(TWO_WRITERS) {
+        (requests.write, requests.read, requests.earlier_read) = (None, None, None);
+    }
     let write_back = if shot.has_cue(WRITE_BACK) {
         WriteBack::apply(&mut requests, lesson.conflict)
     } else {
@@ -73,6 +81,8 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     let mut scene = Scene::new(room);
     if let Some(write_back) = &set.write_back {
         write_back.add_tracks(&set, &mut scene);
+    } else if let Some(callout) = callout::item(&set) {
+        scene.add(callout);
     } else if shot.has_cue(REPAIR) {
         repair::add_tracks(&set, &mut scene);
     } else {
@@ -83,7 +93,9 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
         .items
         .extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| doctor::items(&set, ask)));
     scene.items.extend(set.nodes().map(|id| clinic::clinic(&set, id)));
-    scene.items.extend(inset::items(&set));
+    if !shot.has_cue(TWO_WRITERS) {
+        scene.items.extend(inset::items(&set));
+    }
     scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&set)));
     scene.summary = set.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));

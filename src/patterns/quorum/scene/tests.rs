@@ -56,3 +56,14 @@ fn the_run_offered_with_the_inequality_has_a_stale_read() {
     let trace = run::<Quorum>(part.expect("a part").runs[0].1);
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
 }
+
+#[test]
+fn the_runs_offered_with_two_writers_lose_one_write_or_keep_both() {
+    let part = STORYBOARD.chapters[2].parts.iter().find(|part| part.id == "two-writers");
+    let allergies = part.expect("a part").runs.iter().map(|(_, query)| {
+        let trace = run::<Quorum>(query);
+        let rows = trace.stage().card(trace.last(), crate::sim::NodeId(0)).rows;
+        ["penicillin", "latex"].map(|it| rows.iter().any(|row| row.value.contains(it)))
+    });
+    assert_eq!(allergies.collect::<Vec<_>>(), [[false, true], [true, true]]);
+}

@@ -128,7 +128,7 @@ fn the_story_reports_a_lost_concurrent_write() {
 /// An event's caption and the clinic's card show the same copy.
 #[test]
 fn events_and_cards_agree() {
-    let mut seen = 0;
+    let (mut seen, mut with_clinic) = (0, 0);
     for more in ["", "&conflict=siblings", "&write_back=on", "&loss=10%&dup=20%", "&n=3"] {
         for seed in 0..20 {
             let query = format!("workload=busy&clients=4&latency=exponential&seed={seed}{more}");
@@ -141,8 +141,14 @@ fn events_and_cards_agree() {
                 let shown = &trace.stage().cards(now.step.index)[to.index()];
                 let copy = &now.world.node(to).copy;
                 // A badge names the clinic only if another write has the same number.
-                let badges = [false, true].map(|is_ambiguous| text::badge(copy, |_| is_ambiguous));
-                assert!(badges.contains(&shown.badge), "{query}: {}", shown.badge);
+                let written = now.world.history().entries().filter_map(|(_, it)| it.version);
+                let written: Vec<Version> = written.collect();
+                let has_twin = |own: Version| {
+                    written.iter().any(|it| it.counter == own.counter && it.clinic != own.clinic)
+                };
+                let names_clinic = matches!(copy.items(), [one] if has_twin(one.version));
+                assert_eq!(shown.badge, text::badge(copy, |_| names_clinic), "{query}");
+                with_clinic += usize::from(shown.badge != text::badge(copy, |_| false));
                 let says = &trace.record(now.step.index).text;
                 let newer = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));
@@ -152,4 +158,5 @@ fn events_and_cards_agree() {
         }
     }
     assert!(seen > 1_000, "{seen}");
+    assert!((1..seen).contains(&with_clinic), "{with_clinic} of {seen} name their clinic");
 }

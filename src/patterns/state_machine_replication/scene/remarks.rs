@@ -8,6 +8,12 @@ use crate::sim::NodeId;
 
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(in crate::patterns::state_machine_replication) mod cue {
+    /// The job of the two nodes without replication.
+    pub const TWO_NODES: &str = "two-nodes";
+    /// The number of crashes that clusters of odd and even size survive.
+    pub const ODD_SIZE: &str = "odd-size";
+    /// Announces the partition.
+    pub const FRESH_START: &str = "fresh-start";
     /// Equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
     /// The paper's name for a request for votes.
@@ -16,7 +22,7 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const NO_OP: &str = "no-op";
     /// The meaning of a committed entry and of the dots.
     pub const ROUTINE: &str = "routine";
-    /// The paper's name for a message with entries, and the meaning of a dashed entry.
+    /// The meaning of a dashed entry and of a vibration reading.
     pub const APPENDING: &str = "appending";
     /// The meaning of the check marks and of a vibration reading.
     pub const CONFIRMED: &str = "confirmed";
@@ -45,21 +51,28 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
         let lines = ["Same log, same state", "A log lists the inputs in order"];
         remark(&lines[..1 + usize::from(has(cue::SAME_LOG))], "same log,\nsame state")
+    } else if has(cue::TWO_NODES) {
+        let lines = [
+            "Two nodes control one machine",
+            "If one fails, the other takes over",
+            "Each listens to its own sensor",
+        ];
+        remark(&lines, "")
+    } else if has(cue::ODD_SIZE) {
+        remark(&["5 nodes survive 2 crashes", "6 nodes also survive only 2"], "")
+    } else if has(cue::FRESH_START) {
+        remark(&["The same nodes, from the start", "This time the network will fail"], "")
     } else if has(cue::VOTING) {
-        remark(&["One vote per node in each term", "Vote? is short for RequestVote"], "")
+        remark(&["One vote per node in each term", "“Vote?” is a RequestVote message"], "")
     } else if has(cue::NO_OP) {
         remark(&["no-op: an entry that does nothing"], "no-op: does nothing")
     } else if has(cue::ROUTINE) {
         remark(&["Committed entries are final", "Dots: replies to heartbeats"], "")
     } else if has(cue::APPENDING) {
-        let lines = [
-            "Dashed entry: not committed yet",
-            "AppendEntries carries the ALERT",
-            "5 mm/s: a vibration reading",
-        ];
+        let lines = ["Dashed entry: not committed yet", "5 mm/s: a vibration reading"];
         remark(&lines, "dashed: not final yet")
     } else if has(cue::CONFIRMED) {
-        remark(&["Check mark: this copy is confirmed", "5 mm/s: a vibration reading"], "")
+        remark(&["Check mark: reported as stored", "5 mm/s: a vibration reading"], "")
     } else if has(cue::UP_TO_DATE) {
         let main = format!("{}'s log is up to date", letter(set.leaders().next()?.0));
         remark(&[&main, "An older log would get no votes"], &main)
@@ -70,8 +83,8 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         let main = format!("Only {share} answered: {name} steps down");
         remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
     } else if has(cue::OVERWRITTEN) {
-        let lines = ["The old ALERT was never committed", "The last entry is the sensor's retry"];
-        remark(&lines, "last entry: the retry")
+        let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];
+        remark(&lines, "entry 5: sent again")
     } else if has(cue::TRIES) {
         let ms = set.plant.overheated?.0 / 1_000;
         let main = format!("The ALERT got through on try {tries}");

@@ -162,16 +162,20 @@ fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
         // Show the votes instead until the new leader has its no-op on disk.
         return None;
     }
+    if set.shot.has_cue(OVERWRITTEN) {
+        // The new entry has the same name as the removed one, which this part is about.
+        return None;
+    }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);
-    let (state, look) = match count.stored.len() {
-        _ if count.is_committed => ("committed", GOOD),
-        stored if stored >= voters.majority() && is_old => ("from an older term", OPEN),
-        _ if !set.reaches_majority(count.leader, voters) => ("stuck", OPEN),
-        _ => ("waiting", OPEN),
+    let (ending, state, look) = match count.stored.len() {
+        _ if count.is_committed => (": committed", "committed", GOOD),
+        stored if stored >= voters.majority() && is_old => {
+            (", from an older term", "from an older term", OPEN)
+        }
+        _ if !set.reaches_majority(count.leader, voters) => (": too few", "stuck", OPEN),
+        _ => (" so far", "waiting", OPEN),
     };
     let named = entry.filter(|entry| !matches!(entry.what, What::Voters(_)));
-    // Use the index, because a removed entry beside this one has the same name.
-    let named = named.filter(|_| !set.shot.has_cue(OVERWRITTEN));
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
     if leaders > 1 {
@@ -183,7 +187,7 @@ fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
     }
     let key = format!("copies-{}-{}", count.leader.0, count.index);
     let short = format!("{name} is {state}");
-    Some(line(&key, figure, [&format!("confirmed {name}: {state}"), &short, state], look))
+    Some(line(&key, figure, [&format!("stored {name}{ending}"), &short, state], look))
 }
 
 fn read(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {

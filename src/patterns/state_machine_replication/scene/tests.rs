@@ -60,7 +60,7 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("elected", "running", "node-C", "leader"),
         ("through-the-log", "running", "row-D", "71 °C"),
         ("follower-crashes", "running", "node-E", "crashed"),
-        ("replicates", "overheating", "logs", "1 of 5 confirmed"),
+        ("replicates", "overheating", "logs", "1 of 5 stored"),
         ("majority-commits", "shut down", "logs", "3 of 5"),
         ("same-state", "shut down", "row-E", "ALERT"),
         ("leader-fails", "shut down", "node-A", "timed out"),
@@ -68,7 +68,7 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
         ("fresh-cluster", "running", "logs", "no leader"),
         ("all-is-well", "running", "node-C", "leader"),
         ("partition", "running", "node-C", "leader"),
-        ("minority-stuck", "overheating", "logs", "2 of 5 confirmed ALERT: stuck"),
+        ("minority-stuck", "overheating", "logs", "2 of 5 stored ALERT: too few"),
         ("two-leaders", "overheating", "logs", "term 1: 2 of 5"),
         ("two-leaders", "overheating", "logs", "term 2: 3 of 5"),
         ("gives-up", "overheating", "row-B", "ALERT"),
@@ -92,11 +92,14 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
 #[test]
 fn the_larger_rooms_spell_out_counts_and_retries() {
     for (id, key, expected) in [
-        ("majority-commits", "logs", "3 of 5 confirmed ALERT: committed"),
+        ("majority-commits", "logs", "3 of 5 stored ALERT: committed"),
         ("gives-up", "node-C", "steps down"),
-        ("heals", "logs", "1 of 5 confirmed entry 5: waiting"),
+        ("heals", "remark", "see entry 5"),
+        ("two-nodes", "remark", "the other takes over"),
+        ("follower-crashes", "remark", "5 nodes survive 2 crashes"),
+        ("replicates", "logs", "1 of 5 stored ALERT so far"),
         ("retry", "sensor-1", "ALERT try 4"),
-        ("retry", "logs", "5 of 5 confirmed ALERT: committed"),
+        ("retry", "logs", "5 of 5 stored ALERT: committed"),
         ("consistency-first", "remark", "4 tries, but the ALERT is applied once"),
     ] {
         for room in [Room::Wide, Room::Presenting] {

@@ -117,6 +117,22 @@ fn the_story_names_the_account_that_stays_locked() {
     assert!(!words(link("one-no")).contains("stays locked"), "it is aborted");
 }
 
+/// A node that guesses never asks, so no answer to the question about the response would be right.
+#[test]
+fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
+    let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");
+    let told_at = |name: &str| trace.beats.iter().find(|part| part.name == name)?.at;
+    assert_eq!(told_at("doubt"), None);
+    let aborts = told_at("abort").expect("the abort is narrated");
+    assert_eq!(told_at("broken-rule"), Some(aborts));
+    assert_eq!(trace.record(aborts).node, Some(N1));
+    assert!(!trace.record(aborts).breaks.is_empty(), "the coordinator has committed");
+    for part in trace.beats.iter().filter(|part| part.at.is_some()) {
+        let question = part.predict.as_ref();
+        assert!(question.is_none_or(|it| it.answer.is_some()), "{} has no answer", part.name);
+    }
+}
+
 #[test]
 fn the_response_to_a_node_in_doubt_is_named() {
     for (query, right) in [

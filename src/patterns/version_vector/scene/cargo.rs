@@ -23,7 +23,7 @@ pub(super) fn cargo(set: &SceneContext<'_>, from: NodeId, message: &Message) -> 
             let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
             let short = if is_digit { format!("stock {figure}") } else { figure.clone() };
             let has_room = set.layout.room == Room::Wide && set.layout.is_large();
-            let is_named = has_room && matches!(message, Message::Sync { .. });
+            let is_named = has_room && !is_digit && matches!(message, Message::Sync { .. });
             let label = if is_named { format!("{name} {figure}") } else { short.clone() };
             match record.newness() {
                 Some(Tag::Vector(vector)) => with_vector(Cargo::new(label, short), &vector),

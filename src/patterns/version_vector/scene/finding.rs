@@ -114,12 +114,21 @@ fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
         let ahead = lesson.ids().find(|id| entries(*id).0 > entries(*id).1);
         let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
         if let (Some(ahead), Some(behind)) = (ahead, behind) {
-            let noun = if set.shot.has_cue(cue::UNRESOLVED) { "entry " } else { "" };
-            let describe_entry = |id, sign, end| {
-                let (left, right) = entries(id);
-                (format!("{noun}{}: {left} {sign} {right}{end}", letter(id)), color(id))
+            let describe_entry = |dot: Dot, id, sign, end| {
+                let ((left, right), entry) = (entries(id), letter(id));
+                let version = versions.iter().find(|it| it.dot == dot);
+                let words = match version.filter(|_| set.shot.has_cue(cue::UNRESOLVED)) {
+                    Some(it) => format!("{} ahead in {entry}{end}", number(it.value.stock)),
+                    None => format!("{entry}: {left} {sign} {right}{end}"),
+                };
+                (words, color(id))
             };
-            reason = vec![describe_entry(ahead, '>', ","), describe_entry(behind, '<', "")];
+            reason = if set.shot.has_cue(cue::CHANGES) || set.shot.has_cue(cue::NO_ACKS) {
+                // The story has already compared the entries.
+                vec![("neither is newer".to_string(), Color::Soft)]
+            } else {
+                vec![describe_entry(a, ahead, '>', ","), describe_entry(b, behind, '<', "")]
+            };
             larger = vec![(a, ahead), (b, behind)];
         }
     }

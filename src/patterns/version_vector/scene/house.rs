@@ -123,7 +123,10 @@ fn state(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color
         let each: Vec<String> = all.iter().copied().map(number).collect();
         let counted = format!("{} siblings", all.len());
         let listed = match each.as_slice() {
-            [a, b] if a == b => format!("{counted}, both {a}"),
+            [_, _] if set.shot.has_cue(cue::CUSTOMERS) => {
+                let sellers = stock.record.dots().into_iter().map(|it| letter(it.who).to_string());
+                format!("sold at {}", sellers.collect::<Vec<_>>().join(" and at "))
+            }
             _ => format!("siblings: {}", each.join(" and ")),
         };
         return Some((fitting(&[&listed, &counted]), Color::Warn, None));

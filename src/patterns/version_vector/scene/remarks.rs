@@ -1,7 +1,7 @@
 //! Remarks in the inset that belong to one part of a chapter.
 
 use super::{SceneContext, cue};
-use crate::patterns::version_vector::version::{number, signed};
+use crate::patterns::version_vector::version::{letter, number, signed};
 use crate::sim::NodeId;
 
 /// Returns two lines that introduce the record. They fill the space that the history needs later.
@@ -21,7 +21,7 @@ pub(super) fn changes(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
         return None;
     }
     let versions = set.stock(id).record.versions();
-    let value = &versions.iter().find(|it| it.dot.who != id)?.value;
-    let each: Vec<String> = value.movements.values().map(|delta| signed(*delta)).collect();
-    Some(format!("{} came with its list: {}", number(value.stock), each.join(", ")))
+    let received = versions.iter().find(|it| it.dot.who != id)?;
+    let each: Vec<String> = received.value.movements.values().map(|delta| signed(*delta)).collect();
+    Some(format!("{} also sent its changes: {}", letter(received.dot.who), each.join(", ")))
 }

@@ -3,9 +3,11 @@
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
 use crate::link::Link;
+use crate::patterns::catalog;
 use crate::patterns::testing::{experiment, metric, run};
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::chapters::STORYBOARD;
+use crate::session::{Action, NodeId, Session};
 use crate::view::stage;
 
 const HOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
@@ -83,10 +85,10 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("last-write", "overwritten", "trucks"),
         ("vector", "writes seen", "last-write"),
         ("descends", "newer", "fork"),
-        ("compared", "entry A: 2 > 0, entry B: 0 < 1", "sends-record"),
+        ("compared", "130 ahead in A, 60 ahead in B", "sends-record"),
         ("compared", "conflict", "sends-record"),
         ("join", "100 + 20 + 10 − 40 = 90", "compared"),
-        ("join", "130 came with its list: +20, +10", "compared"),
+        ("join", "A also sent its changes: +20, +10", "compared"),
         ("next-write", "replaces", "spreads"),
         ("partition", "partition", "last-item"),
         ("too-late", "1 item too many was sold", "second-sale"),
@@ -203,4 +205,17 @@ fn the_suggested_shipment_fits_the_opening_stock() {
             assert!((1..=opening).contains(&usual), "{} {usual} of {opening}", spec.verb);
         }
     }
+}
+
+#[test]
+fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
+    let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
+    let start = Session::open(&catalog(), link).expect("a known pattern");
+    let end = start.update(&catalog(), Action::End);
+    let suggested = |session: &Session, verb| {
+        [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
+    };
+    assert_eq!(suggested(&start, "ship"), [20, 20, 20]);
+    assert_eq!(suggested(&end, "ship"), [7, 1, 20]);
+    assert_eq!(suggested(&end, "receive"), [20, 20, 20]);
 }

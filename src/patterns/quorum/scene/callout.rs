@@ -1,0 +1,80 @@
+//! A panel that compares alternatives to the run, in the space that messages otherwise use.
+
+use super::chart::fitting;
+use super::{CHOICES, SceneContext, TWO_WRITERS};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign};
+
+/// One line of the panel, with its wordings from the longest to the shortest.
+type Line = (Sign, Color, [&'static str; 2]);
+
+const QUORUM_SIZES: [Line; 3] = [
+    (
+        Sign::Check,
+        Color::Answer,
+        [
+            "W = 3, R = 3: reads and writes still work with two clinics down",
+            "W = 3, R = 3: survives two crashes",
+        ],
+    ),
+    (
+        Sign::Alert,
+        Color::Warn,
+        [
+            "W = 5, R = 1: reads are fast, but one crash stops all writes",
+            "W = 5, R = 1: one crash stops writes",
+        ],
+    ),
+    (
+        Sign::Cross,
+        Color::Bad,
+        [
+            "W = 1, R = 1: fastest, but a read can miss a confirmed write",
+            "W = 1, R = 1: a read can miss a write",
+        ],
+    ),
+];
+
+const CONCURRENT_WRITES: [Line; 3] = [
+    (
+        Sign::Alert,
+        Color::Ink,
+        [
+            "If two doctors write “penicillin” and “latex” at once, both are confirmed",
+            "Two writes at once: both are confirmed",
+        ],
+    ),
+    (
+        Sign::Cross,
+        Color::Bad,
+        [
+            "Last writer wins: only “latex” is kept, and “penicillin” is lost",
+            "Last writer wins: one of them is lost",
+        ],
+    ),
+    (
+        Sign::Check,
+        Color::Answer,
+        ["Siblings: both are kept, and the next reader merges them", "Siblings: both are kept"],
+    ),
+];
+
+/// Returns the panel that a cue asks for.
+pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
+    let panels = [(CHOICES, &QUORUM_SIZES), (TWO_WRITERS, &CONCURRENT_WRITES)];
+    let (_, lines) = panels.into_iter().find(|(cue, _)| set.shot.has_cue(cue))?;
+    let (frame, size) = match set.layout.room {
+        Room::Wide => (Rect::new(200.0, 116.0, 640.0, 94.0), 15.0),
+        Room::Presenting => (Rect::new(142.0, 103.0, 580.0, 76.0), MIN_SIZE),
+        Room::Narrow => (Rect::new(20.0, 102.0, 320.0, 60.0), MIN_SIZE),
+    };
+    let pitch = (frame.height - 6.0) / 3.0;
+    let shapes = (0_u8..).zip(lines).flat_map(|(row, (sign, color, wordings))| {
+        let at = frame.at(20.0, 3.0 + pitch * (f64::from(row) + 0.5));
+        let words = fitting(&wordings.map(String::from), frame.width - 44.0);
+        let label = Shape::label(at.offset(16.0, 0.0), words, size).anchor(Anchor::Start);
+        [sign.shape(at, *color, 0.85), label.fit(frame.width - 44.0).fill(*color)]
+    });
+    let panel = Shape::rect(frame, 12.0).stroke(Color::Request, 2.0);
+    Some(Item::new("callout", frame).shape(panel).shapes(shapes))
+}

@@ -201,11 +201,11 @@ fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
             Some((from, _)) => {
                 let name = letter(from.0).to_string();
                 let label = Shape::label(center, &name, MIN_SIZE).fill(Color::On);
-                (format!("{noun}-{place}-{name}"), vec![ring.solid(color(ask)), label])
+                (format!("{several}-{place}-{name}"), vec![ring.solid(color(ask)), label])
             }
             None => {
                 let ring = ring.hollow().stroke(Color::Soft, 1.3).dash(Dash::Dashed);
-                (format!("{noun}-{place}"), vec![ring])
+                (format!("{several}-{place}"), vec![ring])
             }
         };
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)

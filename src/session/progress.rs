@@ -135,9 +135,10 @@ impl Progress {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
     }
 
-    /// Whether the chapter of `pattern` with this index was read to its end.
-    pub fn has_read(&self, pattern: &str, chapter: usize) -> bool {
-        self.chapters.iter().any(|(name, index)| name == pattern && *index == chapter)
+    /// Whether the saved `text` lists the chapter of `pattern` with this index as read to its end.
+    /// It searches the text, so that a first visit does not have to load the parser.
+    pub fn lists_chapter(text: &str, pattern: &str, chapter: usize) -> bool {
+        text.contains(&format!("[\"{pattern}\",{chapter}]"))
     }
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
@@ -156,7 +157,7 @@ impl Progress {
             }
             if let Some((index, _)) = session.chapter().filter(|_| session.ends_chapter())
                 && part <= known + 1
-                && !self.has_read(pattern, index)
+                && !self.chapters.contains(&(pattern.to_string(), index))
             {
                 self.chapters.push((pattern.to_string(), index));
             }
@@ -227,7 +228,9 @@ mod tests {
     #[test]
     fn a_skipped_chapter_does_not_count_as_read() {
         let mut progress = Progress::default();
-        let chapters = |progress: &Progress| [0, 1, 2].map(|it| progress.has_read("quorum", it));
+        let chapters = |progress: &Progress| {
+            [0, 1, 2].map(|it| Progress::lists_chapter(&progress.text(), "quorum", it))
+        };
         read(&mut progress, "quorum?at=26");
         assert_eq!(chapters(&progress), [false; 3], "a link to the last part");
         for at in ["0", "2", "10", "12", "19", "20.1", "20", "24", "26"] {

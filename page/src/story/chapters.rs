@@ -2,10 +2,11 @@
 
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::progress::progress;
+use crate::progress::kept;
 use patternscope::lesson::storyboard::{Chapter, Part};
 use patternscope::link::Link;
 use patternscope::session::Session;
+use patternscope::session::progress::Progress;
 use yew::prelude::*;
 
 /// A link to every chapter. The current one has `bars` below it, one for each part.
@@ -48,7 +49,9 @@ struct OtherBarsProps {
 /// The bars of a chapter that is not open, which are colored if it was read to its end.
 #[component]
 fn OtherBars(props: &OtherBarsProps) -> Html {
-    let class = if progress().has_read(props.pattern, props.index) { "bar done" } else { "bar" };
+    let saved = kept().unwrap_or_default();
+    let is_read = Progress::lists_chapter(&saved, props.pattern, props.index);
+    let class = if is_read { "bar done" } else { "bar" };
     html! {
         <div class="bars" aria-hidden="true">
             { for (0..props.parts).map(|_| html! { <i {class}></i> }) }

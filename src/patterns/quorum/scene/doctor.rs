@@ -216,5 +216,5 @@ fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
         let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);
         Item::new("warning", frame).shape(panel).backdrop()
     });
-    warning.into_iter().chain([Item::of_text(noun, tally)]).chain((0..needs).map(pip)).collect()
+    warning.into_iter().chain([Item::of_text(several, tally)]).chain((0..needs).map(pip)).collect()
 }

@@ -72,7 +72,11 @@ impl Viewport {
 
     /// Zoomed so that the events from `first` to `last` fill most of the width.
     fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
-        let [from, to] = [first, last].map(|event| share_of(trace, self.axis, event));
+        let events = [first, (first + 1).min(last), last];
+        let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
+        // A long wait before anything happens would squeeze the part against the right edge.
+        let is_idle = trace.record(first).sent.is_empty() && second < to;
+        let from = if is_idle && second - from > to - second { second } else { from };
         let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
         let from = ((from + to - width) / 2.0).clamp(0.0, 1.0 - width);
         Viewport { from, to: from + width, part: Some((first, last)), ..self }

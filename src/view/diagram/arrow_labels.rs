@@ -10,16 +10,30 @@ use std::ops::RangeInclusive;
 const SIZE: f64 = 12.0;
 /// Candidate label positions, as fractions of the arrow's length, best first.
 const SHARES: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
+/// From this many lanes on, a diagram without room for chips is crowded.
+const CROWDED_LANES: usize = 5;
+/// Maximum number of labels in a crowded diagram.
+const CROWDED_LABELS_MAX: usize = 3;
 
 /// Labels the messages that these events sent, where there is room. Copies of one broadcast share
-/// a label.
+/// a label. A crowded diagram labels only the latest few kinds of messages, and keeps them apart.
 pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer) -> Vec<Shape> {
     let mut labeled: Vec<(u32, &str)> = Vec::new();
     let mut shapes = Vec::new();
     let sent = plot.trace.letters.iter().filter(|message| events.contains(&message.sent_by));
-    for message in sent.filter(|message| message.sent_by <= plot.cursor) {
+    let mut sent: Vec<_> = sent.filter(|message| message.sent_by <= plot.cursor).collect();
+    let is_crowded = plot.rows == 0 && plot.lanes.shown >= CROWDED_LANES;
+    let (mut right, mut padding) = (plot.scale.right, (4.0, 2.0));
+    if is_crowded {
+        sent.reverse();
+        (right, padding) = (right.min(plot.now - 10.0), (16.0, 12.0));
+    }
+    for message in sent {
+        if is_crowded && labeled.len() == CROWDED_LABELS_MAX {
+            break;
+        }
         let title = plot.trace.message_title(message);
-        let broadcast = (message.sent_by, title);
+        let broadcast = (if is_crowded { 0 } else { message.sent_by }, title);
         let ways = route(plot, message).ways;
         let shown = between(&ways[0], plot.scale.left, plot.edge.min(plot.now));
         let (Some(from), Some(to)) = (shown.first(), shown.last()) else { continue };
@@ -29,11 +43,11 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
         }
         let centers = SHARES.map(|share| {
             let mut at = from.toward(*to, share);
-            at.x = at.x.min(plot.scale.right - width / 2.0).max(plot.scale.left + width / 2.0);
+            at.x = at.x.min(right - width / 2.0).max(plot.scale.left + width / 2.0);
             at
         });
         let Some(place) =
-            placer.place(centers.map(|at| Space::around(at, width + 4.0, SIZE + 2.0)))
+            placer.place(centers.map(|at| Space::around(at, width + padding.0, SIZE + padding.1)))
         else {
             continue;
         };

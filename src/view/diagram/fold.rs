@@ -18,7 +18,7 @@ use crate::view::shapes::{Anchor, Group, Point, Shape};
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
 /// Number of lanes that a part of the story keeps, however low the diagram is.
-const LANES_MIN: usize = 6;
+const LANES_MIN: usize = 5;
 /// Minimum lane spacing at which a label fits between two lanes.
 const READABLE: f64 = 22.0;
 /// The height of the band.

@@ -255,7 +255,7 @@ mod tests {
         assert_eq!((&progress.stories, &progress.answers), (&before.stories, &before.answers));
         let again = Progress::read(&progress.text()).expect("what was written");
         let bookmark = again.bookmark("quorum").expect("a bookmark");
-        assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 18, "/quorum?at=2"));
+        assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 20, "/quorum?at=2"));
         read(&mut progress, "quorum?at=end");
         assert!(progress.story("quorum").is_some_and(|story| story.done));
     }

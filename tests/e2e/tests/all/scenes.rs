@@ -72,7 +72,7 @@ fn the_home_page_continues_at_the_furthest_part() {
     page.wait_text(".telling h2", "A doctor records an allergy");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-quorum]", "Continue chapter 1");
-    page.wait_text("[data-test=start]", "Part 2 of 18");
+    page.wait_text("[data-test=start]", "Part 2 of 20");
     page.click("[data-test=start]");
     page.wait_text(".telling h2", "A doctor records an allergy");
 }

@@ -66,7 +66,7 @@ impl Grading {
             let rows: Vec<Html> =
                 written.map(|(at, _)| self.answer(link, book, at, index)).collect();
             (!rows.is_empty()).then(|| html! {
-                <section class="card answers" data-test="mark-answers">
+                <section class="card by-hand" data-test="mark-answers">
                     <p class="eyebrow">{ "Grade by hand" }</p>
                     <h2>{ format!("{number}. {}", item.title) }</h2>
                     if let Kind::Text { key } = &item.kind {
@@ -99,10 +99,12 @@ impl Grading {
                     <span>
                         <input class="text" inputmode="decimal" size="3" data-test="mark-points"
                             aria-label={format!("Points of {} for item {number}", student.label())}
-                            aria-invalid={is_invalid.to_string()} value={typed.to_string()} {oninput} />
+                            aria-invalid={is_invalid.to_string()}
+                                value={typed.to_string()} {oninput} />
                         { format!(" of {}", item.points) }
                         if is_invalid {
-                            <small class="tone-bad" role="alert">{ format!("Enter 0 to {}", item.points) }</small>
+                            <small class="tone-bad" role="alert">
+                                { format!("Enter 0 to {}", item.points) }</small>
                         }
                     </span>
                 }

@@ -43,6 +43,8 @@ pub enum Part {
     Exercises(Panel),
     /// The exercise that is being solved.
     Solve(Panel),
+    /// The controls of an embedded assignment.
+    Assignment(Panel),
     /// Parameters, network settings and interventions.
     Settings(Panel),
     /// The guarantees and their verdicts.

@@ -25,6 +25,7 @@ use super::transport::transport;
 use super::widgets::forms::node_lists;
 use super::widgets::icon::icon;
 use crate::lazy::{Part, lazy};
+use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
 
@@ -213,13 +214,18 @@ fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
     let scenic = session.storyboard().map(|_| "has-scene");
     let class = classes!("embedded", format!("part-{}", part.word()), scenic);
+    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+    let is_assigned = is_assignment(id) || student_of(id).is_some();
     // The story's frame shows the task in place of the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     html! {
         <div {class} style={lanes(session)}>
-            if let Some(exercise) = exercise {
-                <section class="task" aria-label="Exercise" data-test="task">
-                    <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+            if exercise.is_some() || is_assigned {
+                <section class="task" aria-label="Task" data-test="task">
+                    if let Some(exercise) = exercise {
+                        <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+                    }
+                    if is_assigned { { lazy(Part::Assignment, &panel) } }
                 </section>
             }
             <main class="middle">

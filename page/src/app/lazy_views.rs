@@ -5,6 +5,7 @@ use crate::algorithm::without::Without;
 use crate::diagram::findings::findings;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
+use crate::exercise::student;
 use crate::help;
 use crate::home::Read;
 use crate::lazy::Part;
@@ -39,6 +40,7 @@ fn inside(part: &Part) -> Html {
         }
         Part::Closing(panel) => html! { <Closing ..panel.clone() /> },
         Part::Exercises(panel) => of_pattern(panel),
+        Part::Assignment(panel) => html! { <student::Embedded ..panel.clone() /> },
         Part::Solve(panel) => html! { <Solve ..panel.clone() /> },
         Part::Settings(panel) => set(panel),
         Part::Guarantees(panel) => guarantees(panel),

@@ -5,6 +5,7 @@ use crate::panel::Panel;
 use crate::progress::{kept, progress, replace};
 use crate::save::save_text;
 use crate::widgets::icon::icon;
+use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
 use patternscope::exercise::{Exercise, declared};
 use patternscope::guide::Page;
 use patternscope::guide::home::entries;
@@ -15,25 +16,30 @@ use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The explanation of assignments and of the tag in the lists.
+const ASSIGNING: &str = "To give each student a variant, open an exercise and choose Copy \
+    assignment link. In an exercise marked “practice only”, one solution fits many variants.";
+
 /// The pattern's exercises, shown in the story column.
 pub fn of_pattern(panel: &Panel) -> Html {
     let catalog = catalog_with_exercises();
     let pattern = panel.session.trace.pattern;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let now = panel.session.exercise.as_ref().map(|it| it.id.clone());
+    let now = panel.session.exercise.as_ref().map(|it| base_name(&it.id));
     html! {
         <div class="column" data-test="exercises">
             <div class="telling">
                 <h2>{ "Exercises" }</h2>
                 <p>{ "Reach a goal with few interventions. The engine checks your solution." }</p>
             </div>
-            { listed.map(|listed| items(listed, now.as_deref())).unwrap_or_default() }
+            { listed.map(|listed| items(listed, now)).unwrap_or_default() }
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li><a href={href(&marking(panel))} data-test="to-marking">{ Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
             </ul>
+            <p class="hint assigning">{ ASSIGNING }</p>
             <p class="hint">{ "To make an exercise of your own from this run, choose Share." }</p>
         </div>
     }
@@ -41,8 +47,11 @@ pub fn of_pattern(panel: &Panel) -> Html {
 
 /// Returns the link to the grading page for the current exercise.
 fn marking(panel: &Panel) -> Link {
-    let exercise = panel.session.exercise.as_ref().map(|_| {
-        let link = Link { acts: Vec::new(), ..panel.session.hand_in() };
+    let exercise = panel.session.exercise.as_ref().map(|exercise| {
+        let mut link = Link { acts: Vec::new(), ..panel.session.hand_in() };
+        if student_of(&exercise.id).is_some() {
+            link = Link { exercise: Some(assignment_id(&exercise.id)), ..Link::of(&link.pattern) };
+        }
         link.to_string().trim_start_matches('/').to_string()
     });
     Link::of(Page::Mark.name()).with_param("of", exercise.as_deref())
@@ -72,11 +81,15 @@ fn items(listed: &Listed, now: Option<&str>) -> Html {
     let item = |one: Exercise| {
         let link = Link { exercise: Some(one.id.clone()), ..Link::of(pattern) };
         let solved = known.exercise(&format!("{pattern}.{}", one.id));
+        let is_practice = is_practice_only(listed.exercises, &one.id);
         html! {
             <li>
                 <a href={href(&link)} data-test="exercise-link"
                     aria-current={(now == Some(one.id.as_str())).then_some("true")}>
                     { one.title }</a>
+                if is_practice {
+                    <span class="tag" data-test="practice-tag">{ "practice only" }</span>
+                }
                 if let Some(used) = solved {
                     <span class="soft solved">{ icon("check") }
                         { format!("solved with {used}") }</span>
@@ -116,6 +129,7 @@ pub fn All() -> Html {
                         </section>
                     }) }
                 </div>
+                <p class="hint assigning">{ ASSIGNING }</p>
                 <ProgressFile {read} />
             </article>
         </main>

@@ -1,11 +1,13 @@
 //! Exercises: listing, solving, authoring and grading them.
 
+mod copy;
 pub mod editor;
 mod fewer;
 pub mod grading;
 pub mod list;
 pub mod solve;
 mod solver;
+pub mod student;
 mod variant;
 
 use crate::browser::read_file;

@@ -1,15 +1,17 @@
 //! The story column during an exercise: the task, the budget, the learner's interventions, the
 //! verdict and the hand-in button.
 
+use super::copy::{Assign, HandIn};
 use super::fewer::Fewer;
-use crate::browser::{href, window};
+use super::student::{AskForId, identity};
+use crate::browser::href;
 use crate::panel::Panel;
 use crate::progress::{change, progress};
-use crate::save::copy;
 use crate::text::{capital, prose, time};
 use crate::widgets::field::field;
 use crate::widgets::icon::icon;
 use patternscope::exercise;
+use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
 use patternscope::exercise::{Allowed, Attempt, Exercise, Least, noun};
 use patternscope::link::Link;
 use patternscope::run::trace::{Planned, Source};
@@ -21,12 +23,21 @@ use yew::prelude::*;
 #[component]
 pub fn Solve(panel: &Panel) -> Html {
     let session = &panel.session;
-    let attempt = use_memo(session.link.experiment(), |_| session.attempt());
+    let attempt = use_memo(work(session), |_| session.attempt());
     let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved);
     use_solved(session);
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
         return html! {};
     };
+    if is_assignment(&exercise.id) {
+        return html! {
+            <div class="telling exercise" data-test="exercise">
+                { heading(panel, exercise) }
+                <AskForId ..panel.clone() />
+            </div>
+        };
+    }
+    let pattern = session.trace.pattern;
     let done: Vec<(u32, &Planned)> = session.trace.acts.iter().filter_map(own).collect();
     html! {
         <>
@@ -54,6 +65,9 @@ pub fn Solve(panel: &Panel) -> Html {
                     { least(exercise) }
                     <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
                 }
+                if !exercise.is_own() && student_of(&exercise.id).is_none() {
+                    <Assign {pattern} exercises={declared_by(pattern)} id={exercise.id.clone()} />
+                }
             </div>
             <div class="steps">
                 <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
@@ -64,18 +78,23 @@ pub fn Solve(panel: &Panel) -> Html {
     }
 }
 
+/// Returns what a verdict depends on. Two variants can have the same run but different goals.
+pub(super) fn work(session: &Session) -> Link {
+    Link { exercise: session.link.exercise.clone(), ..session.link.experiment() }
+}
+
 /// Saves the learner's own solution as progress.
 #[hook]
 fn use_solved(session: &Rc<Session>) {
     let session = session.clone();
-    use_effect_with(session.link.experiment(), move |_| {
+    use_effect_with(work(&session), move |_| {
         change(|progress| session.record_solution(progress));
     });
 }
 
 fn heading(panel: &Panel, exercise: &Exercise) -> Html {
     let all = siblings(panel.session.trace.pattern);
-    let place = all.iter().position(|it| it.id == base(exercise));
+    let place = all.iter().position(|it| it.id == base_name(&exercise.id));
     let title = match exercise.title.as_str() {
         "" => "Your task",
         title => title,
@@ -85,7 +104,8 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
             <p class="eyebrow">
                 { match place {
                     Some(at) => {
-                        let like = exercise.id.split_once('.').map(|(_, number)| number);
+                        let suffix = exercise.id.split_once('.').map(|(_, suffix)| suffix);
+                        let like = suffix.and_then(|suffix| suffix.parse::<u32>().ok());
                         let like = like.map_or_else(String::new, |it| format!(", variant {it}"));
                         format!("Exercise {} of {}{like}", at + 1, all.len())
                     }
@@ -93,6 +113,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
                 } }
             </p>
             <h2>{ title }</h2>
+            { identity(&panel.session) }
             <p data-test="task">{ &exercise.task }</p>
             if let Some(why) = exercise.wrong.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
@@ -291,15 +312,10 @@ fn siblings(pattern: &str) -> Vec<Exercise> {
     exercise::declared(pattern, declared_by(pattern))
 }
 
-/// Returns the exercise's id without its variant number.
-fn base(exercise: &Exercise) -> &str {
-    exercise.id.split('.').next().unwrap_or_default()
-}
-
 /// Buttons for the next exercise and for another variant.
 fn onward(panel: &Panel, solved: &Exercise) -> Html {
     let pattern = panel.session.trace.pattern;
-    let (all, name) = (siblings(pattern), base(solved));
+    let (all, name) = (siblings(pattern), base_name(&solved.id));
     let at = all.iter().position(|it| it.id == name);
     let next = at.and_then(|at| all.get(at + 1));
     let link = |id: &str| Link { exercise: Some(id.to_string()), ..Link::of(pattern) };
@@ -358,49 +374,5 @@ fn Hints(HintsProps { hints }: &HintsProps) -> Html {
                 <button class="button small" data-test="give-hint" onclick={more}>{ words }</button>
             }
         </div>
-    }
-}
-
-#[derive(Properties, Clone, PartialEq)]
-struct HandInProps {
-    panel: Panel,
-    solved: bool,
-}
-
-/// Copies the hand-in link, which holds only the exercise and the learner's changes.
-#[component]
-fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let status = use_state(|| None::<(Rc<str>, bool)>);
-    let text: Rc<str> = {
-        let href = window().location().href().unwrap_or_default();
-        let page = href.split('#').next().unwrap_or_default();
-        format!("{page}#{}", panel.session.hand_in().address()).into()
-    };
-    let onclick = {
-        let (status, text) = (status.setter(), text.clone());
-        move |_: MouseEvent| {
-            let (status, copied) = (status.clone(), text.clone());
-            copy(&text, Callback::from(move |is_done| status.set(Some((copied.clone(), is_done)))));
-        }
-    };
-    let told = status.as_ref().filter(|(copied, _)| *copied == text);
-    let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
-    html! {
-        <>
-            <button class={classes!("button", "next", solved.then_some("primary"))}
-                data-test="hand-in" {onclick}>
-                { if is_begun { "Copy hand-in" } else { "Copy link" } }</button>
-            <span class="copied" role="status" data-test="handed">
-                if let Some((link, is_done)) = told {
-                    if *is_done {
-                        { if is_begun { "Copied. Send this link to your lecturer." }
-                            else { "Copied: a link to this exercise." } }
-                    } else {
-                        <input class="text mono" readonly=true aria-label="Your hand-in"
-                            value={link.to_string()} />
-                    }
-                }
-            </span>
-        </>
     }
 }

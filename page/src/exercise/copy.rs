@@ -1,0 +1,107 @@
+//! The buttons that copy a hand-in and an assignment link.
+
+use crate::browser::{href, window};
+use crate::panel::Panel;
+use crate::save::copy;
+use patternscope::exercise::assignment::{assignment_id, practice_reason};
+use patternscope::link::Link;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The state of a button that copies a link.
+struct Copying {
+    url: Rc<str>,
+    onclick: Callback<MouseEvent>,
+    /// Whether the browser has copied this URL, or `None` before the first click.
+    is_done: Option<bool>,
+}
+
+#[hook]
+fn use_copying(link: &Link) -> Copying {
+    let last = use_state(|| None::<(Rc<str>, bool)>);
+    let address = window().location().href().unwrap_or_default();
+    let page = address.split('#').next().unwrap_or_default();
+    let url: Rc<str> = format!("{page}{}", href(link)).into();
+    let onclick = {
+        let (last, url) = (last.setter(), url.clone());
+        Callback::from(move |_| {
+            let (last, copied) = (last.clone(), url.clone());
+            copy(&url, Callback::from(move |is_done| last.set(Some((copied.clone(), is_done)))));
+        })
+    };
+    let is_done = last.as_ref().filter(|(copied, _)| *copied == url).map(|(_, is_done)| *is_done);
+    Copying { url, onclick, is_done }
+}
+
+impl Copying {
+    /// Shows `confirmation`, or the URL in a field named `label` if the browser did not copy it.
+    fn status(&self, confirmation: &'static str, label: &'static str) -> Html {
+        match self.is_done {
+            None => html! {},
+            Some(true) => html! { confirmation },
+            Some(false) => html! {
+                <input class="text mono" readonly=true aria-label={label}
+                    value={self.url.to_string()} />
+            },
+        }
+    }
+}
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct HandInProps {
+    pub panel: Panel,
+    pub solved: bool,
+}
+
+/// Copies the hand-in link, which holds only the exercise and the learner's changes.
+#[component]
+pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
+    let copying = use_copying(&panel.session.hand_in());
+    let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
+    let (label, confirmation) = if is_begun {
+        ("Copy hand-in", "Copied. Send this link to your lecturer.")
+    } else {
+        ("Copy link", "Copied: a link to this exercise.")
+    };
+    html! {
+        <>
+            <button class={classes!("button", "next", solved.then_some("primary"))}
+                data-test="hand-in" onclick={&copying.onclick}>{ label }</button>
+            <span class="copied" role="status" data-test="handed">
+                { copying.status(confirmation, "Your hand-in") }</span>
+        </>
+    }
+}
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct AssignProps {
+    pub pattern: &'static str,
+    /// The pattern's `exercises.txt`.
+    pub exercises: &'static str,
+    /// The built-in exercise.
+    pub id: String,
+}
+
+/// Copies the link that gives each student a variant, and warns if the exercise cannot be graded
+/// fairly.
+#[component]
+pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
+    let copying = use_copying(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
+    html! {
+        <section class="assign" aria-label="For a course">
+            <h3>{ "For a course" }</h3>
+            <p class="hint">{ "An assignment link asks each student for their ID and gives them \
+                a variant of this exercise." }</p>
+            if let Some(why) = practice_reason(exercises, id) {
+                <p class="notice warn" data-test="practice-only">
+                    <span><b>{ "Practice only. " }</b>{ why }
+                        { " Students can copy it from each other." }</span></p>
+            }
+            <button class="button small" data-test="copy-assignment" onclick={&copying.onclick}>
+                { "Copy assignment link" }</button>
+            <p class="copied" role="status" data-test="assignment-copied">
+                { copying.status("Copied. Send this link to your students.", "Assignment link") }
+            </p>
+        </section>
+    }
+}

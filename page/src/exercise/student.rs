@@ -1,0 +1,149 @@
+//! The student ID of an assignment: the form that asks for it, and the line that shows it.
+
+use super::copy::HandIn;
+use super::solve::work;
+use crate::browser::{href, window};
+use crate::panel::Panel;
+use crate::text::{capital, prose};
+use patternscope::exercise::assignment::{assignment_id, normalize_id, student_of, variant_id};
+use patternscope::link::Link;
+use patternscope::session::Session;
+use web_sys::{Element, HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+/// The storage key of the student ID that was entered last.
+const KEY: &str = "patternscope-student";
+
+/// Returns the student ID that was last entered in this browser.
+pub fn remembered_id() -> Option<String> {
+    window().local_storage().ok()??.get_item(KEY).ok()?
+}
+
+/// Saves a student ID, unless storage is blocked.
+pub fn remember_id(student: &str) {
+    if let Ok(Some(storage)) = window().local_storage() {
+        let _ = storage.set_item(KEY, student);
+    }
+}
+
+/// Returns the address of the exercise `id`, with the notes and the layout of `session`.
+fn address(session: &Session, id: String) -> String {
+    let Link { pattern, notes, embed, .. } = session.link.clone();
+    href(&Link { pattern, notes, embed, exercise: Some(id), ..Link::default() })
+}
+
+/// Asks for the student ID and opens that student's variant. It is not a `<form>`, because a
+/// sandboxed frame may not submit one.
+#[component]
+pub fn AskForId(panel: &Panel) -> Html {
+    let typed = use_state(|| remembered_id().unwrap_or_default());
+    let error = use_state(|| None::<String>);
+    let field = use_node_ref();
+    {
+        // On a phone, the field starts below the visible part of the column. An embedded run must
+        // not scroll the page around it.
+        let (field, is_embedded) = (field.clone(), panel.session.embedded());
+        use_effect_with((), move |()| {
+            if let Some(field) = field.cast::<Element>().filter(|_| !is_embedded) {
+                let options = ScrollIntoViewOptions::new();
+                options.set_block(ScrollLogicalPosition::Nearest);
+                field.scroll_into_view_with_scroll_into_view_options(&options);
+            }
+        });
+    }
+    let open = {
+        let (session, error, field) = (panel.session.clone(), error.setter(), field.clone());
+        Callback::from(move |()| {
+            let Some((field, exercise)) =
+                field.cast::<HtmlInputElement>().zip(session.exercise.as_ref())
+            else {
+                return;
+            };
+            match normalize_id(&field.value()) {
+                Ok(student) => {
+                    // An embedded run stores nothing in the reader's browser.
+                    if !session.embedded() {
+                        remember_id(&student);
+                    }
+                    let variant = address(&session, variant_id(&exercise.id, &student));
+                    let _ = window().location().set_hash(&variant);
+                }
+                Err(why) => {
+                    error.set(Some(format!("{}.", capital(&why))));
+                    let _ = field.focus();
+                }
+            }
+        })
+    };
+    let oninput = {
+        let (typed, error) = (typed.setter(), error.setter());
+        move |event: InputEvent| {
+            typed.set(event.target_unchecked_into::<HtmlInputElement>().value());
+            error.set(None);
+        }
+    };
+    let onkeydown = {
+        let open = open.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" {
+                open.emit(());
+            }
+        }
+    };
+    html! {
+        <div class="ask-id" data-test="ask-id">
+            <label for="student-id">{ "Student ID" }</label>
+            <input id="student-id" class="text" ref={field} value={(*typed).clone()}
+                autocapitalize="none" spellcheck="false" aria-describedby="student-id-help"
+                aria-invalid={error.is_some().to_string()} data-test="student-id"
+                {oninput} {onkeydown} />
+            <button class="button primary" data-test="open-variant" onclick={open.reform(|_| ())}>
+                { "Show my task" }</button>
+            if let Some(why) = &*error {
+                <p class="notice bad" role="alert" data-test="id-error"><span>{ why }</span></p>
+            }
+            <p class="hint" id="student-id-help">{ "Use the ID or email address that your \
+                lecturer has for you. Your hand-in contains it and counts only for that ID." }</p>
+        </div>
+    }
+}
+
+/// The student whose variant is open, with a link back to the form. Empty for other exercises.
+pub fn identity(session: &Session) -> Html {
+    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+    let Some(student) = student_of(id) else { return html! {} };
+    html! {
+        <p class="student" data-test="student">
+            { "Variant for " }<b>{ student }</b>{ " " }
+            <a href={address(session, assignment_id(id))} data-test="change-id">{ "Change ID" }</a>
+        </p>
+    }
+}
+
+/// The controls below an embedded assignment's task: the form, and then the verdict and the
+/// hand-in button.
+#[component]
+pub fn Embedded(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let attempt = use_memo(work(session), |_| session.attempt());
+    let has_student = session.link.exercise.as_deref().and_then(student_of).is_some();
+    let Some(attempt) = attempt.as_ref().as_ref().filter(|_| has_student) else {
+        return html! { <AskForId ..panel.clone() /> };
+    };
+    html! {
+        <div class="assigned">
+            { identity(session) }
+            <p role="status" data-test="embedded-verdict">
+                { match (&session.refused, &attempt.missing) {
+                    (Some(why), _) => html! { <>{ capital(why) }{ ". Nothing was changed." }</> },
+                    (None, None) => html! { <b>{ "Solved." }</b> },
+                    (None, Some(_)) if attempt.spent.count == 0 => html! {},
+                    (None, Some(why)) => html! {
+                        <><b>{ "Not solved. " }</b>{ prose(&capital(why)) }{ "." }</>
+                    },
+                } }
+            </p>
+            <HandIn panel={panel.clone()} solved={attempt.is_solved()} />
+        </div>
+    }
+}

@@ -282,7 +282,10 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         check(&named("worksheet"));
         page.type_keys(&named("student-id"), "s1");
         let hand_in = copy_link(&page);
-        page.click(&item(4, &named("open-item")));
+        page.click("[aria-label='Go to item 4']");
+        page.wait_until("the item in focus", "document.activeElement.dataset.item === '4'");
+        page.press(Key::Tab);
+        page.press(Key::Enter);
         page.wait_for(&named("exercise"));
         check(&named("worksheet-bar"));
         page.visit(&hand_in);

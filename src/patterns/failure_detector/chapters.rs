@@ -165,9 +165,9 @@ const PATTERN: Chapter = Chapter {
         .about(INSET)
         .cued(&[SERVICE_2, SCALE])
         .detailed(
-            "φ is −log₁₀ of the share of gaps that last longer than the current silence, which is \
-             the tail of the curve. It is not the probability that the service has crashed. This \
-             method is called a φ accrual failure detector.",
+            "Take the share of gaps that last longer than the current silence (the curve's right \
+             tail). φ is −log₁₀ of that share. It is not the probability that the service has \
+             crashed. This method is called a φ accrual failure detector.",
         ),
         Part::new(
             "slow-again",
@@ -204,8 +204,8 @@ const PATTERN: Chapter = Chapter {
         .cued(&[WIDENED])
         .detailed(
             "φ reaches 8 at the mean gap plus 5.61 standard deviations. The gap of 1.60\u{a0}s \
-             raises both figures. Each service has its own curve, so a jittery connection gets \
-             more time than a steady one.",
+             raises both the mean and the standard deviation. Each service has its own curve, so a \
+             jittery connection gets more time than a steady one.",
         ),
         Part::new(
             "real-crash",
@@ -282,9 +282,9 @@ const LIMIT: Chapter = Chapter {
             "same-silence",
             50,
             "What the monitor sees",
-            "The monitor treats a service as dead after 1.89\u{a0}s of silence. [[Service 2]], \
-             which has [[crashed]], reached that limit first. Now [[Service 3]] follows, although \
-             it is only [[paused]] and about to resume.",
+            "A service counts as dead 1.89\u{a0}s after its last heartbeat. The last one from \
+             [[Service 2]] came earlier, so it was declared dead first. Now [[Service 3]] follows, \
+             although it is only [[paused]].",
         )
         .about(BOTH)
         .cued(&[VERDICTS]),
@@ -292,9 +292,9 @@ const LIMIT: Chapter = Chapter {
             "no-right-threshold",
             55,
             "Would another threshold help?",
-            "[[Service 3]] stays silent for 2.08\u{a0}s, so a threshold of 16 would have spared \
-             it. But the clients of [[Service 2]] would have waited longer. Every threshold trades \
-             false alarms against waiting time.",
+            "[[Service 3]] would have resumed after 2.08\u{a0}s, so a threshold of 16 would have \
+             spared it. But the clients of [[Service 2]] would have waited longer. Every threshold \
+             trades false alarms against waiting time.",
         )
         .about(INSET)
         .cued(&[THRESHOLDS])
@@ -321,12 +321,12 @@ const LIMIT: Chapter = Chapter {
         .cued(&[REMEDIES])
         .detailed(
             "SWIM is a protocol that lets a suspect answer. It has no monitor and scales to \
-             hundreds of nodes. Each node pings one other node per period, so 20 nodes send 40 \
-             messages, where heartbeats from all to all would take 380. A node that gets no ack \
-             asks a few others to try. Then it suspects the silent node, which has time to refute \
-             that. This news travels on the same pings and acks. For fencing, each new instance \
-             gets a lease (a permission that expires) with a higher number, the fencing token. \
-             Storage rejects writes that carry an older token.",
+             hundreds of nodes. Each node pings one other node per period, so 20 nodes send 20 \
+             pings and 20 replies (acks). Heartbeats from all to all would take 380 messages. A \
+             node that gets no ack asks a few others to try. Then it suspects the silent node, \
+             which has time to refute that. This news travels on the same pings and acks. For \
+             fencing, each new instance gets a lease (a permission that expires) with a higher \
+             number, the fencing token. Storage rejects writes that carry an older token.",
         )
         .offering(&[
             ("See SWIM survive a pause", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),

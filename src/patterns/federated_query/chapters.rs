@@ -58,9 +58,11 @@ const PROBLEM: Chapter = Chapter {
         )
         .about(ENGINE)
         .detailed(
-            "A central database like this is called a data warehouse. It suits heavy queries that \
-             run all day, because they never reach the sources. But it also copies rows that no \
-             query needs: all 200 holdings, when this client has 7.",
+            "Portfolio DB lists the holdings, two feeds supply the prices, and Analytics has a \
+             risk profile for each client. A central database like this is called a data \
+             warehouse. It suits heavy queries that run all day, because they never reach the \
+             sources. But it also copies rows that no query needs: all 200 holdings, when this \
+             client has 7.",
         ),
         Part::new(
             "market-drops",
@@ -140,7 +142,7 @@ const PATTERN: Chapter = Chapter {
         .cued(&[ROWS])
         .about(&["replica-0-1"])
         .detailed(
-            "Sums and limits can be pushed down too, so a source may send 5 rows instead of 2,000. \
+            "A source can also add up rows, or send only its top 5, instead of sending them all. \
              For an average, each source sends a sum and a count, because an average of averages \
              would be wrong.",
         ),
@@ -173,14 +175,13 @@ const PATTERN: Chapter = Chapter {
             23,
             "Join and sum",
             "The join matches each holding with its price, such as 135 shares of SAGE at $181.79. \
-             The sum of all 7 holdings, $156,551.05, reaches the [[manager]] 57\u{a0}ms after she \
-             asked.",
+             The sum of all 7 holdings, $156,551.05, reaches the [[manager]].",
         )
         .about(&["engine", "screen"])
         .detailed(
-            "The ages differ, so the prices are from different moments, and their total may be a \
-             value that never existed. The result says how far apart they are. If the sources keep \
-             past versions, the engine can ask them all for the same past moment. That result is \
+            "The two feeds read their prices at different moments, so the total may be a value \
+             that never existed. The result says how far apart they are. If the sources keep past \
+             versions, the engine can ask them all for the same past moment. That result is \
              consistent, but a little older.",
         )
         .offering(&[("Read all prices as of one moment", "moment=common")]),
@@ -271,7 +272,8 @@ const LIMIT: Chapter = Chapter {
         )
         .about(FEED_B)
         .asking(Quiz {
-            question: "Neither node of Feed B can send fresh prices. What does the manager get?",
+            question: "Neither Feed B's primary nor its replica can send fresh prices. What does \
+                       the manager get?",
             options: &[
                 "A full result with old prices",
                 "A result marked as partial",

@@ -96,8 +96,8 @@ const PATTERN: Chapter = Chapter {
             "lock-with-limit",
             0,
             "A lock with a time limit",
-            "A lease is a lock with a time limit. Only the node that holds it may set the price \
-             or use its own copy. [[Node A]] asks the [[coordinator]] for the lease.",
+            "A lease is a lock with a time limit. Only its holder may set the price or use its own \
+             copy. [[Node A]] asks the [[coordinator]], a separate server that grants the lease.",
         )
         .about(&["coordinator"])
         .cued(&[cue::DEFINITION]),
@@ -112,9 +112,9 @@ const PATTERN: Chapter = Chapter {
         .cued(&[cue::TOKEN])
         .about(NODE_A)
         .detailed(
-            "Node A counts from the moment before it asked, so a slow reply can only shorten its \
-             time. Each side measures a duration, so a clock that shows the wrong time does no \
-             harm.",
+            "The lease expires, so both sides start a countdown. Node A starts its own when it \
+             sends the request, so it never starts later than the coordinator does. Each side \
+             measures a duration, so a clock that shows the wrong time does no harm.",
         ),
         Part::new(
             "stops-first",
@@ -127,10 +127,10 @@ const PATTERN: Chapter = Chapter {
         .about(&["inset"])
         .cued(&[cue::MARGIN])
         .detailed(
-            "The margin is enough while the coordinator's clock runs at most 5 / 3.3 = 1.5 times \
-             as fast as the holder's. A holder whose clock runs at 60% stops too late, and then \
-             two nodes hold the lease. Kubernetes uses 10\u{a0}s of a 15\u{a0}s lease, which is \
-             the same ratio.",
+            "The margin covers a holder whose clock runs at two thirds of the right speed. At 60%, \
+             its 3.3\u{a0}s really take 5.5\u{a0}s, which is longer than the lease. Then two nodes \
+             hold it at once. Kubernetes uses 10\u{a0}s of a 15\u{a0}s lease, which is the same \
+             ratio.",
         ),
         Part::new(
             "holder-writes",
@@ -207,9 +207,9 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["node-B", "store"])
         .detailed(
-            "A lease should last about as long as updates may stop after a crash. A shorter one \
-             is replaced sooner but costs more renewals: 150 a minute for 1\u{a0}s, and 7.5 for \
-             20\u{a0}s. It is also lost more easily in a short network failure.",
+            "Choose the longest wait that you can accept after a crash. A 1\u{a0}s lease is \
+             replaced quickly, but needs 150 renewals a minute. A 20\u{a0}s lease needs only 7.5. \
+             A short lease is also lost more easily in a short network failure.",
         ),
     ],
 };

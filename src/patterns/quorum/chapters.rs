@@ -107,9 +107,8 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["writer"])
         .detailed(
-            "The coordinator is the part of her clinic that runs her request. Versions are \
-             ordered by timestamp, then by number, then by clinic. The scene shows only the \
-             number.",
+            "The coordinator is the part of her clinic that runs her request. Of two versions, the \
+             one with the later timestamp wins. The scene shows only the version number.",
         ),
         Part::new(
             "three-acks",
@@ -254,9 +253,10 @@ const LIMIT: Chapter = Chapter {
              (row\u{a0}3), so the allergy stays visible.",
         )
         .detailed(
-            "A store is called linearizable if it behaves like a single copy, so that reads never \
-             go back in time. Quorums alone do not ensure that. The ABD algorithm, named after \
-             Attiya, Bar-Noy, and Dolev, adds write-back for this reason.",
+            "Unlike read repair, write-back finishes before the doctor gets her answer. A store is \
+             called linearizable if it behaves like a single copy, so that reads never go back in \
+             time. Quorums alone do not ensure that. The ABD algorithm, named after Attiya, \
+             Bar-Noy, and Dolev, adds write-back for this reason.",
         )
         .about(&["write-row"])
         .cued(&[WRITE_BACK])
@@ -275,9 +275,10 @@ const LIMIT: Chapter = Chapter {
              siblings, for the next reader to merge.",
         )
         .detailed(
-            "If a clinic’s clock is behind, even a later write can lose. A sloppy quorum can hide \
-             a confirmed write too, because it counts ACKs from stand-in clinics that reads do not \
-             ask. If all writes must take effect in one order, use a leader, as Raft does.",
+            "If a clinic’s clock is behind, even a later write can lose. Some systems let clinics \
+             outside the five store a write during an outage (a sloppy quorum). Reads ask only the \
+             usual five, so they can miss that write. If all writes must take effect in one order, \
+             use a leader, as Raft does.",
         )
         .about(&["callout"])
         .cued(&[TWO_WRITERS])

@@ -126,9 +126,9 @@ const PATTERN: Chapter = Chapter {
         .about(&["node-C"])
         .cued(&[TIMER, cue::VOTING])
         .detailed(
-            "The dots before this were a trial round called PreVote. A node first asks whether it \
-             could win, so that a node that was cut off cannot depose a working leader. A vote is \
-             written to disk before it is sent, so a crash cannot lead to a second vote.",
+            "Before this election, Node C asked the others whether it could win (PreVote). That \
+             check keeps a node that was cut off from deposing a working leader. A vote is written \
+             to disk before it is sent, so a crash cannot lead to a second vote.",
         ),
         Part::new(
             "elected",
@@ -141,24 +141,25 @@ const PATTERN: Chapter = Chapter {
         .about(&["node-C"])
         .cued(&[cue::NO_OP])
         .detailed(
-            "A leader counts copies only of entries from its own term, because an older entry can \
-             still be replaced even when a majority has it. Committing the no-op also commits \
-             every entry before it.",
+            "The no-op settles what earlier leaders left unfinished. Once a majority has stored \
+             it, every older entry in the log is final too. Without it, a later leader could still \
+             replace those entries.",
         ),
         Part::new(
             "through-the-log",
             85,
             "Every input goes through the log",
-            "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, \
-             its followers. The entry is now committed, which means final. The small dots are \
-             routine messages: heartbeats and their replies.",
+            "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, its \
+             followers. The entry is now committed, which means final. The small dots are \
+             heartbeats, which say that the leader is alive.",
         )
         .about(LOGS)
         .cued(&[cue::ROUTINE])
         .detailed(
-            "Reads need no log entry, but the leader may have been replaced without knowing it. \
-             So it answers a read only after a majority has confirmed that it still leads \
-             (ReadIndex). A lease saves that round of messages, but relies on clocks.",
+            "Reads need no log entry, but the leader may have been replaced without knowing it. So \
+             it answers a read only after a majority has confirmed that it still leads \
+             (ReadIndex). Followers can instead promise to elect no other leader for a short time \
+             (a lease), but that relies on clocks.",
         ),
         Part::new(
             "follower-crashes",
@@ -219,9 +220,7 @@ const PATTERN: Chapter = Chapter {
         .cued(&[cue::RESTARTED])
         .detailed(
             "Node E rejected the first message because it lacked the previous entry, so the leader \
-             resent from entry 3. A node that is too far behind gets a snapshot instead. The \
-             leader also publishes each committed change to an event stream for a database and \
-             the operator, which this chapter does not draw.",
+             resent from entry 3. A node that is too far behind gets a snapshot instead.",
         ),
         Part::new(
             "leader-fails",
@@ -232,9 +231,10 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["node-C", "node-A"])
         .detailed(
-            "To replace a node for good, add the new one first. It copies the log without a vote, \
-             and then a log entry makes it a voter. Remove the old node only after that entry is \
-             committed: with one change at a time, old and new majorities always overlap.",
+            "To replace a node for good, add the new one first. It copies the log but may not vote \
+             yet. Then the leader logs an entry that lets it vote. Remove the old node only after \
+             that entry is committed: with one change at a time, old and new majorities always \
+             overlap.",
         ),
         Part::new(
             "new-leader",
@@ -315,8 +315,8 @@ const LIMIT: Chapter = Chapter {
             210,
             "The old leader counts its replies",
             "[[Node C]] gets replies only from [[Node B]]. Together they are [[2 of 5]], not a \
-             majority, so [[Node C]] stops leading. The alert stays in their logs, and the \
-             machine keeps overheating.",
+             majority, so [[Node C]] stops leading. The sensor tries other nodes, but cannot reach \
+             them.",
         )
         .about(&["node-C"])
         .cued(&[cue::STEPS_DOWN])

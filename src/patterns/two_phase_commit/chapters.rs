@@ -113,8 +113,8 @@ const PATTERN: Chapter = Chapter {
             1,
             "Phase 1: ask first",
             "A [[customer]] sends $1,000 from A to B. The [[coordinator]] notes BEGIN in its log, \
-             a list of records that it saves to disk. Before any money moves, it asks both nodes \
-             to [[prepare]].",
+             a list of records that it can save to disk. Before any money moves, it asks both \
+             nodes to [[prepare]].",
         )
         .cued(&[PHASE_ONE])
         .about(&["coordinator"]),
@@ -176,8 +176,8 @@ const PATTERN: Chapter = Chapter {
         .cued(&[PHASE_TWO])
         .about(BANKS)
         .detailed(
-            "B changed a few milliseconds before A. An audit could not have seen that, because it \
-             has to wait for the lock on A.",
+            "COMMIT reached B first, so for a few milliseconds the total was $6,000. No audit \
+             could see that, because the lock on A also blocks reads.",
         ),
         Part::new(
             "both-or-neither",
@@ -222,9 +222,8 @@ const LIMIT: Chapter = Chapter {
                 "Abort after a timeout",
             ],
             answer: 0,
-            reason: "Node 1 cannot know what the coordinator decided before the crash. Node 2 may \
-                     have been told to commit, or it may have voted no. Either guess could be \
-                     wrong.",
+            reason: "Node 1 cannot see what you see. For all it knows, Node 2 was told to commit, \
+                     or voted no. Either guess could be wrong.",
         }),
         Part::new(
             "blocking",
@@ -255,7 +254,10 @@ const LIMIT: Chapter = Chapter {
         .detailed(
             "The backups agree on each decision with a consensus algorithm such as Paxos or Raft. \
              In a saga, a step that undoes another one, such as a refund to A, is called a \
-             compensating step.",
+             compensating step. Without locks, others can see a half-done transfer, or spend money \
+             that must be taken back. So sagas mark such money as pending. Three-phase commit is \
+             another idea: an extra round lets the nodes finish if the coordinator crashes. But in \
+             a partition, one side can then commit while the other aborts.",
         )
         .about(&["remedies"])
         .cued(&[REMEDIES])

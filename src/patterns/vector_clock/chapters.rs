@@ -150,11 +150,11 @@ const PATTERN: Chapter = Chapter {
         .cued(&[COMPARE])
         .detailed(
             "This clock counts only changes to the post, so it is also called a version vector. A \
-             classic vector clock counts every event, including sends and receives. Here, that \
-             clock is [2,\u{a0}0] on the message and [2,\u{a0}2] at Server 2 afterward. Both \
-             kinds are compared in the same way, without any time of day: an event came first if \
-             its clock is smaller in some entry and larger in none. So it does not matter that \
-             the servers’ own clocks disagree.",
+             classic vector clock counts every event, including sends and receives. With it, \
+             Server 1 would count the like and the send: [2, 0]. Server 2 would take that 2, and \
+             count its own like and the receive: [2, 2]. Both kinds are compared in the same way, \
+             without any time of day: an event came first if its clock is smaller in some entry \
+             and larger in none. So it does not matter if the servers disagree about the time.",
         ),
         Part::new(
             "maximum",
@@ -184,8 +184,10 @@ const PATTERN: Chapter = Chapter {
         )
         .detailed(
             "The price of vector clocks is size: every message carries one entry for each server. \
-             Unlikes need counters of their own, because taking the maximum would undo a count \
-             that goes down.",
+             Removed likes are counted separately: if an entry dropped from 2 to 1, merging with \
+             an old copy would bring the 2 back. For the same reason, a server that loses its disk \
+             must count in a new entry. If it started again at 0, the others would ignore its next \
+             likes.",
         )
         .about(INSET),
     ],

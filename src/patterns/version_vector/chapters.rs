@@ -110,9 +110,9 @@ const PATTERN: Chapter = Chapter {
         .about(ALL)
         .cued(&[ENTRIES])
         .detailed(
-            "A vector has an entry for each replica that accepts writes, so it grows with the \
-             number of replicas. Unlike a vector clock, it counts only writes to this record, not \
-             messages.",
+            "A vector has an entry for each copy (replica) that accepts writes, here each \
+             warehouse. So it grows with the number of replicas. Unlike a vector clock, it counts \
+             only writes to this record, not messages.",
         ),
         Part::new(
             "own-entry",
@@ -143,8 +143,9 @@ const PATTERN: Chapter = Chapter {
         .detailed(
             "Two clients may read the same version and write through one warehouse. Both writes \
              then count in the same entry, so the second seems newer and the first is lost. A \
-             dotted version vector also names the single write behind each version, and keeps \
-             both. Riak works this way.",
+             dotted version vector stores each write's own number apart from what its writer had \
+             read. That shows that neither write saw the other, so both are kept. The database \
+             Riak does this.",
         ),
         Part::new(
             "sends-record",
@@ -166,9 +167,8 @@ const PATTERN: Chapter = Chapter {
             "compared",
             5,
             "The two vectors are compared",
-            "130 is ahead in entry A, but 60 is ahead in entry B. Neither version is newer, so \
-             this is a [[conflict]]. [[Warehouse B]] keeps both versions, which are called \
-             [[siblings]].",
+            "Version 130 has more writes from A, and version 60 has more from B. Neither is newer, \
+             so this is a [[conflict]]. [[Warehouse B]] keeps both versions, called [[siblings]].",
         )
         .about(INSET)
         .cued(&[UNRESOLVED, NO_REPLY, ABSORBED]),
@@ -183,10 +183,10 @@ const PATTERN: Chapter = Chapter {
         .about(INSET)
         .cued(&[NO_REPLY, ABSORBED, CHANGES])
         .detailed(
-            "The vector only detects the conflict, and the application resolves it. Here, every \
-             version lists its changes, so the warehouse can count each one once. Adding 130 and \
-             60 would count the opening stock twice. If no rule fits, the siblings stay until a \
-             person decides.",
+            "The 90 is only calculated: both siblings stay stored until the next write. The vector \
+             only detects the conflict, and the application resolves it. Here, every version lists \
+             its changes, so the warehouse can count each one once. Adding 130 and 60 would count \
+             the opening stock twice. If no rule fits, the siblings stay until a person decides.",
         ),
         Part::new(
             "spreads",
@@ -198,8 +198,8 @@ const PATTERN: Chapter = Chapter {
         .about(ALL)
         .cued(&[NO_ACKS])
         .detailed(
-            "Warehouse B has meanwhile received these versions a second time. The vectors were \
-             equal, so nothing changed. Records can be synced in any order, and more than once.",
+            "If a warehouse receives the same versions again, the vectors are equal and nothing \
+             changes. Records can be synced in any order, and more than once.",
         ),
         Part::new(
             "next-write",

@@ -29,8 +29,12 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
         Some(view) => match expected_silence(fleet, row, view) {
             Some(back) => {
                 title = "Silence that each threshold allows".to_string();
-                let words = format!("{service} needs {}", seconds(back));
-                (Some(thresholds(fleet, view, back, plot)), (vec![words], Color::Request))
+                let back_after = seconds(back);
+                let wordings = vec![
+                    format!("Next heartbeat: after {back_after}"),
+                    format!("Back after {back_after}"),
+                ];
+                (Some(thresholds(fleet, view, back, plot)), (wordings, Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
                 (Some(curve::curve(fleet, view, plot)), by_phi(fleet, view))

@@ -100,7 +100,7 @@ fn scale(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let line = |level: u8| {
         let phi = f64::from(level);
         let span = seconds(fleet.detector.crossing(&view.watch.gaps, phi));
-        (Bullet::Plain, format!("φ = {level}: only 1 gap in {} lasts {span}", odds(phi)))
+        (Bullet::Plain, format!("φ = {level}: only 1 gap in {} is over {span}", odds(phi)))
     };
     Body::Lines((1..=if view.alarm().is_some() { 3 } else { 2 }).map(line).collect())
 }

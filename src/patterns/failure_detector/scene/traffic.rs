@@ -154,7 +154,7 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let center = Point::new((CLIENT_X + 17.0 + layout.gateway.x) / 2.0, service.y);
     let plate = |bounds: Rect| Shape::rect(bounds, 6.0).tinted(color).stroke(color, 1.0);
     let time = match row.waiting {
-        Some(_) if has_just_begun => "from now".to_string(),
+        Some(_) if has_just_begun => "any more".to_string(),
         Some(_) => format!("for {time}"),
         None => time,
     };

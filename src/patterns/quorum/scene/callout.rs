@@ -40,7 +40,7 @@ const CONCURRENT_WRITES: [Line; 3] = [
         Sign::Alert,
         Color::Ink,
         [
-            "If two doctors write “penicillin” and “latex” at once, both are confirmed",
+            "Two doctors record different allergies at once, and both are confirmed",
             "Two writes at once: both are confirmed",
         ],
     ),
@@ -48,7 +48,7 @@ const CONCURRENT_WRITES: [Line; 3] = [
         Sign::Cross,
         Color::Bad,
         [
-            "Last writer wins: only “latex” is kept, and “penicillin” is lost",
+            "Last writer wins: the later allergy is kept, and the other is lost",
             "Last writer wins: one of them is lost",
         ],
     ),

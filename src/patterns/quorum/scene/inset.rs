@@ -154,9 +154,7 @@ fn results(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     if !set.layout.is_wide() {
         return Vec::new();
     }
-    let shortfall = failed.map(|write| {
-        line(0, format!("ACKs: {} of {}", write.counted.len(), write.needs), Color::Warn)
-    });
+    let shortfall = failed.map(|write| line(0, format!("Needed {}", write.needs), Color::Warn));
     let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
     let has_seen_write = earlier.is_some_and(|copy| is_current(set, copy));
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {

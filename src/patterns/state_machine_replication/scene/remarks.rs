@@ -75,12 +75,12 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         remark(&["Check mark: reported as stored", "5 mm/s: a vibration reading"], "")
     } else if has(cue::UP_TO_DATE) {
         let main = format!("{}'s log is up to date", letter(set.leaders().next()?.0));
-        remark(&[&main, "An older log would get no votes"], &main)
+        remark(&[&main, "Voters refuse an older log"], &main)
     } else if has(cue::STEPS_DOWN) {
         let id = set.servers().map(|it| it.0).find(|id| steps_down(set, *id))?;
         let heard = set.voters.iter().filter(|it| *it == id || !set.shot.is_cut(id, *it)).count();
         let (share, name) = (format!("{heard} of {}", set.voters.count()), letter(id));
-        let main = format!("Only {share} answered: {name} steps down");
+        let main = format!("{name} has only {share} and steps down");
         remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
     } else if has(cue::OVERWRITTEN) {
         let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];

@@ -118,7 +118,7 @@ fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
                 let ((left, right), entry) = (entries(id), letter(id));
                 let version = versions.iter().find(|it| it.dot == dot);
                 let words = match version.filter(|_| set.shot.has_cue(cue::UNRESOLVED)) {
-                    Some(it) => format!("{} ahead in {entry}{end}", number(it.value.stock)),
+                    Some(it) => format!("{} has more from {entry}{end}", number(it.value.stock)),
                     None => format!("{entry}: {left} {sign} {right}{end}"),
                 };
                 (words, color(id))

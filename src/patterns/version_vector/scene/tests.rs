@@ -85,7 +85,7 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("last-write", "overwritten", "trucks"),
         ("vector", "writes seen", "last-write"),
         ("descends", "newer", "fork"),
-        ("compared", "130 ahead in A, 60 ahead in B", "sends-record"),
+        ("compared", "130 has more from A, 60 has more from B", "sends-record"),
         ("compared", "conflict", "sends-record"),
         ("join", "100 + 20 + 10 − 40 = 90", "compared"),
         ("join", "A also sent its changes: +20, +10", "compared"),

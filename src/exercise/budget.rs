@@ -83,7 +83,12 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
 
 /// Whether an intervention repairs a fault.
 pub(super) fn repairs(text: &str) -> bool {
-    verb_and_args(text).is_some_and(|(verb, _)| REPAIRS.iter().any(|(repair, _)| *repair == verb))
+    verb_and_args(text).is_some_and(|(verb, _)| is_repair(verb))
+}
+
+/// Whether `verb` repairs a fault.
+pub(crate) fn is_repair(verb: &str) -> bool {
+    REPAIRS.iter().any(|(repair, _)| *repair == verb)
 }
 
 /// Formats a number of interventions: "2 crashes", "1 lost message", "2 × Write".

@@ -15,6 +15,7 @@ mod attempt;
 mod budget;
 mod condition;
 mod goal;
+pub(crate) mod goal_text;
 pub mod hand_in;
 pub mod proof;
 pub mod solver;
@@ -24,8 +25,10 @@ use crate::run::trace::Trace;
 use condition::Condition;
 
 pub use attempt::{Attempt, Outcome};
+pub(crate) use budget::is_repair;
 pub use budget::{Allowed, Spent, Words, noun};
 pub use goal::Goal;
+pub use goal_text::describe_goals;
 
 /// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -85,13 +85,25 @@ impl Quantity {
 
     /// Returns the statement that the metric has this value.
     pub(crate) fn describe(&self, value: f64) -> String {
-        let amount = self.amount(value);
+        self.template.replace("{}", &self.with_noun(value))
+    }
+
+    /// Returns the statement that the metric has a bound. `qualifier` is "at least", for example.
+    pub(crate) fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
+            Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),
+            _ => format!("{qualifier} {}", self.with_noun(bound)),
+        };
+        self.template.replace("{}", &amount)
+    }
+
+    fn with_noun(&self, value: f64) -> String {
+        let amount = self.amount(value);
+        match self.unit {
             Unit::Count(one, _) if value == 1.0 => format!("{amount} {one}"),
             Unit::Count(_, many) => format!("{amount} {many}"),
             Unit::Millis | Unit::Dollars => amount,
-        };
-        self.template.replace("{}", &amount)
+        }
     }
 
     /// Formats a value without its noun. Times are not rounded to three digits, because a near miss

@@ -47,7 +47,8 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
-        self.follows() && self.chapter().is_some_and(is_last)
+        // The next chapter is another link, so it has to wait for this link's notes.
+        self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
     }
 
     /// Returns whether another part follows at the current event before the run continues.

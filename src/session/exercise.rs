@@ -89,7 +89,16 @@ impl Session {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        refused(next).filter(|_| refused(self).is_none())
+        // A custom exercise starts from its link's own settings, so only this session's copy of it
+        // can tell that a locked one has changed.
+        let changes_lock = || {
+            let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
+            let (params, commands) = (&next.declared.params, &next.declared.commands);
+            let words = Words { params, commands, cast: &next.trace.cast };
+            let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
+            exercise.spent(&next.link, &words).refused.into_iter().next().filter(|_| !is_repair)
+        };
+        refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
     }
 
     /// Whether to offer an intervention with this verb. An exercise may have locked it.
@@ -147,7 +156,7 @@ impl Session {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
         };
         let setup = self.exercise.as_deref().filter(is_untouched).map(|it| self.end_of_setup(it));
-        setup.unwrap_or(0).max(self.trace.opening)
+        setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
     /// Returns the last event of the given interventions, and of the messages and disk writes that

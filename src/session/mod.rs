@@ -11,6 +11,7 @@ pub mod blame;
 mod causality;
 mod chapters;
 pub mod columns;
+pub mod draft;
 mod exercise;
 mod experiments;
 mod hint;
@@ -215,7 +216,8 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
-        let is_prepared = chapter.is_some() || experiment.is_some();
+        let hides_story = link.notes.iter().any(|text| text == notes::NO_STORY);
+        let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
         let session = Session {
             declared: Rc::new(Declared {
                 about: lesson.about(),
@@ -377,7 +379,7 @@ impl Session {
 
     /// Whether the story's closing page is shown instead of an event.
     pub fn is_closed(&self) -> bool {
-        self.story.is_none() && self.link.at.as_deref() == Some(END)
+        self.story.is_none() && self.link.at.as_deref() == Some(END) && !self.hides_story()
     }
 
     fn toggled(mut self) -> Session {
@@ -410,9 +412,15 @@ impl Session {
         self
     }
 
-    /// Returns the event of the next story part (`by` is 1) or the previous one (−1).
+    /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the story
+    /// is hidden, the notes take the place of its parts.
     fn adjacent_part(&self, by: i32) -> u32 {
-        let mut places = self.trace.beats.iter().filter_map(|part| part.at);
+        let places: Vec<u32> = if self.hides_story() {
+            self.notes.iter().map(|note| note.at).collect()
+        } else {
+            self.trace.beats.iter().filter_map(|part| part.at).collect()
+        };
+        let mut places = places.into_iter();
         if by > 0 {
             places.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
         } else {

@@ -1,6 +1,7 @@
 //! Annotations that are shared with a run's link: `note=17.Why+does+D+wait%3F`.
 //!
 //! A note is attached to an event, and playback stops there. With `note=17-.…`, playback continues.
+//! The reserved entry `note=no-story` hides the pattern's own story.
 
 use super::Session;
 use crate::link::Complaint;
@@ -9,6 +10,9 @@ use crate::link::Complaint;
 pub const NOTES_MAX: usize = 20;
 /// Maximum number of characters in a note.
 pub const LETTERS_MAX: usize = 280;
+
+/// The `note` entry that hides the story. It names no event, so it was never a valid note.
+pub(super) const NO_STORY: &str = "no-story";
 
 /// An annotation on an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +27,7 @@ pub struct Note {
 
 impl Note {
     /// Parses a note from a link. Returns `None` if the event or the text is missing.
-    fn read(typed: &str) -> Option<Note> {
+    pub(super) fn read(typed: &str) -> Option<Note> {
         let (event, text) = typed.split_once('.')?;
         let (event, stops) = match event.strip_suffix('-') {
             Some(event) => (event, false),
@@ -43,7 +47,7 @@ impl Note {
 /// Parses the notes of a link. Returns the usable ones, and complaints about the rest.
 pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
-    for (place, text) in typed.iter().enumerate() {
+    for (place, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
         let why = match Note::read(text) {
             None => "a note says its event and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),
@@ -69,6 +73,16 @@ impl Session {
         &self.notes
     }
 
+    /// Whether the link hides the pattern's story, so that its notes are the only narration.
+    pub fn hides_story(&self) -> bool {
+        self.link.notes.iter().any(|text| text == NO_STORY)
+    }
+
+    /// Returns the first note after the current event.
+    pub fn next_note(&self) -> Option<&Note> {
+        self.notes.iter().find(|note| note.at > self.cursor)
+    }
+
     /// Whether a note stops playback at this event.
     pub(super) fn has_note(&self, at: u32) -> bool {
         self.notes.iter().any(|note| note.at == at && note.stops)
@@ -89,7 +103,8 @@ impl Session {
 
     /// Replaces the session's notes.
     pub(super) fn noted(mut self, notes: &[Note]) -> Session {
-        self.link.notes = notes.iter().take(NOTES_MAX).map(Note::typed).collect();
+        self.link.notes.retain(|text| text == NO_STORY);
+        self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
         self.notes = read(&self.link.notes, self.trace.last()).0;
         self
     }

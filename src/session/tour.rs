@@ -58,9 +58,14 @@ pub struct Page<'s> {
 }
 
 impl Session {
-    /// Whether the reader follows the story. False in free play, in an exercise, and in an embed
-    /// without the story.
+    /// Whether the reader follows the story. False in free play, in an exercise, in a link that
+    /// hides the story, and in an embed without it.
     pub fn follows(&self) -> bool {
+        self.is_guided() && !self.hides_story()
+    }
+
+    /// Whether the story, or the notes that replace it, lead the reader through the run.
+    fn is_guided(&self) -> bool {
         let is_in_story = self.story.is_none() && self.exercise.is_none();
         is_in_story && self.embed().is_none_or(|part| part == super::Embed::Story)
     }
@@ -95,11 +100,12 @@ impl Session {
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
     pub(super) fn stops_at(&self, at: u32) -> bool {
         self.has_note(at)
-            || self.trace.beats.iter().any(|part| {
-                let answer = part.predict.as_ref().and_then(|question| question.answer);
-                let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
-                part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
-            })
+            || !self.hides_story()
+                && self.trace.beats.iter().any(|part| {
+                    let answer = part.predict.as_ref().and_then(|question| question.answer);
+                    let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
+                    part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
+                })
     }
 
     /// Returns the next event at which playback stops.
@@ -129,7 +135,7 @@ impl Session {
     /// follows the story sees only as far as they have been, and never past an open question.
     pub fn until(&self) -> Option<u32> {
         let seen = if self.asked() { self.cursor } else { self.seen };
-        (self.follows() && seen < self.trace.last()).then_some(seen)
+        (self.is_guided() && seen < self.trace.last()).then_some(seen)
     }
 
     /// Returns the current content of the story panel.

@@ -15,7 +15,7 @@ mod lenient;
 
 pub use crate::lesson::text::{fate_words, fault_words, words};
 pub use lenient::thing;
-pub(crate) use lenient::{holds_text, loose_time};
+pub(crate) use lenient::{VERBS, holds_text, loose_time};
 
 use super::spelling::{did_you_mean, is_invisible};
 use crate::lesson::lesson::Lesson;

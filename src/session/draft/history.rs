@@ -1,0 +1,160 @@
+//! Keeps a draft in step with the author's run, and keeps the draft that a new one replaces.
+
+use super::{BudgetRow, Draft, GoalRow, run_of};
+use crate::exercise::{Allowed, Exercise};
+use crate::link::{Link, intervention};
+use crate::session::Session;
+use serde::{Deserialize, Serialize};
+
+/// Number of earlier runs whose notes are recognized as the draft's own.
+const LEFT_MAX: usize = 20;
+
+/// The draft for a pattern, and the one before it.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[serde(default)]
+pub struct Drafts {
+    /// The draft that is being edited.
+    pub current: Draft,
+    earlier: Option<Draft>,
+}
+
+impl Drafts {
+    /// Parses the result of [`Drafts::to_text`].
+    pub fn from_text(text: &str) -> Option<Drafts> {
+        serde_json::from_str(text).ok()
+    }
+
+    /// Serializes the drafts for storage.
+    pub fn to_text(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Continues after the form was closed. Notes stay in a link when its run is edited, so a run
+    /// that has lost them is an unrelated one, and starts a new draft.
+    pub fn resume(&mut self, session: &Session) {
+        let run = &self.current.run;
+        let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
+        if has_lost_notes && !run.same_experiment(&session.link) {
+            self.replace(Draft::new(session));
+        }
+    }
+
+    /// Adapts to the run of `session`. A link with other notes starts a new draft.
+    pub fn follow(&mut self, session: &Session) {
+        let (draft, run) = (&mut self.current, run_of(session));
+        if run == draft.run {
+            return;
+        }
+        let is_own = run.notes.is_empty()
+            || run.notes == draft.run.notes
+            || run.notes == draft.note_parts(&session.trace)
+            || draft.left.contains(&run.notes);
+        if !is_own {
+            return self.replace(Draft::new(session));
+        }
+        if !run.same_experiment(&draft.run) {
+            draft.leave(draft.run.notes.clone());
+            draft.carry_role(&run);
+        }
+        draft.run = run;
+    }
+
+    /// Starts a draft from the exercise of `session`. Returns the run to edit it in, which has no
+    /// exercise, or `None` if `session` has none either.
+    pub fn reopen(&mut self, session: &Session) -> Option<Link> {
+        let draft = Draft::of_exercise(session, session.exercise.as_ref()?);
+        let link = Link { at: session.link.at.clone(), ..draft.run.clone() };
+        self.replace(draft);
+        Some(link)
+    }
+
+    /// Starts an empty draft for the run of `session`.
+    pub fn clear(&mut self, session: &Session) {
+        self.replace(Draft { run: run_of(session), ..Draft::default() });
+    }
+
+    /// Whether there is an earlier draft to restore.
+    pub fn has_earlier(&self) -> bool {
+        self.earlier.is_some()
+    }
+
+    /// Exchanges the draft with the earlier one, and returns the run that belongs to that.
+    pub fn restore(&mut self, session: &Session) -> Option<Link> {
+        let mut earlier = self.earlier.take()?;
+        // The session still has the other draft's notes until the returned link is opened.
+        earlier.leave(session.link.notes.clone());
+        let link = earlier.run.clone();
+        self.replace(earlier);
+        Some(link)
+    }
+
+    fn replace(&mut self, draft: Draft) {
+        let old = std::mem::replace(&mut self.current, draft);
+        if old.has_work() {
+            self.earlier = Some(old);
+        }
+    }
+}
+
+impl Draft {
+    /// Whether the author has entered anything.
+    pub fn has_work(&self) -> bool {
+        let blank = Draft { run: self.run.clone(), left: self.left.clone(), ..Draft::default() };
+        *self != blank
+    }
+
+    fn leave(&mut self, notes: Vec<String>) {
+        if !notes.is_empty() && !self.left.contains(&notes) {
+            self.left.push(notes);
+            self.left.drain(..self.left.len().saturating_sub(LEFT_MAX));
+        }
+    }
+
+    /// Keeps an intervention given if `next` differs from the last run by an edit of it.
+    fn carry_role(&mut self, next: &Link) {
+        let (old, new) = (&self.run.acts, &next.acts);
+        let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();
+        if let [(before, after)] = edits[..]
+            && old.len() == new.len()
+            && let Some(given) = self.given.iter_mut().find(|it| *it == before)
+        {
+            given.clone_from(after);
+        }
+    }
+
+    fn of_exercise(session: &Session, exercise: &Exercise) -> Draft {
+        let (declared, trace) = (&session.declared, &session.trace);
+        let exact = |text: &String| intervention::exactly(&declared.commands, &trace.cast, text);
+        let given: Vec<String> = session.link.given.iter().map(exact).collect();
+        let (values, _) = declared.params.resolve(&exercise.start.params);
+        let setting = |(name, _)| {
+            let param = declared.params.get(name)?;
+            Some((param.name.to_string(), param.text(values.get(param.name))))
+        };
+        // A link's own text is read, so that an invalid part shows up in the form.
+        let goals: Vec<String> = match &session.link.goal {
+            Some(text) => entries(text).map(String::from).collect(),
+            None => exercise.goals.iter().map(ToString::to_string).collect(),
+        };
+        let mut budget: Vec<BudgetRow> = match &session.link.may {
+            Some(text) => entries(text).map(BudgetRow::read).collect(),
+            None => exercise.may.iter().map(BudgetRow::from).collect(),
+        };
+        budget.retain(|row| row.verb != "set");
+        let acts = given.iter().chain(&session.link.acts).cloned().collect();
+        Draft {
+            is_exercise: true,
+            task: exercise.task.clone(),
+            goals: Some(goals.iter().map(|text| GoalRow::read(text, trace)).collect()),
+            budget: Some(budget),
+            settings: exercise.may.iter().flat_map(Allowed::settings).filter_map(setting).collect(),
+            given,
+            run: Link { exercise: None, given: Vec::new(), acts, ..run_of(session) },
+            ..Draft::new(session)
+        }
+    }
+}
+
+fn entries(text: &str) -> impl Iterator<Item = &str> {
+    text.split('~').map(str::trim).filter(|entry| !entry.is_empty())
+}

@@ -1,0 +1,175 @@
+//! A run that is being prepared for others: its notes and, optionally, an exercise.
+//!
+//! ```text
+//! Session ── follow ─▶ Draft ── review ─▶ the link to share, or the problems that prevent it
+//!    ▲                   │
+//!    └──── annotate ─────┘        the author sees the notes in the run, and the address has them
+//! ```
+//!
+//! The author works in an ordinary run, in which nothing is locked. The draft says which of its
+//! interventions are given to the students; the others are the author's solution. Fields hold text
+//! as typed, so invalid input is reported and never discarded.
+
+mod form;
+mod history;
+mod notes;
+mod review;
+mod suggest;
+
+use super::Session;
+use crate::link::Link;
+use serde::{Deserialize, Serialize};
+
+pub use form::{BudgetRow, GoalKind, GoalRow, budget_verbs};
+pub use history::Drafts;
+pub use notes::DraftNote;
+pub use review::{Review, Runs, Solvability};
+
+/// The part that one of the author's interventions plays in an exercise.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// It is in the students' link.
+    Given,
+    /// It is left out of the link, for the students to find.
+    Solution,
+}
+
+/// The contents of the form that prepares a run.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[serde(default)]
+pub struct Draft {
+    /// Whether the link hides the pattern's own story.
+    pub hides_story: bool,
+    /// Whether the link is an exercise, and not only a run with notes.
+    pub is_exercise: bool,
+    /// The exercise's instructions.
+    pub task: String,
+    /// The goals, or `None` while they follow the suggestion.
+    pub goals: Option<Vec<GoalRow>>,
+    /// The budget, or `None` while it follows the suggestion.
+    pub budget: Option<Vec<BudgetRow>>,
+    /// The text of a note that has not been added yet.
+    pub new_note: String,
+    notes: Vec<DraftNote>,
+    /// The note that was removed last.
+    removed: Option<DraftNote>,
+    /// The settings that students may change, each with its starting value.
+    settings: Vec<(String, String)>,
+    /// The texts of the given interventions.
+    given: Vec<String>,
+    /// The author's run, with its notes, when the draft last saw it.
+    run: Link,
+    /// The notes of runs that the author has left, and can return to with Back.
+    left: Vec<Vec<String>>,
+}
+
+impl Draft {
+    /// Starts a draft from the run of `session`, with the notes that its link has.
+    pub fn new(session: &Session) -> Draft {
+        Draft {
+            hides_story: session.hides_story(),
+            notes: notes::read(session),
+            run: run_of(session),
+            ..Draft::default()
+        }
+    }
+
+    /// Returns the role of each intervention of `link`, in order.
+    pub fn roles(&self, link: &Link) -> Vec<Role> {
+        let mut given: Vec<&String> = self.given.iter().collect();
+        let role = |act: &String| match given.iter().position(|it| *it == act) {
+            Some(at) => {
+                given.swap_remove(at);
+                Role::Given
+            }
+            None => Role::Solution,
+        };
+        link.acts.iter().map(role).collect()
+    }
+
+    /// Sets the role of the intervention at `index` in `link`.
+    pub fn set_role(&mut self, link: &Link, index: usize, role: Role) {
+        let (Some(act), Some(&old)) = (link.acts.get(index), self.roles(link).get(index)) else {
+            return;
+        };
+        match (old, role) {
+            (Role::Solution, Role::Given) => self.given.push(act.clone()),
+            (Role::Given, Role::Solution) => {
+                if let Some(at) = self.given.iter().position(|it| it == act) {
+                    self.given.remove(at);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Gives every intervention of `link` the same role.
+    pub fn set_all_roles(&mut self, link: &Link, role: Role) {
+        self.given = if role == Role::Given { link.acts.clone() } else { Vec::new() };
+    }
+
+    /// Returns the starting value of a setting, if students may change it.
+    pub fn starting_value(&self, name: &str) -> Option<&str> {
+        self.settings.iter().find(|(it, _)| it == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Lets students change a setting, which starts at `value`.
+    pub fn unlock(&mut self, name: &str, value: String) {
+        match self.settings.iter_mut().find(|(it, _)| it == name) {
+            Some((_, old)) => *old = value,
+            None => self.settings.push((name.to_string(), value)),
+        }
+    }
+
+    /// Locks a setting at its value in the author's run.
+    pub fn lock(&mut self, name: &str) {
+        self.settings.retain(|(it, _)| it != name);
+    }
+
+    /// Whether the draft defines an exercise. In a built-in exercise, only notes can be added.
+    pub fn makes_exercise(&self, session: &Session) -> bool {
+        self.is_exercise && session.exercise.is_none()
+    }
+
+    /// Returns the run in which the students start.
+    pub fn start(&self, session: &Session) -> Link {
+        if let Some(exercise) = &session.exercise {
+            return exercise.start.experiment();
+        }
+        if !self.is_exercise {
+            return session.link.experiment();
+        }
+        let start = Link { acts: Vec::new(), ..self.solution(session) };
+        let set = |link: Link, (name, value): &(String, String)| {
+            link.with_param(name, Some(value.trim()))
+        };
+        self.settings.iter().fold(start, set)
+    }
+
+    /// Returns the author's run as a student would hand it in.
+    pub fn solution(&self, session: &Session) -> Link {
+        let mut link = session.link.experiment();
+        if !self.makes_exercise(session) {
+            return link;
+        }
+        for (act, role) in std::mem::take(&mut link.acts).into_iter().zip(self.roles(&session.link))
+        {
+            match role {
+                Role::Given => link.given.push(act),
+                Role::Solution => link.acts.push(act),
+            }
+        }
+        // In a hand-in, an omitted setting has the exercise's value and not the default.
+        let declared = &session.declared;
+        for param in self.settings.iter().filter_map(|(name, _)| declared.params.get(name)) {
+            link = link.with_param(param.name, Some(&param.text(declared.values.get(param.name))));
+        }
+        link
+    }
+}
+
+/// Returns the run of `session` with its notes, and without the state of the view.
+fn run_of(session: &Session) -> Link {
+    let Link { exercise, notes, .. } = &session.link;
+    Link { exercise: exercise.clone(), notes: notes.clone(), ..session.link.experiment() }
+}

@@ -1,0 +1,67 @@
+//! Suggests an exercise's goal and budget from the author's own solution.
+
+use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
+use crate::exercise::goal_text::verdict;
+use crate::exercise::is_repair;
+use crate::link::intervention::split_time;
+use crate::run::trace::{Standing, Trace, Verdict};
+use crate::session::Session;
+
+impl Draft {
+    /// Returns the goals: the author's, or else the suggested ones.
+    pub fn goal_rows(&self, runs: &Runs) -> Vec<GoalRow> {
+        self.goals.clone().unwrap_or_else(|| suggested_goal(runs).into_iter().collect())
+    }
+
+    /// Returns the budget: the author's, or else exactly what the solution uses.
+    pub fn budget_rows(&self, session: &Session) -> Vec<BudgetRow> {
+        if let Some(rows) = &self.budget {
+            return rows.clone();
+        }
+        let acts = self.solution(session).acts;
+        let verbs: Vec<&str> =
+            acts.iter().filter_map(|act| split_time(act)?.1.split('.').next()).collect();
+        let row = |(verb, _): (&str, String)| {
+            let count = verbs.iter().filter(|it| **it == verb).count();
+            // Repairs are free, but delivering a message that was not held repairs nothing.
+            let is_free = is_repair(verb) && (verb != "deliver" || verbs.contains(&"hold"));
+            (count > 0 && !is_free).then(|| BudgetRow::new(verb, count))
+        };
+        budget_verbs(session).into_iter().filter_map(row).collect()
+    }
+}
+
+/// Returns the most telling difference that the solution makes: a guarantee that it breaks, one
+/// that it secures, or a metric that it changes.
+fn suggested_goal(Runs { start, solution }: &Runs) -> Option<GoalRow> {
+    let gained = |kind: GoalKind, is_met: fn(&Verdict) -> bool| {
+        let is_new = |it: &&Verdict| is_met(it) && !verdict(start, it.name).is_some_and(is_met);
+        let best = solution.statements().most_important(solution.verdicts.iter().filter(is_new))?;
+        Some(GoalRow::new(kind, best.id.unwrap_or(best.name)))
+    };
+    gained(GoalKind::Break, |it| matches!(it.standing, Standing::Broken(..)))
+        .or_else(|| gained(GoalKind::Keep, is_kept))
+        .or_else(|| changed_metric(start, solution))
+}
+
+fn is_kept(verdict: &Verdict) -> bool {
+    verdict.promised.is_ok() && matches!(verdict.standing, Standing::Held | Standing::Reached(_))
+}
+
+/// Returns a bound that separates the two runs. Only metrics that the pattern can put into words
+/// are considered, because the others, such as message counts, change with every intervention.
+fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
+    solution.metrics.iter().find_map(|metric| {
+        solution.statements().quantity(metric.name)?;
+        let before = start.metrics.iter().find(|it| it.name == metric.name)?.value;
+        let after = metric.value?;
+        let (kind, bound) = match before {
+            Some(before) if after.ceil() < before => (GoalKind::Most, after.ceil()),
+            _ if before.is_none_or(|before| before < after.floor()) => {
+                (GoalKind::Least, after.floor())
+            }
+            _ => return None,
+        };
+        Some(GoalRow { amount: bound.to_string(), ..GoalRow::new(kind, metric.name) })
+    })
+}

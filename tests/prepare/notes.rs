@@ -1,0 +1,159 @@
+//! Writing notes, and reading a run that has them.
+
+use super::{Author, STALE, open};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::session::draft::Drafts;
+use patternscope::session::notes::{LETTERS_MAX, NOTES_MAX};
+use patternscope::session::{Action, Session};
+
+fn events(session: &Session) -> Vec<u32> {
+    session.notes().iter().map(|note| note.at).collect()
+}
+
+/// Presses the main button until the run ends, and returns the events at which playback stops.
+fn stops(mut session: Session) -> Vec<u32> {
+    let (catalog, mut stops) = (catalog(), Vec::new());
+    while session.cursor < session.trace.last() {
+        session = session.update(&catalog, Action::Onward);
+        while session.playing {
+            session = session.update(&catalog, Action::Tick);
+        }
+        stops.push(session.cursor);
+    }
+    stops
+}
+
+#[test]
+fn notes_are_added_edited_moved_and_restored() {
+    let mut author = Author::new("quorum");
+    author.note(9, "Second");
+    author.note(3, "First ");
+    assert_eq!(author.texts(), ["First ", "Second"], "the text stays as typed");
+    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "a & b + <c> #1?".into());
+    author.act(Action::Go(5));
+    author.edit(|draft, session| draft.note_mut(1).expect("a note").move_to(session));
+    author.edit(|draft, _| draft.remove_note(0));
+    assert_eq!(events(&author.student()), [5]);
+    author.edit(|draft, _| draft.restore_note());
+    assert_eq!((events(&author.session), author.session.cursor), (vec![5, 9], 5));
+    assert_eq!(author.student().notes()[1].text, "a & b + <c> #1?");
+}
+
+#[test]
+fn the_link_opens_before_every_note() {
+    for run in ["quorum", "quorum?seed=1", "quorum?select=B&at=20", STALE] {
+        for (event, hides_story) in [(0, false), (0, true), (7, false), (7, true)] {
+            let mut author = Author::new(run);
+            author.note(event, "Look");
+            author.act(Action::End);
+            author.edit(|draft, _| draft.hides_story = hides_story);
+            let student = author.student();
+            assert!(student.cursor <= event.min(student.trace.opening), "{}", student.link);
+            assert_eq!((student.selected, student.hides_story()), (None, hides_story));
+        }
+    }
+}
+
+#[test]
+fn a_hidden_story_leaves_only_the_notes() {
+    let (catalog, session) = (catalog(), open("quorum?note=no-story&note=4.One&note=15.Two"));
+    assert_eq!((session.complaints().count(), session.until()), (0, Some(0)));
+    assert_eq!(session.trace.digest(), open("quorum").trace.digest());
+    assert_eq!(stops(session.clone()), [4, 15, session.trace.last()]);
+    for event in 0..=session.trace.last() {
+        let now = session.update(&catalog, Action::Go(event));
+        assert!(now.part().is_none() && now.question().is_none(), "{event}");
+        assert_eq!(now.notes_now().is_empty(), event < 4);
+    }
+    let end = session.update(&catalog, Action::End);
+    assert_eq!(end.update(&catalog, Action::Beat(-1)).cursor, 15);
+    assert!(!end.update(&catalog, Action::Onward).is_closed());
+    assert!(session.update(&catalog, Action::Notes(Vec::new())).hides_story());
+}
+
+#[test]
+fn a_chapter_does_not_end_before_its_notes() {
+    let storyboard = open("quorum").storyboard().expect("chapters");
+    for chapter in storyboard.chapters {
+        let link = chapter.link("quorum");
+        let last = open(&link.address()).trace.last();
+        let link = Link { notes: vec![format!("{last}.Finally")], ..link };
+        assert_eq!(stops(open(&link.address())).last(), Some(&last), "{link}");
+    }
+}
+
+#[test]
+fn a_note_keeps_its_moment_when_the_run_changes() {
+    let mut author = Author::new(STALE);
+    let read =
+        author.session.trace.acts.iter().filter_map(|act| act.event).max().expect("the read");
+    author.note(read, "The read");
+    author.act(Action::Insert("2ms.pause.C".to_string()));
+    let event = events(&author.session)[0];
+    assert_ne!(event, read);
+    assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
+    author.act(Action::RemoveAct(3));
+    assert_eq!(events(&author.session), [read]);
+}
+
+#[test]
+fn going_back_keeps_notes_that_were_written_since() {
+    let mut author = Author::new("quorum?seed=1");
+    author.note(2, "Before");
+    let before = author.session.link.clone();
+    author.act(Action::Insert("30ms.crash.C".to_string()));
+    author.note(4, "After");
+    author.visit(before);
+    assert_eq!(author.texts(), ["Before", "After"]);
+    author.act(Action::Reset);
+    assert_eq!(author.session.notes().len(), 2);
+}
+
+#[test]
+fn input_past_a_limit_is_reported_and_kept() {
+    let mut author = Author::new("quorum");
+    let long = "é".repeat(LETTERS_MAX + 1);
+    author.note(1, &long);
+    assert!(author.review().link.is_err());
+    assert_eq!(author.texts(), [long.as_str()]);
+    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "é".repeat(LETTERS_MAX));
+    author.edit(|draft, _| draft.hides_story = true);
+    for _ in 0..NOTES_MAX {
+        author.note(2, "More");
+    }
+    assert_eq!(author.drafts.current.new_note, "More");
+    assert_eq!(author.student().notes().len(), NOTES_MAX);
+}
+
+#[test]
+fn a_replaced_draft_can_be_restored() {
+    let mut author = Author::new(STALE);
+    author.note(2, "Mine");
+    author.visit(Link::parse("quorum?n=4&note=3.Theirs"));
+    assert_eq!(author.texts(), ["Theirs"]);
+    let run = author.drafts.restore(&author.session).expect("an earlier draft");
+    // The page draws once more before the address changes.
+    author.settle();
+    author.visit(run);
+    assert_eq!((author.texts(), author.session.link.acts.len()), (vec!["Mine"], 3));
+    author.drafts.clear(&author.session);
+    author.settle();
+    assert!(author.session.notes().is_empty());
+    let run = author.drafts.restore(&author.session).expect("the cleared draft");
+    author.visit(run);
+    assert_eq!(author.texts(), ["Mine"]);
+}
+
+#[test]
+fn a_stored_draft_continues_in_its_own_run_only() {
+    let mut author = Author::new(STALE);
+    author.note(2, "Mine");
+    author.edit(|draft, _| draft.new_note = "Half a th".to_string());
+    let mut stored = Drafts::from_text(&author.drafts.to_text()).expect("its own text");
+    stored.resume(&open(&author.session.link.address()));
+    assert_eq!(stored, author.drafts);
+    stored.resume(&open("quorum?n=4"));
+    assert!(!stored.current.has_work() && stored.has_earlier());
+    assert_eq!(Drafts::from_text("{\"current\":7"), None);
+}

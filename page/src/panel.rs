@@ -1,4 +1,4 @@
-//! What every panel is given: the session, and a way to ask for something.
+//! The properties that all panels share: the session and a callback for actions.
 
 use patternscope::session::{Action, Lit, Session};
 use patternscope::view::Target;
@@ -8,31 +8,31 @@ use yew::prelude::*;
 /// The properties of a panel.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Panel {
-    /// What the learner is doing.
+    /// The current session.
     pub session: Rc<Session>,
-    /// Takes what somebody wants done.
+    /// Dispatches an action.
     pub send: Callback<Action>,
 }
 
 impl Panel {
-    /// A click that asks for `action`.
+    /// Returns a click handler that dispatches `action`.
     pub fn on(&self, action: Action) -> Callback<MouseEvent> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(action.clone()))
     }
 }
 
-/// How a part of a panel stands for a thing: pointing at it marks that thing in every view, and
-/// it is marked when the thing is pointed at elsewhere.
-pub struct Stands {
+/// Linked highlighting for an element that represents a node, message or event. Hovering over the
+/// element highlights its target in every view, and vice versa.
+pub struct Highlight {
     pub enter: Callback<PointerEvent>,
     pub leave: Callback<PointerEvent>,
     pub class: Option<&'static str>,
 }
 
 impl Panel {
-    /// How a part stands for `target`; for nothing when there is none.
-    pub fn stands_for(&self, target: Option<Target>) -> Stands {
+    /// Returns the highlighting for `target`, which does nothing for `None`.
+    pub fn highlight(&self, target: Option<Target>) -> Highlight {
         let lit = target.and_then(|target| self.session.lit(target));
         let send = self.send.clone();
         let enter = Callback::from(move |event: PointerEvent| {
@@ -50,13 +50,13 @@ impl Panel {
             Lit::Selected => "lit selected",
             Lit::Hovered => "lit",
         });
-        Stands { enter, leave, class }
+        Highlight { enter, leave, class }
     }
 }
 
 /// A small button that goes to an event.
 pub fn go_to(panel: &Panel, event: u32) -> Html {
-    let Stands { enter, leave, class } = panel.stands_for(Some(Target::Event(event)));
+    let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
         <button class={classes!("inline", "mono", class)} onclick={panel.on(Action::Go(event))}
             onpointerenter={enter} onpointerleave={leave}>
@@ -65,16 +65,15 @@ pub fn go_to(panel: &Panel, event: u32) -> Html {
     }
 }
 
-/// A part of the page that depends on the experiment alone: it is not drawn again while the run is
-/// played.
+/// A view that depends only on the experiment, so it is not re-rendered while the run plays.
 #[derive(Properties, Clone)]
-pub struct Still {
+pub struct MemoProps {
     pub panel: Panel,
     pub part: fn(&Panel) -> Html,
 }
 
-impl PartialEq for Still {
-    fn eq(&self, other: &Still) -> bool {
+impl PartialEq for MemoProps {
+    fn eq(&self, other: &MemoProps) -> bool {
         let (mine, others) = (&self.panel.session, &other.panel.session);
         std::ptr::fn_addr_eq(self.part, other.part)
             && Rc::ptr_eq(&mine.trace, &others.trace)
@@ -82,8 +81,8 @@ impl PartialEq for Still {
     }
 }
 
-/// Draws such a part.
+/// Renders a view only when the experiment changes.
 #[component]
-pub fn Steady(props: &Still) -> Html {
+pub fn Memo(props: &MemoProps) -> Html {
     (props.part)(&props.panel)
 }

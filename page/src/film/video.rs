@@ -1,57 +1,58 @@
-//! A film as a video: the browser records the canvas while the film plays on it.
+//! Exports a film as a video by recording the canvas while the film plays on it.
 
-use super::make::{Order, Stopped, pause, visible};
-use super::picture::Studio;
+use super::frame::Renderer;
 use super::plan::Plan;
 use super::recording::Recording;
+use super::settings::{CancelFlag, Settings};
+use crate::browser::{pause, visible};
 use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};
 
-/// What presentations open comes first.
+/// MIME types, with those that presentation software can open first.
 const KINDS: [&str; 4] =
     ["video/mp4;codecs=avc1.42E01F", "video/webm;codecs=vp9", "video/webm", "video/mp4"];
-/// A video has at most about so many bits in a second for each pixel of a picture.
+/// Approximate maximum bit rate per pixel, in bits per second.
 const BITS: f64 = 1.0;
-/// So often a picture that stands is drawn again, in ms: recorders leave out the last one.
+/// Interval for redrawing a static frame, in ms, because recorders drop the last frame.
 const AGAIN_MS: f64 = 250.0;
 
-/// What the browser can record; `None` when it cannot.
+/// Returns the first MIME type that the browser can record, if any.
 pub fn kind() -> Option<&'static str> {
     let there = js_sys::Reflect::has(&js_sys::global(), &"MediaRecorder".into());
     let records = |kind: &&&str| MediaRecorder::is_type_supported(kind);
     KINDS.iter().filter(|_| there == Ok(true)).find(records).copied()
 }
 
-/// How its name ends.
+/// Returns the file extension for a MIME type.
 pub fn ending(kind: &str) -> &'static str {
     if kind.starts_with("video/mp4") { "mp4" } else { "webm" }
 }
 
-fn bits(order: &Order) -> f64 {
-    let (width, height) = order.size.pixels();
+fn bits(settings: &Settings) -> f64 {
+    let (width, height) = settings.size.pixels();
     f64::from(width * height) * BITS
 }
 
-/// At most about so many bytes.
-pub fn most(order: &Order, ms: u32) -> usize {
-    (bits(order) / 8.0 * f64::from(ms) / 1_000.0) as usize
+/// Returns the approximate maximum file size, in bytes.
+pub fn most(settings: &Settings, ms: u32) -> usize {
+    (bits(settings) / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
 
 /// Plays the film once and records it. Returns `None` if the user stopped it, and an error if the
 /// recording failed or is empty.
 pub async fn record(
-    order: &Order,
+    settings: &Settings,
     plan: &Plan,
-    stopped: &Stopped,
-    told: &dyn Fn(f64),
+    stopped: &CancelFlag,
+    notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
     let kind = kind().ok_or(JsValue::NULL)?;
-    let studio = Studio::new(&order.session, order.size, order.from, order.to)?;
+    let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     let options = MediaRecorderOptions::new();
     options.set_mime_type(kind);
-    options.set_video_bits_per_second(bits(order) as u32);
-    let stream = studio.canvas.capture_stream()?;
+    options.set_video_bits_per_second(bits(settings) as u32);
+    let stream = renderer.canvas.capture_stream()?;
     let recorder =
         MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options)?;
     let recording = Recording::of(&recorder);
@@ -60,14 +61,14 @@ pub async fn record(
     let mut due = 0.0;
     let mut shots = plan.shots.iter().peekable();
     while let Some(shot) = shots.next() {
-        // A browser that draws slowly leaves out pictures: the film takes as long as announced.
+        // Drop frames if the browser draws slowly, so that the film keeps its announced duration.
         let is_late = played > 0.0 && due + f64::from(shot.ms) < Date::now();
         if is_late && shot.passes() && shots.peek().is_some() {
             due += f64::from(shot.ms);
             played += f64::from(shot.ms);
             continue;
         }
-        studio.draw(*shot, &plan.caption(shot)).await?;
+        renderer.draw(*shot, &plan.caption(shot)).await?;
         if played == 0.0 {
             recorder.start()?;
             due = Date::now();
@@ -77,7 +78,7 @@ pub async fn record(
             recording.check()?;
             let left = due - Date::now();
             if !visible() {
-                // Browsers let hidden pages sleep: the film waits.
+                // Browsers throttle hidden tabs, so pause the recording.
                 recorder.pause()?;
                 while !visible() && !stopped.get() {
                     pause(AGAIN_MS).await;
@@ -89,13 +90,13 @@ pub async fn record(
                 break;
             }
             pause(left.min(AGAIN_MS)).await;
-            studio.again()?;
+            renderer.again()?;
         }
         if stopped.get() {
             return Ok(None);
         }
         played += f64::from(shot.ms);
-        told(played / whole);
+        notify(played / whole);
     }
     let file = recording.finish(kind.split(';').next().unwrap_or(kind)).await;
     if stopped.get() { Ok(None) } else { file.map(Some) }

@@ -1,5 +1,5 @@
-//! The stage: who is there, what they keep, what is on its way. A line drawn across it splits the
-//! network.
+//! The stage, which shows the nodes, their state and the messages in flight. Drawing a line across
+//! it partitions the network.
 
 mod animation;
 pub mod caption;
@@ -14,14 +14,14 @@ mod scene;
 pub mod toolbar;
 mod verdict;
 
-use crate::later::{Later, Part};
-use crate::motion::{Layer, Player};
+use crate::lazy::{Lazy, Part};
 use crate::panel::Panel;
-use crate::widgets::gesture::{Drag, Phase, Pick, Wishes};
+use crate::widgets::gesture::{Drag, Gestures, Phase, Pick};
+use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use key_settings::key_settings;
-use partition_gesture::{Knife, choice, drawn};
+use partition_gesture::{CutLine, choice, drawn};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::{Side, aside, beside};
@@ -31,23 +31,23 @@ use std::rc::Rc;
 use verdict::VerdictBanner;
 use yew::prelude::*;
 
-/// About how large the toolbar of what is selected is, and that of a line.
+/// Approximate size of the menu for a selection or a partition line.
 const TOOLBAR: (f64, f64) = (470.0, 44.0);
 /// The smallest text that a scene should have on a screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
-/// Cards are at most so many times as large as usual.
+/// Maximum zoom of the cards.
 const LARGEST: f64 = 1.5;
 
-/// The properties of a drawing's panel.
+/// The properties that the stage and the diagram share.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
     pub send: Callback<Action>,
     pub player: Player,
-    /// Shows the state of what is selected.
+    /// Opens the inspector for the selection.
     #[prop_or_default]
     pub inspect: Callback<()>,
-    /// Whose lanes the diagram shows, when somebody has chosen them.
+    /// The nodes whose lanes the diagram shows, if the user has chosen them.
     #[prop_or_default]
     pub lanes: Option<Rc<[NodeId]>>,
     /// The size that a scene's smallest text should have at least, in CSS pixels.
@@ -56,7 +56,7 @@ pub struct Props {
 }
 
 impl Props {
-    /// What is asked for when something is pointed at.
+    /// Returns the callback that dispatches hover changes.
     pub fn pointing(&self) -> Callback<Option<Target>> {
         let (send, hovered) = (self.send.clone(), self.session.hovered);
         Callback::from(move |target| {
@@ -66,7 +66,7 @@ impl Props {
         })
     }
 
-    /// What ordinary panels are given.
+    /// Returns the properties for an ordinary panel.
     pub fn panel(&self) -> Panel {
         Panel { session: self.session.clone(), send: self.send.clone() }
     }
@@ -78,7 +78,7 @@ pub fn Stage(props: &Props) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room);
     let session = &props.session;
-    let line = use_state(|| None::<Knife>);
+    let line = use_state(|| None::<CutLine>);
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), session.link.experiment(), session.cursor);
     let rooms = Room::fitting(width, height, props.text_px);
@@ -110,7 +110,7 @@ pub fn Stage(props: &Props) -> Html {
             {
                 return send.emit(Action::Beside(node, Some(other)));
             }
-            // A second click takes the selection back.
+            // A second click deselects.
             send.emit(Action::Select(if target == selected { None } else { target }));
         })
     };
@@ -118,8 +118,8 @@ pub fn Stage(props: &Props) -> Html {
         let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
         let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
-            // A scene leaves little empty ground, so there a line may start on a node.
-            if target.is_some() && fitted.is_none() || phase == Phase::GivenUp {
+            // A scene has little empty space, so there a line may start on a node.
+            if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
                 return line.set(None);
             }
             let sides = match &fitted {
@@ -128,14 +128,14 @@ pub fn Stage(props: &Props) -> Html {
             };
             let parts = !sides.0.is_empty() && !sides.1.is_empty();
             let done = phase == Phase::Dropped;
-            line.set((parts || !done).then_some(Knife { from, to, sides, done }));
+            line.set((parts || !done).then_some(CutLine { from, to, sides, done }));
         })
     };
-    let wishes = Wishes { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
+    let gestures = Gestures { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
     let menu = toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
-    // Near what is selected, where it covers least.
+    // Place the menu near the selection, where it covers the least.
     let place = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => fitted.menu(target, menu),
         (Some(Target::Node(node)), None) if measured => {
@@ -152,10 +152,10 @@ pub fn Stage(props: &Props) -> Html {
         <VerdictBanner ..panel.clone() />
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={room}>
             if let Some(fitted) = fitted {
-                <SceneView session={session.clone()} {fitted} {wishes} />
+                <SceneView session={session.clone()} {fitted} {gestures} />
             } else if measured {
                 <Drawing scene={topology(&session.trace, session.cursor, &options)} {zoom}
-                    layer={Layer::Stage} player={props.player.clone()} {wishes}
+                    layer={Layer::Stage} player={props.player.clone()} {gestures}
                     reachable={true} />
             }
             if line.is_none() && session.selected.is_none() && session.cursor == 0
@@ -172,8 +172,19 @@ pub fn Stage(props: &Props) -> Html {
                 { choice(&panel, knife, side, line.setter()) }
             }
         } else if session.selected.is_some() {
-            <Later part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
+            <Lazy part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
         }
         </>
     }
+}
+
+/// Returns the class of a chapter that does not show the pattern's mechanism yet.
+pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
+    let chapter = session.part().and(session.chapter());
+    chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
+}
+
+/// Returns the CSS variable that sizes the diagram by its number of lanes.
+pub fn lanes(session: &Session) -> String {
+    format!("--lanes:{}", session.trace.cast.len())
 }

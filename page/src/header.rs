@@ -3,7 +3,7 @@
 use crate::browser::window;
 use crate::help::Help;
 use crate::keys::use_keys;
-use crate::lazy::{Part, lazy};
+use crate::lazy::{Lazy, Part};
 use crate::panel::Panel;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
@@ -26,6 +26,8 @@ pub struct Modes {
     pub browsing: Option<Choice>,
     pub browse: Callback<Option<Choice>>,
     pub present: Callback<()>,
+    /// Opens the editor of notes and exercises.
+    pub prepare: Callback<()>,
 }
 
 /// The top of a pattern's page.
@@ -42,7 +44,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             { mode_tabs(panel, modes) }
             <span class="space"></span>
             <PresentButton present={modes.present.clone()} />
-            { lazy(Part::Share, panel) }
+            <Lazy part={Part::Share(panel.clone(), modes.prepare.clone())} />
             <Help />
             <ThemeButton />
         </header>

@@ -69,8 +69,12 @@ pub enum Part {
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),
-    /// The share dialog.
-    Share(Panel),
+    /// The share dialog, with the callback that opens the editor.
+    Share(Panel, Callback<()>),
+    /// The editor of notes and exercises, with the callback that closes it.
+    Editor(Panel, Callback<()>),
+    /// The goals of a custom exercise.
+    Goals(Panel),
     /// The log viewer, which is a separate chunk (page/src/logs).
     Log(AppContext),
     /// The log viewer's export buttons.
@@ -118,7 +122,7 @@ pub fn Lazy(Props { part }: &Props) -> Html {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // The user has not asked for these, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
-        (_, Part::Share(_)) => html! {
+        (_, Part::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },
         (LoadState::Loading, _) => html! {

@@ -24,7 +24,7 @@ use super::story::{self, Column};
 use super::transport::transport;
 use super::widgets::forms::node_lists;
 use super::widgets::icon::icon;
-use crate::lazy::{Part, lazy};
+use crate::lazy::{Lazy, Part, lazy};
 use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
 
@@ -35,6 +35,7 @@ pub fn Page(props: &Props) -> Html {
     let open = use_state(|| None::<Which>);
     let browsing = use_state(|| None::<Choice>);
     let presenting = use_state(|| false);
+    let preparing = use_state(|| false);
     let diagram = use_state(|| "auto");
     // Until the reader chooses, the whole algorithm is open where its switches matter.
     let chosen_code = use_state(|| None::<bool>);
@@ -56,6 +57,15 @@ pub fn Page(props: &Props) -> Html {
     };
     let choose_code =
         use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
+    let prepare = {
+        let (preparing, browsing, room) = (preparing.setter(), browsing.setter(), room.setter());
+        use_callback((), move |(), ()| {
+            preparing.set(true);
+            browsing.set(None);
+            room.set("story");
+        })
+    };
+    let close_editor = use_callback(preparing.setter(), |(), preparing| preparing.set(false));
     use_answers(session, &panel);
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
@@ -77,8 +87,9 @@ pub fn Page(props: &Props) -> Html {
     let modes = Modes {
         browsing: *browsing,
         browse: Callback::from({
-            let (browsing, room) = (browsing.setter(), room.setter());
+            let (browsing, room, close) = (browsing.setter(), room.setter(), close_editor.clone());
             move |on| {
+                close.emit(());
                 browsing.set(on);
                 room.set("story");
             }
@@ -87,8 +98,10 @@ pub fn Page(props: &Props) -> Html {
             let presenting = presenting.setter();
             move |()| presenting.set(true)
         }),
+        prepare,
     };
-    if session.is_closed() && browsing.is_none() {
+    let shows_story = browsing.is_none() && !*preparing;
+    if session.is_closed() && shows_story {
         return html! {
             <div class="lab closed">{ header(&panel, &modes) }{ lazy(Part::Closing, &panel) }</div>
         };
@@ -99,10 +112,11 @@ pub fn Page(props: &Props) -> Html {
         charted.then_some("charted"),
         is_staged.then_some("staged"),
         (is_staged && session.storyboard().is_some()).then_some("scenic"),
-        (session.part().is_some() && browsing.is_none()).then_some("chaptered"),
+        (session.part().is_some() && shows_story).then_some("chaptered"),
+        preparing.then_some("preparing"),
         hides_mechanism(session),
     );
-    let asked = session.question().is_some();
+    let asked = session.question().is_some() && !*preparing;
     let tab = |(name, label): (&'static str, &'static str)| {
         let (here, room, open, now) = (*room == name, room.setter(), open.setter(), *open);
         let onclick = move |_: MouseEvent| {
@@ -118,8 +132,9 @@ pub fn Page(props: &Props) -> Html {
                 {onclick}>{ label }</button>
         }
     };
+    let column = if *preparing { "Prepare" } else { "Story" };
     let rooms = [
-        Some(("story", if asked { "Question" } else { "Story" })),
+        Some(("story", if asked { "Question" } else { column })),
         is_staged.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         charted.then_some(("chart", "Chart")),
@@ -130,14 +145,17 @@ pub fn Page(props: &Props) -> Html {
         <div class={lab} data-room={*room} data-panel={opened} style={lanes(session)}
             data-code={if is_whole { "whole" } else { "handler" }} data-diagram={*diagram}>
             { header(&panel, &modes) }
-            <aside class="left" aria-label="Story">
+            <aside class="left" aria-label={column}>
                 { match *browsing {
                     Some(Choice::Experiments) => lazy(Part::Experiments, &panel),
                     Some(Choice::Exercises) => lazy(Part::Exercises, &panel),
+                    None if *preparing => html! {
+                        <Lazy part={Part::Editor(panel.clone(), close_editor)} />
+                    },
                     None => html! { <Column ..panel.clone() /> },
                 } }
                 if is_staged {
-                    <div class="side base" hidden={browsing.is_some() && *room != "code"}>
+                    <div class="side base" hidden={!shows_story && *room != "code"}>
                         <Listing panel={panel.clone()} shown={*room == "code"} {is_whole}
                             choose={choose_code} />
                     </div>
@@ -219,7 +237,11 @@ fn embedded(props: &Props, part: Embed) -> Html {
         <div {class} style={lanes(session)}>
             if let Some(exercise) = exercise {
                 <section class="task" aria-label="Exercise" data-test="task">
-                    <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+                    if exercise.is_own() {
+                        { &exercise.task }{ lazy(Part::Goals, &panel) }
+                    } else {
+                        <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+                    }
                 </section>
             }
             <main class="middle">
@@ -228,7 +250,10 @@ fn embedded(props: &Props, part: Embed) -> Html {
                 { caption(&panel) }
                 { match part {
                     Embed::Run | Embed::Chart => html! {
-                        <>{ story::notes(&panel) }<Diagram ..props.clone() /></>
+                        <>
+                            { story::announcement(&panel) }{ story::notes(&panel) }
+                            <Diagram ..props.clone() />
+                        </>
                     },
                     Embed::Story => html! {
                         <div class="column">{ story::current_part(&panel, &session.page()) }</div>

@@ -98,7 +98,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let text_px = if is_wide { SCENE_TEXT_PX } else { run.text_px };
     // Without a story, the sentence about the current event takes its place.
     let is_free = is_wide && session.story.is_some() && session.notes_now().is_empty();
-    let title = session.experiment().map(|experiment| experiment.title);
+    let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     let title = title.or(is_free.then_some(session.declared.about.title));
     html! {
         <div class={classes!("lecture", class, hides_mechanism(session))}
@@ -115,7 +115,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
             <aside ref={speech} class="speech" aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>
-                } else if session.story.is_none() {
+                } else if session.story.is_none() && !session.hides_story() {
                     { progress(&panel, &page) }
                 }
                 if is_free {

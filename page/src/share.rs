@@ -4,7 +4,7 @@
 //! click outside closes the dialog. It shares the session as it was when it opened.
 
 use crate::browser::window;
-use crate::exercise::editor::{Draft, Make};
+use crate::exercise::editor::is_custom_exercise;
 use crate::film::Film;
 use crate::panel::Panel;
 use crate::save::{self, File};
@@ -100,12 +100,17 @@ const FILES: &[(&str, &[Button])] = &[
     ),
 ];
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    /// Opens the editor of notes and exercises.
+    pub prepare: Callback<()>,
+}
+
 /// The button, and the dialog that it opens.
 #[component]
-pub fn Share(panel: &Panel) -> Html {
+pub fn Share(Props { panel, prepare }: &Props) -> Html {
     let open = use_state(|| None::<Open>);
-    // The draft outlives the dialog, because the user closes it to move between notes.
-    let (making, draft) = (use_state(|| false), use_state(Draft::default));
     let dialog = use_node_ref();
     use_own_keys(open.is_some());
     {
@@ -141,6 +146,15 @@ pub fn Share(panel: &Panel) -> Html {
             }
         }
     };
+    // The editor cannot take the focus until the modal dialog is closed.
+    let prepare = {
+        let dialog = dialog.clone();
+        prepare.reform(move |_: MouseEvent| {
+            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
+                dialog.close();
+            }
+        })
+    };
     // Disable the page's shortcuts in the dialog, but keep the browser's default handling.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
@@ -149,16 +163,10 @@ pub fn Share(panel: &Panel) -> Html {
                 aria-expanded={if open.is_some() { "true" } else { "false" }} {onclick}>
                 { "Share" }
             </button>
-            <dialog ref={dialog} class={classes!("sharing", making.then_some("wide"))}
+            <dialog ref={dialog} class="sharing"
                 aria-labelledby="share-title" data-test="shared" {onclose} onclick={close}
                 {onkeydown}>
-                if open.is_some() && *making {
-                    <Make panel={panel.clone()} draft={(*draft).clone()}
-                        drafted={Callback::from(move |next| draft.set(next))}
-                        back={Callback::from(move |()| making.set(false))} />
-                } else {
-                    { menu(&open, &making) }
-                }
+                { menu(&open, prepare) }
             </dialog>
         </div>
     }
@@ -195,11 +203,15 @@ fn is_some(element: Option<Element>) -> bool {
     element.is_some()
 }
 
-fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> Html {
+fn menu(state: &UseStateHandle<Option<Open>>, prepare: Callback<MouseEvent>) -> Html {
     let Some(open) = state.as_ref() else {
         return Html::default();
     };
-    let making = making.setter();
+    let prepare_label = if is_custom_exercise(&open.session) {
+        "Edit this exercise"
+    } else {
+        "Prepare this run for others: exercise, notes"
+    };
     let rows = FILES.iter().map(|(name, buttons)| row(state, open, name, buttons));
     html! {
         <div class="inside">
@@ -215,9 +227,8 @@ fn menu(state: &UseStateHandle<Option<Open>>, making: &UseStateHandle<bool>) -> 
             { row(state, open, "", EMBED) }
             <h3>{ "For a course" }</h3>
             <div class="row">
-                <button class="button small" data-test="prepare"
-                    onclick={move |_: MouseEvent| making.set(true)}>
-                    { "Prepare this run for others: exercise, notes" }</button>
+                <button class="button small" data-test="prepare" onclick={prepare}>
+                    { prepare_label }</button>
             </div>
             <h3>{ "Save" }</h3>
             { for rows }

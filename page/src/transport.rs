@@ -129,7 +129,8 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
     let known = session.until().unwrap_or(trace.last());
-    let beats: Vec<u32> = trace.beats.iter().filter_map(|told| told.at).collect();
+    let parts = trace.beats.iter().filter_map(|told| told.at).filter(|_| !session.hides_story());
+    let beats: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         // Do not reveal violations that the reader has not reached.

@@ -3,6 +3,8 @@
 use crate::algorithm::tree::TreePanel;
 use crate::algorithm::without::Without;
 use crate::diagram::findings::findings;
+use crate::exercise::editor::Editor;
+use crate::exercise::goals::goals;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::help;
@@ -55,7 +57,11 @@ fn inside(part: &Part) -> Html {
         Part::Keys => help::map(),
         Part::Progress(session) => html! { <SaveProgress session={session.clone()} /> },
         Part::Print(panel) => html! { <Print ..panel.clone() /> },
-        Part::Share(panel) => html! { <Share ..panel.clone() /> },
+        Part::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
+        Part::Editor(panel, close) => html! {
+            <Editor key={panel.session.trace.pattern} panel={panel.clone()} {close} />
+        },
+        Part::Goals(panel) => goals(panel),
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
         Part::Log(_) => Html::default(),
     }

@@ -174,7 +174,11 @@ impl App {
         // An unchanged trace implies the same experiment, which saves comparing long links.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
         if matches!(action, Action::Open(_)) {
-            // The action came from the address, which is already up to date.
+            // The action came from the address, which is already up to date, or from the editor,
+            // which changes only the notes.
+            if !rerun && next.link.notes != session.link.notes {
+                self.address.replace_soon(&next.address());
+            }
         } else if next.is_closed() != session.is_closed() {
             // The closing page gets its own entry, so that Back returns to the last event.
             self.address.push(&next.address(), &action);

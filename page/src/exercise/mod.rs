@@ -2,6 +2,7 @@
 
 pub mod editor;
 mod fewer;
+pub mod goals;
 pub mod grading;
 pub mod list;
 pub mod solve;

@@ -94,6 +94,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
             </p>
             <h2>{ title }</h2>
             <p data-test="task">{ &exercise.task }</p>
+            { super::goals::goals(panel) }
             if let Some(why) = exercise.wrong.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
                 </span></p>

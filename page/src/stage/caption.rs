@@ -67,7 +67,11 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
 /// Returns text for screen readers: the story, question, verdicts and running line at this event.
 fn beside(session: &Session) -> String {
     let mut all = String::new();
+    for note in session.notes().iter().filter(|note| note.at == session.cursor) {
+        all.push_str(&format!(" Note from the link: {}", note.text));
+    }
     let told = session.trace.beats.iter().filter(|told| told.at == Some(session.cursor));
+    let told = told.filter(|_| !session.hides_story());
     for told in told.filter(|told| session.part().is_none_or(|part| part.id == told.name)) {
         all.push_str(&format!(" {}: {}", told.title, told.text));
     }

@@ -4,6 +4,7 @@ pub mod about;
 mod chapters;
 pub mod closing;
 pub mod experiments;
+mod notes;
 mod notices;
 mod paragraph;
 pub mod question;
@@ -24,6 +25,8 @@ use patternscope::view::Target;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
+
+pub use notes::{announcement, notes};
 
 /// Height of the progress bars above a part on a phone, in pixels.
 const PROGRESS: f64 = 64.0;
@@ -52,6 +55,8 @@ fn Story(panel: &Panel) -> Html {
             show(".verdict", (0.0, 12.0));
         }
     });
+    let note = session.notes_now().first().map(|note| note.at);
+    use_effect_with(note, |_| show(".column .own-note", (0.0, 12.0)));
     // Notices about a change appear above the story.
     use_effect_with(session.link.experiment(), |_| show(".notice", (0.0, 0.0)));
     html! {
@@ -59,7 +64,7 @@ fn Story(panel: &Panel) -> Html {
             <div class="column" data-test="story">
                 { way_back() }
                 { notices::notices(panel) }
-                if session.exercise.is_none() {
+                if session.exercise.is_none() && !session.hides_story() {
                     <Memo panel={panel.clone()}
                         part={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
@@ -67,8 +72,11 @@ fn Story(panel: &Panel) -> Html {
                     { free(panel, &page) }
                     { notes(panel) }
                 } else if session.exercise.is_some() {
+                    { announcement(panel) }
                     { notes(panel) }
                     { lazy(Part::Solve, panel) }
+                } else if session.hides_story() {
+                    { current_part(panel, &page) }
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
@@ -122,31 +130,29 @@ fn free(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// The link author's notes for the current event, as plain text with an attribution.
-pub fn notes(panel: &Panel) -> Html {
-    let notes = panel.session.notes_now();
-    html! {
-        if !notes.is_empty() {
-            <section class="own-note" aria-label="A note that came with the link" data-test="note">
-                { for notes.iter().map(|note| html! { <p>{ &note.text }</p> }) }
-                <small>{ "From the person who made this link, not from patternscope" }</small>
-            </section>
-        }
-    }
-}
-
 /// The current part with its question and verdicts, or the task during an exercise.
 pub fn current_part(panel: &Panel, page: &Page) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
             <section class="telling" aria-label="Exercise">
-                <h2>{ &exercise.title }</h2>
+                { announcement(panel) }
+                <h2>{ if exercise.is_own() { "Your task" } else { &exercise.title } }</h2>
                 <p>{ &exercise.task }</p>
+                if exercise.is_own() { { lazy(Part::Goals, panel) } }
                 { notes(panel) }
             </section>
         };
     }
     let about = panel.session.declared.about;
+    if panel.session.hides_story() {
+        return html! {
+            <section class="telling" aria-label="Notes">
+                <h2>{ about.title }</h2>
+                { announcement(panel) }
+                { notes(panel) }
+            </section>
+        };
+    }
     let part = |part: &&NarratedPart| {
         html! {
             <>
@@ -158,6 +164,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     };
     html! {
         <section class="telling" aria-label="The story so far">
+            { announcement(panel) }
             if page.parts.is_empty() && page.number == 0 {
                 if let Some(experiment) = panel.session.experiment() {
                     <p class="watch">{ experiment.watch }</p>
@@ -274,7 +281,8 @@ fn fold(list: &NodeRef) -> bool {
 
 /// The Back and Next buttons, which always stay in the same place.
 pub fn steps(panel: &Panel) -> Html {
-    let is_first = panel.session.cursor <= panel.session.trace.opening;
+    let session = &panel.session;
+    let is_first = session.cursor <= if session.hides_story() { 0 } else { session.trace.opening };
     html! {
         <div class="steps">
             <button class="button" data-test="beat-back" disabled={is_first}
@@ -290,20 +298,24 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
     let last = session.trace.last();
     let (asks, over) = (session.question(), session.cursor == last);
     let next = session.next_stop();
-    let more = session.stops().iter().any(|stop| stop.at == next);
+    let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
+    let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
     let words = match asks {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
         None if session.next_chapter().is_some() => "Next chapter",
         None if session.ends_chapter() => "What you have seen",
         None if session.has_another_part_here() => "Next part",
+        None if over && session.hides_story() => "Play again",
         None if over => "What you have seen",
         None if more => "Next part",
+        None if is_note => "Next note",
         None if next == last => "Play to the end",
         None => "See the answer",
     };
     let action = match asks {
         Some((part, _)) if !session.playing => Action::Guess(part.name, Guess::Skipped),
+        _ if over && session.hides_story() => Action::TogglePlay,
         _ => Action::Onward,
     };
     let class = classes!("button", "next", asks.is_none().then_some("primary"));

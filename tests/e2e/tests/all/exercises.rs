@@ -108,18 +108,22 @@ fn an_exercise_of_ones_own_goes_from_hand_to_hand() {
     lecturer.wait_for("[data-test=stage] .node");
     lecturer.click("[data-test=share]");
     lecturer.click("[data-test=prepare]");
+    lecturer.click("[data-test=make-tab-exercise]");
+    lecturer.click("[data-test=make-exercise]");
     lecturer.type_keys("[data-test=make-task]", "Find a <b>stale</b> read, please.");
-    lecturer.exec(
-        "const field = document.querySelector('[data-test=make-goal]'); \
-         field.value = 'break.fresh'; field.dispatchEvent(new Event('change', { bubbles: true }))",
-    );
     lecturer.click("[data-test=make-keep]");
-    lecturer.click("[data-test=may-read] button:last-of-type");
+    lecturer.click("[data-test=add-goal]");
+    lecturer.click("[data-test=add-budget]");
+    lecturer.exec(
+        "const field = document.querySelector('[data-test=budget-verb]'); \
+         field.value = 'read'; field.dispatchEvent(new Event('change', { bubbles: true }))",
+    );
     lecturer.click("[data-test=make-seek]");
     lecturer.wait_text("[data-test=make-check]", "It can be solved with 1");
+    lecturer.click("[data-test=make-tab-notes]");
     lecturer.type_keys("[data-test=make-note]", "Who can hear Clinic A?");
     lecturer.click("[data-test=add-note]");
-    lecturer.wait_text("[data-test=notes]", "Who can hear");
+    lecturer.wait_text("[data-test=make-tab-notes]", "Notes (1)");
     let made = lecturer.prop("[data-test=made-link]", "value").expect("a link");
     lecturer.assert_no_console_errors();
     let (_, exercise) = made.split_once("#/").expect("a link");

@@ -25,6 +25,7 @@ mod opening;
 mod page;
 mod panels;
 mod pasted;
+mod prepare;
 mod scenes;
 mod share;
 mod story;

@@ -1,0 +1,68 @@
+//! Reports whether the exercise can be solved, by the author's solution or by a search.
+
+use crate::exercise::solver::Solver;
+use crate::widgets::icon::icon;
+use patternscope::lesson::text::many;
+use patternscope::link::Link;
+use patternscope::session::draft::Solvability;
+use patternscope::session::jobs::Sought;
+use yew::prelude::*;
+
+const ALREADY: &str = "The goal is met before a student does anything. Choose another goal, or \
+    make a given intervention part of the solution.";
+
+#[derive(Properties, Clone, PartialEq)]
+pub(super) struct Props {
+    /// The exercise.
+    pub link: Link,
+    pub solvability: Solvability,
+}
+
+#[component]
+pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
+    // Editing the task or a note does not outdate a search.
+    let exercise = Link { goal: link.goal.clone(), may: link.may.clone(), ..link.experiment() };
+    let search = use_state(|| None::<(Link, Option<Sought>)>);
+    let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);
+    let notify = {
+        let (search, exercise) = (search.setter(), exercise.clone());
+        Callback::from(move |found| search.set(Some((exercise.clone(), found))))
+    };
+    let own = match solvability {
+        Solvability::AlreadySolved => warning(ALREADY),
+        Solvability::Solved(count) => {
+            success(&format!("Your solution works, with {}.", many(*count, "intervention")))
+        }
+        Solvability::Unsolved(why) => warning(&format!("Your solution fails: {why}.")),
+        Solvability::Untried => html! { <p class="hint">{ "You have not solved it yet." }</p> },
+    };
+    let searched = match found {
+        _ if *solvability == Solvability::AlreadySolved => html! {},
+        None => html! {
+            <button class="button small" data-test="make-seek"
+                onclick={notify.reform(|_: MouseEvent| None)}>{ "Search for a solution" }</button>
+        },
+        Some(None) => html! { <Solver link={exercise} notify={notify.reform(Some)} /> },
+        Some(Some(Sought::Already)) => warning(ALREADY),
+        Some(Some(Sought::With(count))) => {
+            success(&format!("It can be solved with {}.", many(count, "intervention")))
+        }
+        Some(Some(Sought::Nothing)) => {
+            warning("The search found no solution, but it tries only short ones.")
+        }
+    };
+    html! {
+        <>
+            <h3>{ "Check" }</h3>
+            <div class="check" role="status" data-test="make-check">{ own }{ searched }</div>
+        </>
+    }
+}
+
+fn success(text: &str) -> Html {
+    html! { <p class="notice good">{ icon("check") }<span>{ text }</span></p> }
+}
+
+fn warning(text: &str) -> Html {
+    html! { <p class="notice warn"><span>{ text }</span></p> }
+}

@@ -1,0 +1,93 @@
+//! Form controls and focus handling that the editor's sections share.
+
+use crate::browser::window;
+use crate::widgets::icon::icon;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// Returns the text of the input or text area that fired `event`.
+pub(super) fn value(event: &Event) -> String {
+    let text = event.target().and_then(|it| js_sys::Reflect::get(&it, &"value".into()).ok());
+    text.and_then(|text| text.as_string()).unwrap_or_default()
+}
+
+/// Whether the checkbox that fired `event` is checked.
+pub(super) fn checked(event: &Event) -> bool {
+    event.target_unchecked_into::<HtmlInputElement>().checked()
+}
+
+/// Moves the focus to the first element that matches `css`.
+pub(super) fn focus(css: &str) {
+    let found = window().document().and_then(|document| document.query_selector(css).ok()?);
+    if let Some(element) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        let _ = element.focus();
+    }
+}
+
+/// A button that removes its own row. The focus would be lost with it, so it moves to `next`.
+pub(super) fn remove_button(label: String, next: &'static str, remove: Callback<()>) -> Html {
+    let onclick = remove.reform(move |_: MouseEvent| focus(next));
+    html! {
+        <button class="button square small bare" aria-label={label.clone()} title={label}
+            data-test="remove" {onclick}>{ icon("cross") }</button>
+    }
+}
+
+/// The error below a field, if it has one.
+pub(super) fn problem(text: Option<String>) -> Html {
+    html! { if let Some(text) = text { <p class="problem" data-test="problem">{ text }</p> } }
+}
+
+/// The line that says whether rows are suggested. Edited rows get a button that undoes the edits.
+pub(super) fn suggestion(
+    text: &'static str,
+    reset: Option<Callback<()>>,
+    next: &'static str,
+) -> Html {
+    match reset {
+        None => html! { <p class="hint">{ text }</p> },
+        Some(reset) => html! {
+            <p class="hint">
+                <button class="inline" data-test="suggest"
+                    onclick={reset.reform(move |_: MouseEvent| focus(next))}>
+                    { "Suggest from my run" }</button>
+            </p>
+        },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct SelectProps {
+    pub label: String,
+    pub test: &'static str,
+    /// The value and the text of each option.
+    pub options: Vec<(&'static str, String)>,
+    pub chosen: String,
+    pub choose: Callback<String>,
+}
+
+/// A list that always shows `chosen`, even if that is not one of its options.
+#[component]
+pub(super) fn Select(SelectProps { label, test, options, chosen, choose }: &SelectProps) -> Html {
+    let list = use_node_ref();
+    {
+        // Browsers ignore the `selected` attribute of an option that the user has touched.
+        let (list, chosen) = (list.clone(), chosen.clone());
+        use_effect(move || {
+            if let Some(list) = list.cast::<HtmlSelectElement>() {
+                list.set_value(&chosen);
+            }
+        });
+    }
+    let option = |value: &str, text: &str| {
+        html! { <option value={value.to_string()}>{ text }</option> }
+    };
+    html! {
+        <select ref={list} aria-label={label.clone()} data-test={*test}
+            onchange={choose.reform(|event: Event| value(&event))}>
+            { for options.iter().map(|(value, text)| option(value, text)) }
+            if options.iter().all(|(value, _)| value != chosen) { { option(chosen, chosen) } }
+        </select>
+    }
+}

@@ -1,0 +1,88 @@
+//! The editor's result: the link to share, or the reason why there is none yet.
+
+use super::controls::focus;
+use crate::browser::{href, window};
+use crate::save::copy;
+use patternscope::lesson::text::many;
+use patternscope::link::Link;
+use patternscope::session::draft::{Review, Solvability};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Link length above which some programs truncate links.
+const LONG: usize = 2_000;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub review: Rc<Review>,
+}
+
+#[component]
+pub(super) fn Output(Props { review }: &Props) -> Html {
+    let copied = use_state(|| None::<(String, &'static str)>);
+    let link = match &review.link {
+        Ok(link) => link,
+        Err(why) => {
+            return html! {
+                <div class="result">
+                    <p class="problem" role="status" data-test="make-status">
+                        <b>{ "No link yet. " }</b>{ why }</p>
+                </div>
+            };
+        }
+    };
+    let page = window().location().href().unwrap_or_default();
+    let url = format!("{}{}", page.split('#').next().unwrap_or_default(), href(link));
+    let onclick = {
+        let (copied, url) = (copied.setter(), url.clone());
+        move |_: MouseEvent| {
+            let (copied, own) = (copied.clone(), url.clone());
+            let notify = move |is_copied: bool| {
+                let status = if is_copied {
+                    "The link is copied."
+                } else {
+                    focus("#made-link");
+                    "The browser does not let the page copy. The link is selected."
+                };
+                copied.set(Some((own.clone(), status)));
+            };
+            copy(&url, Callback::from(notify));
+        }
+    };
+    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+    let status = copied.as_ref().filter(|(own, _)| *own == url);
+    let status = status.map_or_else(|| summary(review, link), |(_, status)| status.to_string());
+    html! {
+        <div class="result">
+            <p class="hint" role="status" data-test="make-status">{ status }</p>
+            if url.len() > LONG {
+                <p class="problem">{ format!("The link has {} characters, and some programs cut \
+                    links after {LONG}.", url.len()) }</p>
+            }
+            <div class="row">
+                <input id="made-link" class="text mono grow" readonly=true data-test="made-link"
+                    aria-label="The link to share" value={url.clone()} {onfocus} />
+                <a class="button" data-test="preview" href={url} target="_blank" rel="noopener"
+                    title="Opens in a new tab">{ "Preview" }</a>
+                <button class="button primary" data-test="copy-made" {onclick}>
+                    { "Copy link" }</button>
+            </div>
+        </div>
+    }
+}
+
+/// Says what the link holds, and repeats a failed check, which may be scrolled out of view.
+fn summary(review: &Review, link: &Link) -> String {
+    let kind = if link.goal.is_some() || link.exercise.is_some() { "exercise" } else { "run" };
+    let notes = match review.notes {
+        0 => String::new(),
+        count => format!(", with {}", many(count as u64, "note")),
+    };
+    let caveat = match review.solvability {
+        Some(Solvability::AlreadySolved) => " It is already solved.",
+        Some(Solvability::Unsolved(_)) => " Your solution fails.",
+        _ => "",
+    };
+    format!("The link opens the {kind} at its start{notes}.{caveat}")
+}

@@ -1,0 +1,76 @@
+//! The author's interventions, each of which is either given or part of the solution.
+
+use super::controls::remove_button;
+use super::state::Form;
+use crate::text::{capital, time};
+use patternscope::run::trace::{Planned, Source};
+use patternscope::session::Action;
+use patternscope::session::draft::Role;
+use yew::prelude::*;
+
+const ROLES: [(Role, &str, &str); 2] =
+    [(Role::Given, "Given", "given"), (Role::Solution, "Solution", "solution")];
+
+pub(super) fn roles(form: &Form) -> Html {
+    let session = &form.panel.session;
+    let roles = form.draft.roles(&session.link);
+    let own = session.trace.acts.iter().filter_map(|act| match act.source {
+        Source::Link(index) => Some(item(form, index, act, *roles.get(index as usize)?)),
+        Source::Script(_) | Source::Given(_) => None,
+    });
+    let mut acts = session.trace.acts.iter();
+    let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
+    let all = |role: Role, label: &'static str, test: &'static str| {
+        let onclick =
+            form.on(move |draft, session, _: MouseEvent| draft.set_all_roles(&session.link, role));
+        html! { <button class="inline" data-test={test} {onclick}>{ label }</button> }
+    };
+    html! {
+        <>
+            <h3 id="make-roles" tabindex="-1">{ "Your interventions" }</h3>
+            if roles.is_empty() {
+                <p class="hint">{ "You have not intervened yet. Click a node or a message in the \
+                    run to set up the exercise and to solve it." }</p>
+            } else {
+                <p class="hint">{ "Students start with the given ones. Your solution stays out of \
+                    the link." }</p>
+                <ul class="roles" data-test="roles">{ for own }</ul>
+            }
+            if roles.len() > 1 {
+                <div class="row spaced">
+                    { all(Role::Given, "Make all given", "make-keep") }
+                    { all(Role::Solution, "Make all the solution", "make-all-solution") }
+                </div>
+            }
+            if is_scripted {
+                <p class="hint">{ "The story's own requests and faults are also given. " }
+                    <button class="inline" data-test="make-skip-script"
+                        onclick={form.panel.on(Action::SkipScript)}>{ "Remove them" }</button></p>
+            }
+        </>
+    }
+}
+
+fn item(form: &Form, index: u32, act: &Planned, now: Role) -> Html {
+    let text = capital(&act.text);
+    let button = |(role, label, test): (Role, &'static str, &'static str)| {
+        let onclick = form.on(move |draft, session, _: MouseEvent| {
+            draft.set_role(&session.link, index as usize, role);
+        });
+        html! {
+            <button class="chip" aria-pressed={(role == now).to_string()}
+                data-test={format!("role-{test}-{index}")} {onclick}>{ label }</button>
+        }
+    };
+    let remove = form.panel.send.reform(move |()| Action::RemoveAct(index));
+    html! {
+        <li>
+            <span class="grow">
+                <span class="soft">{ act.time.map(time) }</span>{ " " }{ text.clone() }
+            </span>
+            <span class="pair" role="group" aria-label={text.clone()}>
+                { for ROLES.map(button) }</span>
+            { remove_button(format!("Remove: {text}"), "#make-roles", remove) }
+        </li>
+    }
+}

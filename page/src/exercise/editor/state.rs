@@ -1,0 +1,104 @@
+//! The editor's drafts: their storage, and the callbacks that change them.
+
+use super::is_custom_exercise;
+use crate::browser::window;
+use crate::panel::Panel;
+use patternscope::lesson::SortedMap;
+use patternscope::session::draft::{Draft, Drafts, Runs};
+use patternscope::session::{Action, Session};
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::Storage;
+use yew::prelude::*;
+
+thread_local! {
+    /// The drafts of each pattern. They outlive the panel, even if the browser refuses storage.
+    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = RefCell::new(SortedMap::new());
+}
+
+/// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
+fn storage() -> Option<Storage> {
+    window().session_storage().ok()?
+}
+
+/// A handle to the drafts of one pattern.
+#[derive(Clone)]
+pub(super) struct Store {
+    pattern: &'static str,
+    redraw: UseForceUpdateHandle,
+}
+
+impl Store {
+    fn key(&self) -> String {
+        format!("patternscope-draft-{}", self.pattern)
+    }
+
+    pub(super) fn get(&self) -> Drafts {
+        let stored = || Drafts::from_text(&storage()?.get_item(&self.key()).ok()??);
+        let known = DRAFTS.with_borrow(|all| all.get(self.pattern).cloned());
+        known.or_else(stored).unwrap_or_default()
+    }
+
+    /// Changes the drafts, and redraws the panel.
+    pub(super) fn change(&self, change: impl FnOnce(&mut Drafts)) {
+        self.write(change);
+        self.redraw.force_update();
+    }
+
+    fn write(&self, change: impl FnOnce(&mut Drafts)) {
+        let before = self.get();
+        let mut drafts = before.clone();
+        change(&mut drafts);
+        if let Some(storage) = storage().filter(|_| drafts != before) {
+            let _ = storage.set_item(&self.key(), &drafts.to_text());
+        }
+        DRAFTS.with_borrow_mut(|all| all.insert(self.pattern, drafts));
+    }
+}
+
+/// Returns the drafts of the session's pattern, and keeps them and the session in step.
+#[hook]
+pub(super) fn use_drafts(panel: &Panel) -> Store {
+    let session = &panel.session;
+    let store = Store { pattern: session.trace.pattern, redraw: use_force_update() };
+    let is_editable = !is_custom_exercise(session);
+    let has_resumed = use_mut_ref(|| false);
+    let is_first = !has_resumed.replace(true);
+    if is_editable {
+        store.write(|drafts| {
+            if is_first {
+                drafts.resume(session);
+            }
+            drafts.follow(session);
+        });
+    }
+    let annotated = store.get().current.annotate(session).filter(|_| is_editable);
+    let send = panel.send.clone();
+    use_effect_with(annotated, move |link| {
+        if let Some(link) = link {
+            send.emit(Action::Open(Box::new(link.clone())));
+        }
+    });
+    store
+}
+
+/// The inputs of every section of the form.
+pub(super) struct Form {
+    pub(super) panel: Panel,
+    pub(super) draft: Rc<Draft>,
+    pub(super) runs: Rc<Runs>,
+    pub(super) store: Store,
+}
+
+impl Form {
+    /// Returns an event handler that applies `edit` to the draft.
+    pub(super) fn on<E: 'static>(
+        &self,
+        edit: impl Fn(&mut Draft, &Session, E) + 'static,
+    ) -> Callback<E> {
+        let (store, session) = (self.store.clone(), self.panel.session.clone());
+        Callback::from(move |event| {
+            store.change(|drafts| edit(&mut drafts.current, &session, event));
+        })
+    }
+}

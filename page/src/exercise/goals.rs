@@ -1,0 +1,27 @@
+//! The goals of a custom exercise, in plain words. A built-in exercise states them in its task.
+
+use crate::panel::Panel;
+use crate::text::prose;
+use patternscope::exercise::describe_goals;
+use yew::prelude::*;
+
+/// The goals as one sentence, or as a list if there are several.
+pub fn goals(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let Some(exercise) = session.exercise.as_ref().filter(|it| it.is_own()) else {
+        return html! {};
+    };
+    match describe_goals(&exercise.goals, &session.trace).as_slice() {
+        [] => html! {},
+        [goal] => html! {
+            <p class="goals" data-test="goals">
+                <b>{ "Goal: " }</b>{ "Make a run in which " }{ prose(goal) }{ "." }</p>
+        },
+        all => html! {
+            <div class="goals" data-test="goals">
+                <p><b>{ "Goals: " }</b>{ "Make a run in which" }</p>
+                <ul>{ for all.iter().map(|goal| html! { <li>{ prose(goal) }</li> }) }</ul>
+            </div>
+        },
+    }
+}

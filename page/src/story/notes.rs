@@ -1,0 +1,43 @@
+//! The notes that came with a link, as plain text with an attribution.
+
+use crate::panel::Panel;
+use patternscope::lesson::text::many;
+use patternscope::session::Action;
+use yew::prelude::*;
+
+/// Says that the link has notes, until the reader reaches the first one.
+pub fn announcement(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let Some(first) = session.notes().first().filter(|first| first.at > session.cursor) else {
+        return html! {};
+    };
+    let count = many(session.notes().len() as u64, "note");
+    html! {
+        <p class="notice info has-notes" data-test="has-notes">
+            <span>{ format!("This link has {count} from the person who made it. ") }
+                <button class="inline" data-test="first-note"
+                    onclick={panel.on(Action::Go(first.at))}>{ "Go to the first" }</button>
+            </span>
+        </p>
+    }
+}
+
+/// The notes for the current event.
+pub fn notes(panel: &Panel) -> Html {
+    let (all, now) = (panel.session.notes(), panel.session.notes_now());
+    if now.is_empty() {
+        return html! {};
+    }
+    let last = all.partition_point(|note| note.at <= panel.session.cursor);
+    let numbers = match now.len() {
+        1 => format!("Note {last}"),
+        count => format!("Notes {} to {last}", last + 1 - count),
+    };
+    html! {
+        <section class="own-note" aria-label="A note that came with the link" data-test="note">
+            { for now.iter().map(|note| html! { <p>{ &note.text }</p> }) }
+            <small>{ format!("{numbers} of {}, from the person who made this link, not from \
+                patternscope", all.len()) }</small>
+        </section>
+    }
+}

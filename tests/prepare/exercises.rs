@@ -138,8 +138,12 @@ fn an_exercise_that_needs_no_work_or_fails_its_author_is_flagged() {
 fn a_note_in_the_solution_lands_inside_the_students_run() {
     let mut author = exercise(STALE);
     give(&mut author, &[0, 1]);
-    author.note(author.session.trace.last(), "At the end");
-    assert_eq!(author.student().notes().len(), 1);
+    let last = author.session.trace.last();
+    author.note(last, "Later");
+    author.note(last - 3, "Earlier");
+    let student = author.student();
+    let texts: Vec<&str> = student.notes().iter().map(|note| note.text.as_str()).collect();
+    assert_eq!(texts, ["Earlier", "Later"]);
 }
 
 #[test]

@@ -35,11 +35,11 @@ impl Author {
 
     fn settle(&mut self) {
         self.drafts.follow(&self.session);
-        if let Some(link) = self.drafts.current.annotate(&self.session) {
+        if let Some(link) = self.drafts.annotate(&self.session) {
             self.session = self.session.update(&catalog(), Action::Open(Box::new(link)));
             self.drafts.follow(&self.session);
         }
-        assert_eq!(self.drafts.current.annotate(&self.session), None, "one round is enough");
+        assert_eq!(self.drafts.annotate(&self.session), None, "one round is enough");
     }
 
     fn act(&mut self, action: Action) {

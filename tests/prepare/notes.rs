@@ -89,7 +89,7 @@ fn a_note_keeps_its_moment_when_the_run_changes() {
     let read =
         author.session.trace.acts.iter().filter_map(|act| act.event).max().expect("the read");
     author.note(read, "The read");
-    author.act(Action::Insert("2ms.pause.C".to_string()));
+    author.act(Action::Insert("30ms.pause.A".to_string()));
     let event = events(&author.session)[0];
     assert_ne!(event, read);
     assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
@@ -156,4 +156,28 @@ fn a_stored_draft_continues_in_its_own_run_only() {
     stored.resume(&open("quorum?n=4"));
     assert!(!stored.current.has_work() && stored.has_earlier());
     assert_eq!(Drafts::from_text("{\"current\":7"), None);
+}
+
+#[test]
+fn notes_can_be_added_to_a_built_in_exercise() {
+    let session = open("quorum?exercise=stale-read&do=40ms.read.B");
+    let mut author = Author { session, drafts: Drafts::default() };
+    author.note(2, "Look");
+    assert_eq!(author.link().to_string(), "/quorum?exercise=stale-read&note=2.Look");
+}
+
+#[test]
+fn typing_ahead_of_the_session_loses_nothing() {
+    let mut author = Author::new("quorum");
+    author.note(2, "a");
+    let mut late = Vec::new();
+    for text in ["ab", "abc", "abcd"] {
+        author.drafts.current.note_mut(0).expect("a note").text = text.to_string();
+        late.extend(author.drafts.annotate(&author.session));
+    }
+    for link in late {
+        author.visit(link);
+        assert_eq!(author.texts(), ["abcd"]);
+    }
+    assert!(!author.drafts.has_earlier());
 }

@@ -13,12 +13,12 @@ pub fn announcement(panel: &Panel) -> Html {
     };
     let count = many(session.notes().len() as u64, "note");
     html! {
-        <p class="notice info has-notes" data-test="has-notes">
-            <span>{ format!("This link has {count} from the person who made it. ") }
+        <div class="notice info has-notes" data-test="has-notes">
+            <span>{ format!("This link comes with {count}. ") }
                 <button class="inline" data-test="first-note"
-                    onclick={panel.on(Action::Go(first.at))}>{ "Go to the first" }</button>
+                    onclick={panel.on(Action::Go(first.at))}>{ "Go to note 1" }</button>
             </span>
-        </p>
+        </div>
     }
 }
 

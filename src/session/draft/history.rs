@@ -5,9 +5,33 @@ use crate::exercise::{Allowed, Exercise};
 use crate::link::{Link, intervention};
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
+use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// Number of earlier runs whose notes are recognized as the draft's own.
-const LEFT_MAX: usize = 20;
+/// Maximum number of entries in a [`Recent`].
+const RECENT_MAX: usize = 50;
+
+/// The hashes of some recent lists of notes. They tell a draft's own notes from another link's.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+pub(super) struct Recent(Vec<u64>);
+
+impl Recent {
+    fn hash(notes: &[String]) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        notes.hash(&mut hasher);
+        hasher.finish()
+    }
+
+    fn contains(&self, notes: &[String]) -> bool {
+        self.0.contains(&Recent::hash(notes))
+    }
+
+    fn insert(&mut self, notes: &[String]) {
+        let hash = Recent::hash(notes);
+        self.0.retain(|known| *known != hash);
+        self.0.push(hash);
+        self.0.drain(..self.0.len().saturating_sub(RECENT_MAX));
+    }
+}
 
 /// The draft for a pattern, and the one before it.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
@@ -47,16 +71,28 @@ impl Drafts {
         }
         let is_own = run.notes.is_empty()
             || run.notes == draft.run.notes
-            || run.notes == draft.note_parts(&session.trace)
+            || draft.sent.contains(&run.notes)
             || draft.left.contains(&run.notes);
         if !is_own {
             return self.replace(Draft::new(session));
         }
         if !run.same_experiment(&draft.run) {
-            draft.leave(draft.run.notes.clone());
+            draft.left.insert(&draft.run.notes);
             draft.carry_role(&run);
         }
         draft.run = run;
+    }
+
+    /// Returns the link of `session` with the draft's notes, unless it already has them.
+    pub fn annotate(&mut self, session: &Session) -> Option<Link> {
+        let notes = self.current.note_parts(&session.trace);
+        if notes == session.link.notes {
+            return None;
+        }
+        self.current.sent.insert(&notes);
+        // Notes can change the event at which a link opens, and the author must not be moved.
+        let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
+        Some(Link { notes, at, ..session.link.clone() })
     }
 
     /// Starts a draft from the exercise of `session`. Returns the run to edit it in, which has no
@@ -82,7 +118,8 @@ impl Drafts {
     pub fn restore(&mut self, session: &Session) -> Option<Link> {
         let mut earlier = self.earlier.take()?;
         // The session still has the other draft's notes until the returned link is opened.
-        earlier.leave(session.link.notes.clone());
+        earlier.left.insert(&session.link.notes);
+        earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
         self.replace(earlier);
         Some(link)
@@ -99,15 +136,8 @@ impl Drafts {
 impl Draft {
     /// Whether the author has entered anything.
     pub fn has_work(&self) -> bool {
-        let blank = Draft { run: self.run.clone(), left: self.left.clone(), ..Draft::default() };
-        *self != blank
-    }
-
-    fn leave(&mut self, notes: Vec<String>) {
-        if !notes.is_empty() && !self.left.contains(&notes) {
-            self.left.push(notes);
-            self.left.drain(..self.left.len().saturating_sub(LEFT_MAX));
-        }
+        let (run, left, sent) = (self.run.clone(), self.left.clone(), self.sent.clone());
+        *self != Draft { run, left, sent, ..Draft::default() }
     }
 
     /// Keeps an intervention given if `next` differs from the last run by an edit of it.

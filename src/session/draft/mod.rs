@@ -18,6 +18,7 @@ mod suggest;
 
 use super::Session;
 use crate::link::Link;
+use history::Recent;
 use serde::{Deserialize, Serialize};
 
 pub use form::{BudgetRow, GoalKind, GoalRow, budget_verbs};
@@ -60,7 +61,9 @@ pub struct Draft {
     /// The author's run, with its notes, when the draft last saw it.
     run: Link,
     /// The notes of runs that the author has left, and can return to with Back.
-    left: Vec<Vec<String>>,
+    left: Recent,
+    /// The notes that were last written to the session, which may receive them after further edits.
+    sent: Recent,
 }
 
 impl Draft {

@@ -1,7 +1,6 @@
 //! The notes of a draft, which stay at their moment when the run changes.
 
 use super::Draft;
-use crate::link::Link;
 use crate::run::Trace;
 use crate::session::notes::{LETTERS_MAX, NO_STORY, NOTES_MAX, Note};
 use crate::session::{Session, Time};
@@ -81,7 +80,7 @@ impl Draft {
     /// Returns the notes in the order of their events in `trace`.
     pub fn notes(&self, trace: &Trace) -> Vec<&DraftNote> {
         let mut notes: Vec<&DraftNote> = self.notes.iter().collect();
-        sort_by_key(&mut notes, |note| (note.event(trace), note.id));
+        sort_by_key(&mut notes, |note| (note.event(trace), note.anchor.time_us, note.id));
         notes
     }
 
@@ -142,13 +141,5 @@ impl Draft {
     pub(super) fn note_parts(&self, trace: &Trace) -> Vec<String> {
         let marker = self.hides_story.then(|| NO_STORY.to_string());
         marker.into_iter().chain(self.placed_notes(trace).iter().map(Note::typed)).collect()
-    }
-
-    /// Returns the link of `session` with the draft's notes, unless it already has them.
-    pub fn annotate(&self, session: &Session) -> Option<Link> {
-        let notes = self.note_parts(&session.trace);
-        // Notes can change the event at which a link opens, and the author must not be moved.
-        let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
-        (notes != session.link.notes).then(|| Link { notes, at, ..session.link.clone() })
     }
 }

@@ -81,7 +81,6 @@ impl Draft {
         // By default a link opens at the first part of the story, which may be after a note.
         let is_skipped = notes.first().is_some_and(|note| note.at < runs.start.opening);
         let mut link = Link {
-            exercise: session.link.exercise.clone(),
             notes: self.note_parts(&runs.start),
             at: (is_skipped && !self.hides_story).then(|| "0".to_string()),
             clocks: session.link.clocks.clone(),

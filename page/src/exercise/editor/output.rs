@@ -25,7 +25,7 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
         Ok(link) => link,
         Err(why) => {
             return html! {
-                <div class="result">
+                <div class="made">
                     <p class="problem" role="status" data-test="make-status">
                         <b>{ "No link yet. " }</b>{ why }</p>
                 </div>
@@ -54,7 +54,7 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
     let status = copied.as_ref().filter(|(own, _)| *own == url);
     let status = status.map_or_else(|| summary(review, link), |(_, status)| status.to_string());
     html! {
-        <div class="result">
+        <div class="made">
             <p class="hint" role="status" data-test="make-status">{ status }</p>
             if url.len() > LONG {
                 <p class="problem">{ format!("The link has {} characters, and some programs cut \

@@ -34,7 +34,7 @@ pub(super) fn roles(form: &Form) -> Html {
             } else {
                 <p class="hint">{ "Students start with the given ones. Your solution stays out of \
                     the link." }</p>
-                <ul class="roles" data-test="roles">{ for own }</ul>
+                <ul class="own-acts" data-test="roles">{ for own }</ul>
             }
             if roles.len() > 1 {
                 <div class="row spaced">
@@ -68,7 +68,7 @@ fn item(form: &Form, index: u32, act: &Planned, now: Role) -> Html {
             <span class="grow">
                 <span class="soft">{ act.time.map(time) }</span>{ " " }{ text.clone() }
             </span>
-            <span class="pair" role="group" aria-label={text.clone()}>
+            <span class="segments" role="group" aria-label={text.clone()}>
                 { for ROLES.map(button) }</span>
             { remove_button(format!("Remove: {text}"), "#make-roles", remove) }
         </li>

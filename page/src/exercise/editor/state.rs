@@ -64,15 +64,16 @@ pub(super) fn use_drafts(panel: &Panel) -> Store {
     let is_editable = !is_custom_exercise(session);
     let has_resumed = use_mut_ref(|| false);
     let is_first = !has_resumed.replace(true);
+    let mut annotated = None;
     if is_editable {
         store.write(|drafts| {
             if is_first {
                 drafts.resume(session);
             }
             drafts.follow(session);
+            annotated = drafts.annotate(session);
         });
     }
-    let annotated = store.get().current.annotate(session).filter(|_| is_editable);
     let send = panel.send.clone();
     use_effect_with(annotated, move |link| {
         if let Some(link) = link {

@@ -38,8 +38,8 @@ impl Anchor {
 }
 
 impl DraftNote {
-    /// Returns the note's event in `trace`: the same event if the run has it, and otherwise the last
-    /// one up to the same time.
+    /// Returns the note's event in `trace`: the same event if the run has it, and otherwise the
+    /// last one up to the same time.
     pub fn event(&self, trace: &Trace) -> u32 {
         let Anchor { event, chain, time_us, text } = &self.anchor;
         if *event <= trace.last() && trace.record(*event).chain == *chain {

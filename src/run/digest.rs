@@ -15,7 +15,8 @@
 use super::trace::{Record, RecordKind, Trace};
 use crate::link::spelling::{narrow, plain};
 use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::search::hash;
+use crate::sim::fingerprint::{Fingerprint, fingerprint, fingerprints};
+use crate::sim::search::Quick;
 use crate::sim::time::{NodeId, Time};
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -25,7 +26,6 @@ const RUN_HASH_LEN: usize = 4;
 const VERSION_PREFIX: char = 'f';
 
 /// The properties of an event that the digest hashes.
-#[derive(Hash)]
 pub(crate) struct Facts<'m> {
     pub(crate) time: Time,
     pub(crate) kind: RecordKind,
@@ -40,6 +40,18 @@ pub(crate) struct Facts<'m> {
     pub(crate) fate: Option<MessageFault>,
     /// A fingerprint of the nodes that may have changed.
     pub(crate) states: u64,
+}
+
+impl Fingerprint for Facts<'_> {
+    fn feed(&self, hasher: &mut Quick) {
+        (self.time, self.kind, self.node, self.cause).feed(hasher);
+        (self.message, self.sent, self.took_effect).feed(hasher);
+        (self.fault, self.fate, self.states).feed(hasher);
+    }
+}
+
+fingerprints! {
+    enum RecordKind { Start, Deliver, Lost, Timer, Forced, Command, Fault, Fate }
 }
 
 /// The result of comparing a shared link's digest with the run that the link produced.
@@ -173,7 +185,7 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
 
 /// Extends the running hash `before` with `event`.
 pub(crate) fn extend_chain(before: u64, event: &Facts<'_>) -> u64 {
-    hash(&(before, event))
+    fingerprint(&(before, event))
 }
 
 /// Extends the running hash `before` with `text`, using FNV-1a, which is the same on all platforms.

@@ -46,7 +46,7 @@ pub enum Look {
     Question,
 }
 
-/// The kind of an event. Digests hash the discriminant, so new variants must be added last.
+/// The kind of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordKind {
     /// The cluster starts.

@@ -11,6 +11,7 @@
 
 pub mod checker;
 pub mod fault;
+pub(crate) mod fingerprint;
 pub mod linearizable;
 pub mod lines;
 pub mod network;

@@ -59,8 +59,10 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         Lines::NONE
     }
 
-    /// Returns a hash of a node's state. The digests in shared links depend on it, so a state whose
-    /// layout changes must keep the hash of the old layout.
+    /// Returns a hash of a node's state. The digests in shared links depend on it.
+    ///
+    /// The default uses `Hash`, which changes when the state gains a field. To keep stored links
+    /// valid, override it with a hash of a fixed list of fields. The model checker does not use it.
     fn fingerprint(node: &Self::Node) -> u64 {
         hash(node)
     }

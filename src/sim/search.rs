@@ -11,6 +11,7 @@ mod index;
 mod memoize;
 mod parts;
 
+pub(crate) use index::Quick;
 pub use index::hash;
 pub(super) use memoize::compute_successors;
 pub use memoize::{Local, Recalling};

@@ -16,7 +16,7 @@ use std::fmt::{self, Debug, Display};
 /// The order is partial: [`partial_cmp`](PartialOrd::partial_cmp) returns `None` for concurrent
 /// clocks.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct VectorClock<K: Ord = NodeId>(SortedMap<K, u64>);
+pub struct VectorClock<K: Ord = NodeId>(pub(super) SortedMap<K, u64>);
 
 impl<K: Ord + Copy> VectorClock<K> {
     /// Creates a clock whose counters are all 0.

@@ -7,9 +7,9 @@ use std::collections::VecDeque;
 /// so the population variance stays exact however long the run is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gaps {
-    kept: VecDeque<u64>,
-    sum: u128,
-    squares: u128,
+    pub(super) kept: VecDeque<u64>,
+    pub(super) sum: u128,
+    pub(super) squares: u128,
 }
 
 impl Gaps {

@@ -31,6 +31,7 @@ mod cards;
 mod chapters;
 mod chart;
 pub mod dispatcher;
+mod fingerprint;
 pub mod gaps;
 pub mod guarantees;
 pub mod history;

@@ -9,6 +9,7 @@ use super::message::{
 use super::monitor::Monitor;
 use super::service::Service;
 use super::{Detector, guarantees, swim};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Fault, Input, Lines, NodeId, Property, Protocol, Role, Routine, Time, World,
 };
@@ -80,6 +81,10 @@ impl Protocol for FailureDetector {
             (_, STANDBY, _) => Node::Standby,
             _ => Node::Service(Service::boot(None)),
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

@@ -10,6 +10,7 @@ use super::relation::Tables;
 use super::source::Source;
 use super::{Federation, guarantees, text};
 use crate::patterns::kit::names::letter;
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Fault, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
 };
@@ -88,6 +89,10 @@ impl Protocol for Federation {
                 _ => Node::Source(Source::default()),
             },
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

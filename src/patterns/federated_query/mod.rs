@@ -58,6 +58,7 @@ mod chapters;
 pub mod data;
 mod engine;
 mod evaluation;
+mod fingerprint;
 pub mod guarantees;
 mod history;
 mod manager;

@@ -32,6 +32,7 @@ mod chapters;
 pub mod client;
 mod compat;
 pub mod coordinator;
+mod fingerprint;
 pub mod guarantees;
 pub mod history;
 mod measures;

@@ -11,6 +11,7 @@ use super::text::role;
 use super::trader::Trader;
 use super::{Coordination, Keeping, Lease, guarantees};
 use crate::patterns::kit::names::letter;
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{
@@ -133,6 +134,10 @@ impl Protocol for Lease {
             }),
             None => Node::Trader(Trader::default()),
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

@@ -23,6 +23,7 @@ pub mod algorithm;
 mod cards;
 mod chapters;
 pub mod coordinator;
+mod fingerprint;
 pub mod guarantees;
 pub mod history;
 mod latency;

@@ -70,7 +70,7 @@ pub struct Item {
 /// contents are reference-counted and shared among messages, node states and histories.
 #[derive(Clone, Debug, Eq, PartialOrd, Ord)]
 pub struct Copy {
-    items: Rc<[Item]>,
+    pub(super) items: Rc<[Item]>,
 }
 
 impl PartialEq for Copy {

@@ -10,6 +10,7 @@ use super::history::History;
 use super::message::{Command, Message, Note, Timer};
 use super::record::{Copy, Version, clinic, letter};
 use super::{Conflict, Handoff, Quorum, guarantees};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
     Context, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
@@ -61,6 +62,10 @@ impl Protocol for Quorum {
         };
         let Clinic { issued, stamped, numbered, .. } = *before;
         Clinic { copy, issued, stamped, numbered, ..Clinic::default() }
+    }
+
+    fn fingerprint(node: &Clinic) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

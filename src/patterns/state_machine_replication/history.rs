@@ -9,7 +9,7 @@ use super::machine::{Request, Turn};
 use super::message::{Note, Why};
 use super::rules::Refusal;
 use super::text::broken;
-use super::voters::{Rare, Voters};
+use super::voters::Voters;
 use crate::patterns::kit::history::Shown;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::TRUE_RATE_PPM;
@@ -63,7 +63,7 @@ pub struct History {
     /// Whether a crash in the middle of a step was armed. Such a crash can happen at any time.
     fuse: Shown<bool>,
     /// The slowest and fastest rate of each clock that was ever set, in parts per million.
-    rates: Rare<SortedMap<NodeId, (u32, u32)>>,
+    rates: SortedMap<NodeId, (u32, u32)>,
     /// Reads served from a lease, each with the node that served it.
     alone: Shown<SortedSet<(OpId, NodeId)>>,
     /// The last vote refused for an earlier vote or a stale log, with its term, by candidate and
@@ -191,7 +191,7 @@ impl History {
             Fault::CrashAfter(..) => self.fuse = Shown(true),
             Fault::Clock(who, _, rate) => {
                 let (slowest, fastest) =
-                    self.rates.0.entry(*who).or_insert((TRUE_RATE_PPM, TRUE_RATE_PPM));
+                    self.rates.entry(*who).or_insert((TRUE_RATE_PPM, TRUE_RATE_PPM));
                 (*slowest, *fastest) = ((*slowest).min(*rate), (*fastest).max(*rate));
             }
             _ => {}
@@ -233,7 +233,7 @@ impl History {
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
     /// million.
     pub(super) fn rates(&self, of: impl Iterator<Item = NodeId>) -> (u32, u32) {
-        let rates = of.filter_map(|id| self.rates.0.get(&id));
+        let rates = of.filter_map(|id| self.rates.get(&id));
         rates.fold((TRUE_RATE_PPM, TRUE_RATE_PPM), |(least, most), (slowest, fastest)| {
             (least.min(*slowest), most.max(*fastest))
         })

@@ -61,8 +61,8 @@ pub struct Entry {
 /// A log. It always has a last position, and the position before its first entry always has a term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    base: Position,
-    entries: Vec<Entry>,
+    pub(super) base: Position,
+    pub(super) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
     last_voters: Shown<u32>,
 }

@@ -39,6 +39,7 @@ mod disk;
 mod election;
 mod ending;
 pub mod figures;
+mod fingerprint;
 mod follower;
 pub mod guarantees;
 pub mod history;

@@ -43,6 +43,7 @@ use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, Desk, Node, Role as Part, Server, Stream, Subscriber, Wants};
 use super::text::letter;
 use super::voters::Rare;
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Fault, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Time,
     World,
@@ -86,6 +87,10 @@ impl Protocol for Raft {
             Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
             None => self.first_boot(me),
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {

@@ -12,7 +12,7 @@ use std::hash::{Hash, Hasher};
 
 /// A configuration: the set of voters, as a bit set over the first 16 node ids.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Voters(u16);
+pub struct Voters(pub(super) u16);
 
 /// A single-server membership change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -65,8 +65,10 @@ impl Voters {
     }
 }
 
-/// Wraps state that few runs use. Its default value adds nothing to a hash, so adding such a field
-/// leaves the digests of all other runs unchanged.
+/// Wraps state that few runs use. Its default value adds nothing to a hash.
+///
+/// It remains because released fields have this type. New fields do not need it: digests cover only
+/// the fields that `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rare<T>(pub T);
 

@@ -30,6 +30,7 @@ mod chapters;
 pub mod coordinator;
 mod corrections;
 mod direct;
+mod fingerprint;
 pub mod grounds;
 pub mod guarantees;
 pub mod history;

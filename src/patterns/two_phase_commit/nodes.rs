@@ -13,6 +13,7 @@ use super::participant::Bank;
 use super::record::{Changes, Log, Task};
 use super::replicas::Backup;
 use super::{TwoPhaseCommit, Variant, guarantees, text, transit};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
     Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
@@ -110,6 +111,10 @@ impl Protocol for TwoPhaseCommit {
             }),
             (_, Some(Node::Bank(bank))) => Node::Bank(self.restarted(bank.log.survivor())),
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

@@ -176,11 +176,11 @@ pub struct Line {
 /// Records are numbered from 1 and keep their numbers when earlier records are removed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    lines: Vec<(u32, Line)>,
-    durable: u32,
+    pub(super) lines: Vec<(u32, Line)>,
+    pub(super) durable: u32,
     /// Records that the latest forced writes made obsolete. They are no longer part of the log, and
     /// are kept briefly only so that those writes can be described.
-    removed: Vec<(u32, Line)>,
+    pub(super) removed: Vec<(u32, Line)>,
 }
 
 impl Log {

@@ -15,7 +15,7 @@ use crate::sim::{Listed, VectorClock};
 
 /// A grow-only counter: one slot per replica, which only that replica increments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct GCounter<K: Ord>(Listed<K>);
+pub struct GCounter<K: Ord>(pub(super) Listed<K>);
 
 impl<K: Ord + Copy> GCounter<K> {
     /// Creates a counter with the value 0.
@@ -81,8 +81,8 @@ impl<K: Ord + Copy> FromIterator<(K, u64)> for GCounter<K> {
 /// A counter that supports decrements. Its value is the increments minus the decrements.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PNCounter<K: Ord> {
-    up: GCounter<K>,
-    down: GCounter<K>,
+    pub(super) up: GCounter<K>,
+    pub(super) down: GCounter<K>,
 }
 
 impl<K: Ord + Copy> PNCounter<K> {
@@ -166,8 +166,8 @@ impl<K: Ord + Copy> Default for PNCounter<K> {
 /// (Bieniusa and others 2012).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrSet<T: Ord, K: Ord> {
-    dots: SortedMap<T, SortedSet<Dot<K>>>,
-    seen: Listed<K>,
+    pub(super) dots: SortedMap<T, SortedSet<Dot<K>>>,
+    pub(super) seen: Listed<K>,
 }
 
 impl<T: Ord + Clone, K: Ord + Copy> OrSet<T, K> {

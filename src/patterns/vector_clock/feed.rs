@@ -109,7 +109,7 @@ impl Comment {
 /// The comments that a server shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Thread {
-    shown: SortedMap<Dot<Slot>, Comment>,
+    pub(super) shown: SortedMap<Dot<Slot>, Comment>,
 }
 
 impl Thread {

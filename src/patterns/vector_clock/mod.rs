@@ -18,6 +18,7 @@ mod cards;
 mod chapters;
 pub mod crdt;
 pub mod feed;
+mod fingerprint;
 pub mod guarantees;
 pub mod history;
 mod laws;

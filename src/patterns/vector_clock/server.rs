@@ -13,6 +13,7 @@ use super::message::{Body, Command, Comparison, Counted, Merges, Message, Note, 
 use super::slot::{Slot, code, server};
 use super::thread::Held;
 use super::{Disk, Merge, Topology, VectorClocks, guarantees};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{
     Context, Input, Lines, Listed, NodeId, OpId, Property, Protocol, Role, Routine, Span, Time,
@@ -96,6 +97,10 @@ impl Protocol for VectorClocks {
             }
         }
         server
+    }
+
+    fn fingerprint(node: &Server) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

@@ -62,8 +62,8 @@ impl fmt::Display for Slot {
 /// clocks causally.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PostClock {
-    servers: u16,
-    counts: Listed<Slot>,
+    pub(super) servers: u16,
+    pub(super) counts: Listed<Slot>,
 }
 
 impl PostClock {

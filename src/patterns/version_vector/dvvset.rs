@@ -46,9 +46,9 @@ pub struct Entry<I, V> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DvvSet<I, V> {
     /// One entry for each replica that has written, sorted by id.
-    entries: Vec<Entry<I, V>>,
+    pub(super) entries: Vec<Entry<I, V>>,
     /// Values without a dot.
-    anonymous: Vec<V>,
+    pub(super) anonymous: Vec<V>,
 }
 
 impl<I, V> Default for DvvSet<I, V> {

@@ -24,6 +24,7 @@ mod chapters;
 pub mod clerk;
 mod counts;
 pub mod dvvset;
+mod fingerprint;
 pub mod guarantees;
 pub mod history;
 mod laws;

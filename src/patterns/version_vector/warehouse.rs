@@ -14,6 +14,7 @@ use super::resolve::{priority, resolve, sum_stocks};
 use super::vectors::{Compare, Occurred, by_sum, occurred};
 use super::version::{Value, Version, Writer, letter, warehouse};
 use super::{Resolve, Scheme, VersionVectors};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Dot, Input, Lines, NodeId, OpId, Property, Protocol, Role, Routine, SortedMap, Span,
     Time, World,
@@ -105,6 +106,10 @@ impl Protocol for VersionVectors {
                 ..before.clone()
             }),
         }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
     }
 
     fn switched_off(&self) -> Lines {

@@ -8,7 +8,7 @@ use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::run::trace::{Announcement, Ending, Message};
 use crate::sim::fault::MessageName;
-use crate::sim::search::hash;
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::simulation::{Envelope, Journey};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::world::{Event, Outcome, World};
@@ -53,7 +53,7 @@ impl<L: Lesson> Recorder<'_, L> {
             .nodes()
             .filter(|(id, _)| step.index == 0 || node == Some(*id) || step.crashed == Some(*id));
         let states = changed.map(|(_, state)| L::fingerprint(state));
-        let states = states.fold(0, |all, state| hash(&(all, state)));
+        let states = states.fold(0, |all, state| fingerprint(&(all, state)));
         StepDetails { text, notes: notes.collect(), chip, clock, states }
     }
 }

@@ -31,7 +31,7 @@ pub fn tellings(lambda: u32, members: u32) -> u32 {
 /// The broadcast queue: the latest update about each member, with its transmit count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gossip {
-    queue: SortedMap<NodeId, (u32, News)>,
+    pub(super) queue: SortedMap<NodeId, (u32, News)>,
 }
 
 impl Gossip {

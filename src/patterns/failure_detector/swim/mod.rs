@@ -18,6 +18,7 @@
 mod all_to_all;
 mod cards;
 mod dissemination;
+mod fingerprint;
 pub mod gossip;
 pub mod guarantees;
 mod history;

@@ -19,8 +19,8 @@ use std::rc::Rc;
 /// of the state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Round {
-    order: Rc<Vec<NodeId>>,
-    next: u16,
+    pub(super) order: Rc<Vec<NodeId>>,
+    pub(super) next: u16,
 }
 
 /// Shuffles `all` uniformly (Fisher–Yates), with `roll` as the source of randomness.

@@ -70,6 +70,7 @@ mod cost_model;
 mod derived;
 mod evaluate;
 mod federate;
+mod fingerprint;
 mod groups;
 mod hash_aggregate;
 mod hash_join;

@@ -31,6 +31,7 @@ mod display;
 mod error;
 mod eval;
 mod expr;
+mod fingerprint;
 mod index;
 mod lines;
 mod operators;

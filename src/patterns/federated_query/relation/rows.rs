@@ -15,8 +15,8 @@ pub type Row = Rc<[Value]>;
 /// only after an ORDER BY.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Relation {
-    schema: Schema,
-    rows: Rc<[Row]>,
+    pub(super) schema: Schema,
+    pub(super) rows: Rc<[Row]>,
 }
 
 impl Relation {

@@ -35,7 +35,7 @@ pub(crate) fn bare(label: &str) -> &str {
 
 /// An ordered list of columns. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Schema(Rc<[Column]>);
+pub struct Schema(pub(super) Rc<[Column]>);
 
 impl Schema {
     /// Creates a schema from labels and types.

@@ -1,0 +1,49 @@
+//! The fields of node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::dispatcher::{Gateway, Orchestrator};
+use super::gaps::Gaps;
+use super::message::{Level, Message, Site, Weather};
+use super::monitor::{Back, Case, Confirmed, Monitor, Order};
+use super::protocol::Node;
+use super::service::{Process, Service};
+use super::watch::{Mended, Watch};
+use crate::sim::fingerprint::fingerprints;
+
+fingerprints! {
+    enum Node {
+        Monitor(monitor),
+        Gateway(gateway),
+        Orchestrator(orchestrator),
+        Standby,
+        Service(service),
+        Member(member),
+    }
+    struct Monitor { watches, cases, orders, seen, ran, inbox }
+    struct Gateway { routes }
+    struct Orchestrator { wanted, reported }
+    struct Service { process, life, beats, weather }
+    struct Watch { last, newest, gaps, level, due, mended }
+    struct Case { life, order, back }
+    enum Message {
+        Heartbeat { number, life, weather },
+        Route { service, to, order },
+        Routed { service, to, order },
+        Serve { service, order },
+        Ready { service, order },
+        Replace { service, life },
+        Start { after },
+        Started { life, weather },
+        Swim(message),
+    }
+    enum Site { Own, Standby }
+    enum Process { Running, Starting, Collecting, Stopped }
+    enum Weather { Calm, Slow, Jittery }
+    struct Gaps { kept, sum, squares }
+    enum Level { Trusted, Alerted, Suspected }
+    enum Mended { No, Yes }
+    struct Order { number, to, confirmed }
+    enum Back { No, Yes }
+    enum Confirmed { No, Yes }
+}

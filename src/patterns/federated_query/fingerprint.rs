@@ -1,0 +1,37 @@
+//! The fields of node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::answer::{Answer, Moments, Read};
+use super::cast::Node;
+use super::engine::{Attempt, Branch, Engine, Finished, Got, Remembered, Running, Stage};
+use super::manager::Manager;
+use super::message::{Bound, SubId, Tick};
+use super::source::{Job, Served, Source};
+use super::split::Request;
+use crate::sim::fingerprint::fingerprints;
+
+fingerprints! {
+    enum Node { Manager(manager), Engine(engine), Source(source) }
+    struct Manager { asked, open, last, orders, selling, lost }
+    struct Engine { queue, running, cache, versions, times, copies, copied, over, last }
+    struct Source { ticks, as_of, queue, serving, speed, served, sold }
+    struct Answer {
+        number, asked, done, rows, origins, total, reads, names, missing, stale, absent, moments,
+    }
+    struct Running { asked, begun, branches, bound }
+    struct Remembered { got, since }
+    struct Got { from, version, since, as_of, done, came, took, rows, remembered }
+    struct Finished { running, answer }
+    struct Tick { at, jump }
+    struct Job { from, id, query, bound }
+    struct Served { rows, version, since, as_of }
+    struct Read { branch, source, from, version, since, as_of, came, rows }
+    enum Moments { One, Apart(span) }
+    struct Branch { stage, query, attempts, doubled }
+    struct Bound { age, at }
+    struct SubId { ask, branch, attempt }
+    struct Request { source, tables, plan, text, keys, replicas }
+    enum Stage { Waiting, Asked, Done(got), Missing, Needless }
+    struct Attempt { to, sent, over }
+}

@@ -1,0 +1,28 @@
+//! The fields of the plans in node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::logical::{Direction, Join, JoinKind, Nulls, Plan, Scan, SortKey, Window};
+use crate::sim::fingerprint::fingerprints;
+
+fingerprints! {
+    enum Plan {
+        Scan(scan),
+        Nothing(schema),
+        Filter(input, condition),
+        Project(input, columns),
+        Join(join),
+        Aggregate(input, keys, aggregates),
+        Sort(input, keys),
+        Limit(input, window),
+        Union(inputs),
+        Distinct(input),
+    }
+    struct Scan { table, alias, schema }
+    struct Join { kind, left, right, on }
+    struct SortKey { expr, direction, nulls }
+    struct Window { skip, take }
+    enum JoinKind { Inner, Left }
+    enum Direction { Ascending, Descending }
+    enum Nulls { First, Last }
+}

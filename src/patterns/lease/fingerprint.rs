@@ -1,0 +1,30 @@
+//! The fields of node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::client::{Asking, Client, Copied, Holding, Leaving, Stage, Writing};
+use super::coordinator::{Coordinator, Kept, Known, Table};
+use super::roles::{Boot, Node};
+use super::store::Store;
+use super::timing::Window;
+use super::trader::Trader;
+use crate::sim::fingerprint::fingerprints;
+
+fingerprints! {
+    enum Node { Client(client), Coordinator(coordinator), Store(store), Trader(trader) }
+    struct Client { boot, requests, updates, asking, holding, leaving, copied, writing }
+    struct Coordinator { boot, highest, table, known, disk, forcing, seen, waiters }
+    struct Store { price, highest, rejected, seen }
+    struct Trader { asked, open, last }
+    enum Boot { First, Again }
+    struct Asking { sent, renews, promised, confirming, granted, refused }
+    struct Holding { token, window }
+    enum Leaving { No, Yes }
+    struct Copied { price, update }
+    struct Writing { price, token, stage }
+    enum Table { Free, Waiting(window), Kept(kept) }
+    enum Known { Nothing, Lease }
+    struct Window { since, span }
+    enum Stage { Working, Sent, Unknown }
+    struct Kept { holder, request, token, window }
+}

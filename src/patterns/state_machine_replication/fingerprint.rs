@@ -1,0 +1,107 @@
+//! The fields of node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::lease::Lease;
+use super::log::{Entry, Log, Position, What};
+use super::machine::{Ask, Machine, Request, Sensed, Session, Status, Transition, View};
+use super::message::{Item, Message, Snapshot};
+use super::rules::{Answer, Round};
+use super::state::{
+    Client, Desk, Disk, Health, Lead, Node, Open, Pace, Peer, Reading, Role, Sent, Server, Stream,
+    Subscriber, Wants, Write,
+};
+use super::voters::{Change, Changes, Learner, Rare, Voters};
+use crate::sim::fingerprint::{Fingerprint, fingerprints};
+use crate::sim::search::Quick;
+
+fingerprints! {
+    enum Node { Server(server), Sensor(client), Stream(stream), Database(subscriber), Desk(desk) }
+    struct Server {
+        term, vote, log, snapshot, disk, writing, unsaved, saved, waiting, later, role, commit,
+        applied, machine, waits_since, heard, restarted,
+    }
+    struct Client { sequence, open, queue, leader, told }
+    struct Stream { items, transitions, reports, subscribers }
+    struct Subscriber { wants, next, last }
+    struct Desk { client, subscriber }
+    struct Log { base, entries }
+    struct Snapshot { last, machine }
+    struct Disk { term, vote, log, snapshot, health, lost, reports }
+    struct Write { term, vote, snapshot, from, entries }
+    enum Message {
+        Vote { term, last, round },
+        Voted { term, answer, round },
+        Append { term, prev, entries, commit, round },
+        Accepted { term, matched, round },
+        Rejected { term, at, hint, round },
+        Install { term, snapshot, round },
+        Request { sequence, ask },
+        Reply { sequence, view },
+        Redirect { sequence, leader },
+        Publish { first, transitions },
+        Published { next },
+        Report { number },
+        Reported { number },
+        Subscribe { next },
+        Unsubscribe,
+        Event { number, item },
+        Taken { next },
+        Noted { wants },
+        Reconfigure { change },
+    }
+    enum Role { Follower(leader), PreCandidate(votes), Candidate(votes), Leader(lead), Halted }
+    struct Machine { view, sessions, transitions, voters }
+    struct Open { sequence, ask, tries }
+    enum Ask { Reading(sensed, value), Alert, Reset, Read }
+    struct View { status, readings, alerts }
+    enum Item { Transition(transition), Unreadable(node) }
+    enum Wants { Events, Nothing }
+    struct Position { term, index }
+    struct Entry { term, what }
+    enum Health { Sound, Damaged }
+    enum Round { Pre, Real }
+    enum Answer { Yes, No }
+    struct Transition { index, status }
+    enum Change { Add(node), Remove(node) }
+    struct Lead { peers, round, reads, taken, published, changes, lease }
+    struct Session { sequence, answer }
+    struct Voters { 0 }
+    enum Sensed { Temperature, Vibration, Energy }
+    enum Status { Running, Slowed, ShutDown }
+    enum What { Noop, Apply(request), Voters(voters) }
+    struct Peer { next, matched, pace, round, heard }
+    struct Reading { client, sequence, index, round }
+    struct Request { client, sequence, ask }
+    struct Changes { queue, learner }
+    struct Lease { rounds, until }
+    enum Pace { Probe(sent), Stream, Snapshot(index) }
+    struct Learner { node, round, until, began, matched, since }
+    enum Sent { Yes, No }
+}
+
+// These fields were added after the first digests were shared, so they count only when in use.
+
+impl<T: Fingerprint> Fingerprint for Rare<Option<T>> {
+    fn feed(&self, hasher: &mut Quick) {
+        if self.0.is_some() {
+            self.0.feed(hasher);
+        }
+    }
+}
+
+impl Fingerprint for Rare<Changes> {
+    fn feed(&self, hasher: &mut Quick) {
+        if !self.0.queue.is_empty() || self.0.learner.is_some() {
+            self.0.feed(hasher);
+        }
+    }
+}
+
+impl Fingerprint for Rare<Lease> {
+    fn feed(&self, hasher: &mut Quick) {
+        if !self.0.rounds.is_empty() || self.0.until.is_some() {
+            self.0.feed(hasher);
+        }
+    }
+}

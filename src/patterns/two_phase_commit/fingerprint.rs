@@ -1,0 +1,77 @@
+//! The fields of node state that link digests hash.
+//!
+//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+
+use super::coordinator::{Deal, Desk, Phase};
+use super::message::Why;
+use super::nodes::{Boot, Node};
+use super::participant::{Bank, Hold, Since, Stage, Waiting};
+use super::record::{Decision, Line, Log, Record, Task, Tx, Writing};
+use super::replicas::{Backup, Lead};
+use super::termination::Tally;
+use crate::sim::fingerprint::fingerprints;
+
+fingerprints! {
+    enum Node { Desk(desk), Bank(bank), Backup(backup) }
+    struct Desk { boot, log, numbered, before, deals }
+    struct Bank { boot, log, balance, lock, held, done, queue, asked }
+    struct Backup { boot, log, leads }
+    enum Boot { First, Again }
+    struct Log { lines, durable, removed }
+    struct Tx { 0 }
+    struct Deal { task, changes, phase, yes, no, answered, why }
+    struct Hold { change, peers, stage, since, asked, uncertain, backup, tally }
+    enum Decision { Commit, Abort }
+    struct Waiting { change, peers }
+    struct Lead { asked, ballot, promised, found, choice, accepted }
+    struct Line { record, writing }
+    enum Task { Transfer, Audit }
+    enum Phase {
+        Voting,
+        Readying,
+        Deciding(decision),
+        Telling(decision),
+        Asking,
+        Debiting,
+        Crediting,
+        Planning,
+        Stepping,
+        Releasing,
+        Undoing(step),
+        Proposing,
+    }
+    enum Why {
+        AllYes,
+        Refused(node),
+        TimedOut { had, of, waited },
+        Recovered,
+        Logged,
+        Told(node),
+        OwnWill,
+        Terminated,
+        Impatience,
+        SomeYes { had, of },
+        AllDone,
+        Rejected(node),
+        NoAnswer(node),
+        Majority,
+    }
+    enum Stage { Preparing, Prepared, Precommitted }
+    enum Since { Vote, Recovery }
+    struct Tally { heard, readying }
+    enum Record {
+        Begin { tx, task, changes },
+        Prepared { tx, change, peers },
+        Refused { tx },
+        Precommit { tx },
+        Commit { tx },
+        Abort { tx },
+        End { tx },
+        Moved { tx, change },
+        Compensated { tx, change },
+        Released { tx },
+        Promised { tx, ballot },
+        Accepted { tx, ballot, decision },
+    }
+    enum Writing { Forced, Lazy }
+}

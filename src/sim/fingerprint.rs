@@ -1,0 +1,255 @@
+//! Stable hashes for the digests in shared links.
+//!
+//! A derived `Hash` covers every field, so it changes whenever a type grows. That suits the model
+//! checker, which must tell all states apart, but would invalidate stored links. A fingerprint
+//! covers only the fields and variants that [`fingerprints!`] lists, in the order of that list.
+//!
+//! The lists are frozen: leave a new field out, and list a new variant last.
+
+use super::fault::{Fault, MessageFault};
+use super::protocol::OpId;
+use super::search::Quick;
+use super::sorted::{SortedMap, SortedSet};
+use super::time::{LocalTime, NodeId, Span, Time};
+use super::vector::{Dot, Listed, VectorClock};
+use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// A value with a hash that is the same in every version and on every platform.
+pub(crate) trait Fingerprint {
+    /// Feeds the value to `hasher`.
+    fn feed(&self, hasher: &mut Quick);
+
+    /// Feeds the items of a slice to `hasher`. Integers override this to feed packed bytes.
+    fn feed_slice(items: &[Self], hasher: &mut Quick)
+    where
+        Self: Sized,
+    {
+        items.iter().for_each(|item| item.feed(hasher));
+    }
+}
+
+/// Returns the fingerprint of `value`.
+pub(crate) fn fingerprint(value: &impl Fingerprint) -> u64 {
+    let mut hasher = Quick::default();
+    value.feed(&mut hasher);
+    hasher.finish()
+}
+
+/// Implements [`Fingerprint`] from lists of fields and variants.
+///
+/// ```text
+/// struct Lock { holder, since }               fields by name
+/// struct Token { 0 }                          or by position
+/// enum State { Free, Held(lock), Lost { by } }
+/// ```
+///
+/// A variant is identified by its position in the list, not in the enum's declaration. A type may
+/// have more fields than are listed, but every variant must be listed.
+macro_rules! fingerprints {
+    ($($kind:ident $name:ident $(<$($param:ident $(: $bound:ident)?),+>)? { $($body:tt)* })*) => {$(
+        impl$(<$($param: $crate::sim::fingerprint::Fingerprint $(+ $bound)?),+>)?
+            $crate::sim::fingerprint::Fingerprint for $name$(<$($param),+>)?
+        {
+            fn feed(&self, hasher: &mut $crate::sim::search::Quick) {
+                $crate::sim::fingerprint::fingerprints!(@$kind self hasher $($body)*);
+            }
+        }
+    )*};
+    (@struct $value:ident $hasher:ident $($field:tt),+ $(,)?) => {
+        $($crate::sim::fingerprint::Fingerprint::feed(&$value.$field, $hasher);)+
+    };
+    (@enum $value:ident $hasher:ident
+        $($variant:ident $(($($item:ident),*))? $({ $($field:ident),* })?),+ $(,)?
+    ) => {
+        enum Tag { $($variant),+ }
+        let tag = match $value { $(Self::$variant { .. } => Tag::$variant),+ };
+        std::hash::Hasher::write_usize($hasher, tag as usize);
+        match $value {$(
+            Self::$variant $(($($item,)* ..))? $({ $($field,)* .. })? => {
+                $($($crate::sim::fingerprint::Fingerprint::feed($item, $hasher);)*)?
+                $($($crate::sim::fingerprint::Fingerprint::feed($field, $hasher);)*)?
+            }
+        )+}
+    };
+}
+pub(crate) use fingerprints;
+
+fingerprints! {
+    struct NodeId { 0 }
+    struct Time { 0 }
+    struct LocalTime { 0 }
+    struct Span { 0 }
+    struct OpId { at, number }
+    struct Dot<K> { who, count }
+    struct Listed<K: Ord> { 0 }
+    struct VectorClock<K: Ord> { 0 }
+    enum Fault {
+        Crash(node),
+        CrashAfter(node, messages),
+        Restart(node),
+        Pause(node),
+        Resume(node),
+        Cut(links),
+        Heal,
+        Clock(node, offset, rate),
+        Disk(node, latency),
+    }
+    enum MessageFault { Drop, Duplicate, Hold, Deliver, Delay(span) }
+}
+
+// `usize` is missing on purpose: a slice of them has different bytes on wasm32.
+macro_rules! primitives {
+    ($($type:ty),*) => {$(
+        impl Fingerprint for $type {
+            fn feed(&self, hasher: &mut Quick) {
+                self.hash(hasher);
+            }
+
+            fn feed_slice(items: &[$type], hasher: &mut Quick) {
+                Hash::hash_slice(items, hasher);
+            }
+        }
+    )*};
+}
+primitives!(bool, u8, u16, u32, u64, u128, i32, i64, i128, String);
+
+macro_rules! tuples {
+    ($(($($param:ident $index:tt),*))*) => {$(
+        impl<$($param: Fingerprint),*> Fingerprint for ($($param,)*) {
+            fn feed(&self, hasher: &mut Quick) {
+                $(self.$index.feed(hasher);)*
+            }
+        }
+    )*};
+}
+tuples!((A 0, B 1) (A 0, B 1, C 2) (A 0, B 1, C 2, D 3));
+
+macro_rules! pointers {
+    ($($type:ty),*) => {$(
+        impl<T: Fingerprint + ?Sized> Fingerprint for $type {
+            fn feed(&self, hasher: &mut Quick) {
+                T::feed(self, hasher);
+            }
+        }
+    )*};
+}
+pointers!(&T, Box<T>, Rc<T>);
+
+impl Fingerprint for str {
+    fn feed(&self, hasher: &mut Quick) {
+        self.hash(hasher);
+    }
+}
+
+impl<T: Fingerprint> Fingerprint for Option<T> {
+    fn feed(&self, hasher: &mut Quick) {
+        self.is_some().feed(hasher);
+        if let Some(value) = self {
+            value.feed(hasher);
+        }
+    }
+}
+
+impl<T: Fingerprint> Fingerprint for [T] {
+    fn feed(&self, hasher: &mut Quick) {
+        hasher.write_usize(self.len());
+        T::feed_slice(self, hasher);
+    }
+}
+
+impl<T: Fingerprint, const N: usize> Fingerprint for [T; N] {
+    fn feed(&self, hasher: &mut Quick) {
+        self.as_slice().feed(hasher);
+    }
+}
+
+impl<T: Fingerprint> Fingerprint for Vec<T> {
+    fn feed(&self, hasher: &mut Quick) {
+        self.as_slice().feed(hasher);
+    }
+}
+
+impl<T: Fingerprint> Fingerprint for VecDeque<T> {
+    fn feed(&self, hasher: &mut Quick) {
+        // Item by item, because the split into two slices depends on the queue's history.
+        hasher.write_usize(self.len());
+        self.iter().for_each(|item| item.feed(hasher));
+    }
+}
+
+impl<T: Fingerprint> Fingerprint for SortedSet<T> {
+    fn feed(&self, hasher: &mut Quick) {
+        self.iter().as_slice().feed(hasher);
+    }
+}
+
+impl<K: Fingerprint, V: Fingerprint> Fingerprint for SortedMap<K, V> {
+    fn feed(&self, hasher: &mut Quick) {
+        hasher.write_usize(self.len());
+        self.iter().for_each(|entry| entry.feed(hasher));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::search::hash;
+
+    #[derive(Hash)]
+    enum Before {
+        Free,
+        Held(NodeId),
+        Lost { by: NodeId },
+    }
+
+    /// `Before` with a new first variant and a new field in each variant that has fields.
+    #[derive(Hash)]
+    enum After {
+        New,
+        Free,
+        Held(NodeId, u32),
+        Lost { at: u32, by: NodeId },
+    }
+
+    #[derive(Hash)]
+    struct Grown {
+        added: u32,
+        state: After,
+        count: u32,
+    }
+
+    fingerprints! {
+        enum After { Free, Held(holder), Lost { by }, New }
+        struct Grown { state, count }
+    }
+
+    #[test]
+    fn new_fields_and_variants_leave_the_fingerprint_unchanged() {
+        let node = NodeId(3);
+        for (before, state) in [
+            (Before::Free, After::Free),
+            (Before::Held(node), After::Held(node, 9)),
+            (Before::Lost { by: node }, After::Lost { at: 9, by: node }),
+        ] {
+            let (old, grown) = (hash(&(before, 7_u32)), Grown { added: 1, state, count: 7 });
+            assert_eq!(fingerprint(&grown), old);
+            assert_ne!(hash(&grown), old);
+        }
+        assert_ne!(fingerprint(&After::New), fingerprint(&After::Free));
+    }
+
+    /// The first digests were computed with `Hash`.
+    #[test]
+    fn containers_have_the_same_fingerprint_as_their_hash() {
+        fn assert_same(value: impl Fingerprint + Hash) {
+            assert_eq!(fingerprint(&value), hash(&value));
+        }
+        assert_same((vec![1_u8, 2, 3], [-1_i32, 2, 3], vec![NodeId(1), NodeId(2)]));
+        assert_same((Some(-5_i128), None::<bool>, "φ".to_string(), Rc::<str>::from("text")));
+        assert_same(VecDeque::from([1_u32, 2, 3]));
+        assert_same([1_u32, 2, 3].into_iter().collect::<SortedSet<_>>());
+        assert_same([(1_u8, 2_u8), (3, 4)].into_iter().collect::<SortedMap<_, _>>());
+    }
+}

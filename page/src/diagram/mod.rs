@@ -1,24 +1,23 @@
-//! The space-time diagram and its window: zoomed, panned, and handles to be dragged.
+//! The space-time diagram, with zooming, panning and draggable handles.
 
 mod chart;
 pub mod findings;
 mod legend;
-mod pane;
+mod viewport;
 
 use crate::deferred::{Region, use_deferred};
 use crate::keys::use_keys;
-use crate::later::{Part, later};
-use crate::motion::Layer;
-use crate::panel::{Panel, Steady};
+use crate::lazy::{Part, lazy};
+use crate::panel::{Memo, Panel};
 use crate::stage::Props;
-use crate::widgets::gesture::{Drag, Phase, Pick, Pinch, Wishes};
+use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::icon::icon;
+use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::{Turn, use_wheel};
-use chart::{Beside, ChartOfRun};
+use chart::{Beside, RunChart};
 use legend::signs;
-use pane::Pane;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
@@ -29,22 +28,23 @@ use patternscope::view::{
     sides, time_at,
 };
 use std::rc::Rc;
+use viewport::Viewport;
 use yew::prelude::*;
 
-/// A drag that begins above this height, on the axis, moves the playhead.
+/// Height of the axis. A drag that starts on it moves the playhead.
 const AXIS: f64 = 26.0;
 
-/// Of a large cast, lanes are at least so far apart while others are folded.
+/// Minimum lane height when a large cluster is partly folded.
 const LANE: f64 = 24.0;
 
-/// What the handlers of one rendering know.
+/// The state shared by the event handlers of one render.
 #[derive(Clone)]
-struct Desk {
+struct Render {
     props: Props,
     options: SpacetimeOptions,
-    pane: Pane,
-    show: Callback<Pane>,
-    /// The message whose arrow's head is being dragged, and until when.
+    pane: Viewport,
+    show: Callback<Viewport>,
+    /// The message whose arrowhead is being dragged, and its new arrival time.
     held: UseStateHandle<Option<(u32, Time)>>,
 }
 
@@ -61,19 +61,19 @@ fn Lanes(props: &Props) -> Html {
     let (width, height) = use_size(&room);
     let below = use_node_ref();
     let chart = use_size(&below);
-    // On a small screen one of the two is shown.
+    // A small screen shows either the diagram or the chart.
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
-    let memory = use_mut_ref(|| Pane::first(session));
+    let memory = use_mut_ref(|| Viewport::first(session));
     let update = use_force_update();
     let held = use_state(|| None::<(u32, Time)>);
     let pane = memory.borrow().following(session);
     *memory.borrow_mut() = pane;
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
-    let everybody = use_state(|| false);
+    let show_all = use_state(|| false);
     let (lanes, room_for) = match trace.cast.len() {
-        few if few <= fold::LANES_MAX || *everybody => (None, few),
+        few if few <= fold::LANES_MAX || *show_all => (None, few),
         _ => {
             let most = ((height - fold::BAND - 60.0) / LANE).clamp(4.0, 12.0) as usize;
             (Some(most), most)
@@ -96,7 +96,7 @@ fn Lanes(props: &Props) -> Html {
     });
     let in_play = (*in_play).clone().filter(|_| lanes.is_none());
     let can_fold = in_play.is_some() || trace.cast.len() > fold::LANES_MAX;
-    let asked = props.lanes.clone().or(in_play.filter(|_| !*everybody));
+    let asked = props.lanes.clone().or(in_play.filter(|_| !*show_all));
     let room_for = asked.as_ref().map_or(room_for, |lanes| lanes.len());
     let lanes = asked.or_else(|| Some(with_playhead((*telling).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
@@ -119,14 +119,14 @@ fn Lanes(props: &Props) -> Html {
         dragged: *held,
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
-    let show = Callback::from(move |next: Pane| {
+    let show = Callback::from(move |next: Viewport| {
         *memory.borrow_mut() = next.held();
         update.force_update();
     });
-    let desk = Desk { props: props.clone(), options, pane, show, held };
-    use_wheel(&room, desk.wheel());
-    use_wheel(&below, desk.wheel());
-    use_keys(desk.keys());
+    let render = Render { props: props.clone(), options, pane, show, held };
+    use_wheel(&room, render.wheel());
+    use_wheel(&below, render.wheel());
+    use_keys(render.keys());
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
     let (number, charted) = ((*shown).min(charts.max(1) - 1), charts > 0);
@@ -137,27 +137,28 @@ fn Lanes(props: &Props) -> Html {
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={room}>
                 if height > 0.0 {
-                    <Drawing scene={with_labels(trace, session.cursor, &desk.options, part)}
+                    <Drawing scene={with_labels(trace, session.cursor, &render.options, part)}
                         layer={Layer::Diagram} player={props.player.clone()}
-                        wishes={desk.wishes()} />
+                        gestures={render.gestures()} />
                 }
             </div>
             <div class="chart" ref={below.clone()}>
                 if charted && chart.1 > 0.0 {
-                    <ChartOfRun drawing={props.clone()} options={desk.options.clone()}
-                        chart={number} room={below} height={chart.1} wishes={desk.wishes()} />
+                    <RunChart drawing={props.clone()} options={render.options.clone()}
+                        chart={number} room={below} height={chart.1} gestures={render.gestures()} />
                 }
             </div>
             if charted {
                 <Beside panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
-            { desk.tools(can_fold.then_some(&everybody)) }
+            { render.tools(can_fold.then_some(&show_all)) }
         </section>
     }
 }
 
-/// A log is searched and not played, so the event at its playhead needs a lane: that of the last.
+/// Gives the node at the playhead a lane, in place of the last one. An imported log is searched
+/// rather than played, so the playhead can jump to any node.
 fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_recorded());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
@@ -167,14 +168,14 @@ fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     lanes.into()
 }
 
-impl Desk {
+impl Render {
     fn trace(&self) -> &Rc<Trace> {
         &self.props.session.trace
     }
 
-    fn wishes(&self) -> Wishes {
+    fn gestures(&self) -> Gestures {
         let (pick, drag, pinch) = (self.clone(), self.clone(), self.clone());
-        Wishes {
+        Gestures {
             pick: Callback::from(move |it| pick.pick(it)),
             point: self.props.pointing(),
             drag: Callback::from(move |it| drag.drag(it)),
@@ -184,7 +185,7 @@ impl Desk {
 
     fn pick(&self, Pick { target, at, more }: Pick) {
         let send = &self.props.send;
-        // The window must not move under the pointer.
+        // Pin the viewport so that it does not move under the pointer.
         self.show.emit(self.pane);
         match target {
             Some(Target::Event(event)) if more => send.emit(Action::Compare(Some(event))),
@@ -202,7 +203,7 @@ impl Desk {
     fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
         let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
         self.show.emit(self.pane);
-        // An arrival is as good as the head of the arrow that leads to it.
+        // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
                 trace.record(event).message.map(Grip::Head)
@@ -210,7 +211,7 @@ impl Desk {
             _ => None,
         };
         match grip.or(arrival) {
-            // What has happened elsewhere cannot be made to happen later.
+            // Messages in an imported log cannot be delayed.
             Some(Grip::Head(_)) if trace.is_recorded() => self.pan(last.x - to.x),
             Some(Grip::Head(letter)) => {
                 let time = time_at(trace, options, to.x);
@@ -238,7 +239,7 @@ impl Desk {
         self.show.emit(self.pane.panned(self.share_of(by)));
     }
 
-    /// The share of the axis that so many units of the drawing are.
+    /// Converts drawing units to a fraction of the axis.
     fn share_of(&self, units: f64) -> f64 {
         let (left, right) = sides(self.trace(), &self.options);
         units * (self.pane.to - self.pane.from) / (right - left).max(1.0)
@@ -281,16 +282,16 @@ impl Desk {
         })
     }
 
-    /// Zoomed around the playhead.
-    fn closer(&self, factor: f64) -> Pane {
+    /// Returns the viewport zoomed around the playhead.
+    fn closer(&self, factor: f64) -> Viewport {
         let here = self.pane.share(&self.props.session);
         self.pane.zoomed(self.trace(), factor, here)
     }
 
-    /// `everybody` says whether all lanes are shown, where some of them can be folded.
-    fn tools(&self, everybody: Option<&UseStateHandle<bool>>) -> Html {
+    /// The toolbar. `show_all` is the state of "All lanes", if any lanes can be folded.
+    fn tools(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
-        let set = |label: &'static str, name: &'static str, next: Pane, test: &'static str| {
+        let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
             let (show, off) = (self.show.clone(), next == self.pane);
             html! {
                 <button class="button square small" aria-label={label} title={label} disabled={off}
@@ -307,21 +308,21 @@ impl Desk {
         let title = "The distance between events: the time between them, or the same for all";
         let panel = self.props.panel();
         let cut = session.cut.is_some();
-        let all_lanes = everybody.filter(|_| self.props.lanes.is_none()).map(|everybody| {
-            let (is_on, everybody) = (**everybody, everybody.setter());
+        let all_lanes = show_all.filter(|_| self.props.lanes.is_none()).map(|show_all| {
+            let (is_on, show_all) = (**show_all, show_all.setter());
             html! {
                 <button class="button small" data-test="lanes" aria-pressed={is_on.to_string()}
                     title="Show every node, or only those in play"
-                    onclick={move |_: MouseEvent| everybody.set(!is_on)}>{ "All lanes" }</button>
+                    onclick={move |_: MouseEvent| show_all.set(!is_on)}>{ "All lanes" }</button>
             }
         });
         html! {
             <div class="tools">
-                <Steady panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
+                <Memo panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
                 <p class="could" data-test="hint">{ session.hint() }</p>
                 <div class="findings">
                     if cut || matches!(session.selected, Some(Target::Event(_))) {
-                        { later(Part::Findings, &panel) }
+                        { lazy(Part::Findings, &panel) }
                     }
                 </div>
                 if let Some((_, Some(_))) = session.previous {

@@ -1,25 +1,25 @@
-//! Lists of events: what only one of two executions has, and what an event has to do with.
+//! Event lists: the differences between two executions, and an event's causal past and future.
 
-use super::{Msg, YourLog};
+use super::{LogViewer, Msg};
 use patternscope::lesson::many;
 use patternscope::logs::Execution;
 use patternscope::run::trace::Relation;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// So many events are in a list at most.
+/// Maximum number of events in a list.
 const LISTED: usize = 100;
 
 /// Two executions that are compared.
 pub struct Compared<'c> {
-    /// How many events both have.
+    /// Number of events that both have.
     pub shared: usize,
-    /// The name of each, and the events that only it has.
+    /// Each execution with its name and the events that only it has.
     pub only: [(String, &'c Execution, &'c Vec<u32>); 2],
 }
 
 /// The two lists, if two executions are compared.
-pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
+pub fn compared(link: &Scope<LogViewer>, found: &Option<Compared<'_>>) -> Html {
     let Some(Compared { shared, only }) = found else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
         html! {
@@ -39,8 +39,8 @@ pub fn compared(link: &Scope<YourLog>, found: &Option<Compared<'_>>) -> Html {
     }
 }
 
-/// The past and the future of an event on this side, each with the nearest first.
-pub fn influences(link: &Scope<YourLog>, side: usize, execution: &Execution, event: u32) -> Html {
+/// The causal past and future of an event, each with the nearest event first.
+pub fn influences(link: &Scope<LogViewer>, side: usize, execution: &Execution, event: u32) -> Html {
     let relations = execution.trace.relations(event);
     let is = |relation: Relation, at: u32| relations[at as usize] == relation;
     let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
@@ -64,8 +64,8 @@ fn events(count: usize) -> String {
     many(count as u64, "event")
 }
 
-/// Each leads to its place in the diagram of this side.
-fn list(link: &Scope<YourLog>, side: usize, execution: &Execution, events: &[u32]) -> Html {
+/// A list of events, each linking to its place in the diagram on `side`.
+fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {
         let (event, record) = (*event, trace.record(*event));

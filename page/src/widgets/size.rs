@@ -1,6 +1,6 @@
-//! How large a part of the page is, now and whenever that changes.
+//! A hook that tracks an element's size.
 
-use crate::address::window;
+use crate::browser::window;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
@@ -16,8 +16,8 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         let watched = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {
-                // On paper a part is as large as its drawing: to follow that would shrink both.
-                if !on_paper() {
+                // In print, an element takes its drawing's size, so tracking it would shrink both.
+                if !is_printing() {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));
                 }
@@ -35,8 +35,8 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
     *size
 }
 
-/// Whether the page is laid out for paper.
-fn on_paper() -> bool {
+/// Whether the page is laid out for print.
+fn is_printing() -> bool {
     let query = window().match_media("print").ok().flatten();
     query.is_some_and(|query| query.matches())
 }

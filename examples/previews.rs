@@ -1,4 +1,4 @@
-//! Draws the pictures of link previews, `static/preview*.png`: `cargo run --example previews`.
+//! Draws the pictures of link previews: `cargo run --example previews`.
 //!
 //! Each shows the scene of a pattern's problem below its title. The command needs `rsvg-convert`
 //! (librsvg) and the font Noto Sans. The pictures are committed, so a build needs neither.
@@ -22,17 +22,22 @@ fn main() -> ExitCode {
     let catalog = catalog();
     let patterns = catalog.listed().iter().map(|listed| {
         let (name, title) = (listed.about.name, listed.about.title);
-        (format!("preview-{name}.png"), name, title, hook(name))
+        (
+            format!("src/patterns/{}/guide/preview.png", name.replace('-', "_")),
+            name,
+            title,
+            hook(name),
+        )
     });
-    let home = ("preview.png".to_string(), LIVE_PATTERN, HEADLINE, PROMISE);
+    let home = ("static/preview.png".to_string(), LIVE_PATTERN, HEADLINE, PROMISE);
     for (file, pattern, title, sentence) in patterns.chain([home]) {
         let svg = preview(&catalog, pattern, title, sentence);
         let svg = svg.ok_or_else(|| format!("{pattern} has no chapters"));
         if let Err(why) = svg.and_then(|svg| rasterize(&svg, &file)) {
-            eprintln!("error: static/{file}: {why}");
+            eprintln!("error: {file}: {why}");
             return ExitCode::FAILURE;
         }
-        println!("static/{file}");
+        println!("{file}");
     }
     ExitCode::SUCCESS
 }
@@ -63,7 +68,7 @@ fn preview(catalog: &Catalog, pattern: &str, title: &str, sentence: &str) -> Opt
 }
 
 fn rasterize(svg: &str, file: &str) -> Result<(), String> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("static").join(file);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let run = || {
         let mut command = Command::new("rsvg-convert");
         let mut child = command.arg("--output").arg(&path).stdin(Stdio::piped()).spawn()?;

@@ -14,7 +14,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 wasm_bindgen_test_configure!(run_in_browser);
 
 /// One file a pattern.
-const DIGESTS: [&str; 8] = [
+const DIGESTS: &[&str] = &[
     include_str!("golden/vector-clock/digests.txt"),
     include_str!("golden/two-phase-commit/digests.txt"),
     include_str!("golden/quorum/digests.txt"),

@@ -1,8 +1,7 @@
 //! Checks that the home page and the closing pages agree with the patterns' storyboards.
 
 use super::home::{CHAPTERS, Standing, entries, home_with_bookmarks};
-use super::read::sections;
-use super::recap::{RECAP, recaps};
+use super::recap::{lines, recaps};
 use crate::draw::Room;
 use crate::patterns::catalog;
 use crate::session::Session;
@@ -15,7 +14,7 @@ fn every_card_has_a_poster_and_opens_the_first_chapter() {
         let entry = entries().into_iter().find(|entry| entry.pattern == name).expect(name);
         let storyboard = lesson.storyboard().expect(name);
         assert_eq!(storyboard.chapters.len(), CHAPTERS, "{name}");
-        assert_eq!(storyboard.chapter_of(&entry.start()), Some(0), "{name}: texts/home.txt");
+        assert_eq!(storyboard.chapter_of(&entry.start()), Some(0), "{name}: guide/home.txt");
         assert!(!poster(lesson).is_empty(), "{name} has no poster");
     }
 }
@@ -40,16 +39,16 @@ fn a_card_shows_the_chapter_of_its_bookmark() {
 
 #[test]
 fn every_chapter_has_a_closing_card_that_opens_the_part_it_names() {
-    let (catalog, all) = (catalog(), sections(RECAP));
+    let catalog = catalog();
     for listed in catalog.listed() {
         let name = listed.about.name;
-        let lines = &all.iter().find(|section| section.id == name).expect(name).items;
+        let lines = lines(name);
         let recaps = recaps(&catalog, name);
         assert_eq!((lines.len(), recaps.len()), (CHAPTERS, CHAPTERS), "{name}");
         for (index, (line, recap)) in lines.iter().zip(recaps).enumerate() {
             let session = Session::open(&catalog, recap.link).expect(name);
             let opened = session.chapter().zip(session.part()).map(|((at, _), it)| (at, it.id));
-            assert_eq!(opened, Some((index, line.part(0))), "{name}: texts/recap.txt");
+            assert_eq!(opened, Some((index, line.part(0))), "{name}: guide/recap.txt");
             assert!(session.scene(Room::Narrow).is_some(), "{}", session.link);
             assert!(line.part(1).len() <= 45 && line.part(2).split(' ').count() <= 35, "{name}");
         }

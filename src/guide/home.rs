@@ -17,8 +17,7 @@ use maud::{Markup, PreEscaped, html};
 /// The headline of the home page.
 pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
 /// The sentence below the headline.
-pub const PROMISE: &str = "Learn eight design patterns by crashing servers, losing messages, and \
-    watching what happens.";
+pub const PROMISE: &str = super::assemble::PROMISE;
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 

@@ -6,10 +6,13 @@
 //!                               └─▶ links ──▶ tests/guide checks each claim against its run
 //! ```
 //!
+//! The texts about one pattern are in the `guide` folder of that pattern.
+//!
 //! The `page` crate displays this markup, and the command line writes it to static files
 //! (`--pages`). Search engines, link previews and browsers without WebAssembly therefore get the
 //! same content.
 
+mod assemble;
 pub mod closing;
 pub mod home;
 pub mod pages;
@@ -22,9 +25,9 @@ pub mod write;
 use read::{Section, sections};
 
 /// The text of the home page.
-pub const HOME: &str = include_str!("texts/home.txt");
+pub const HOME: &str = assemble::HOME;
 /// The text of the page "Which pattern when?".
-pub const WHICH: &str = include_str!("texts/which.txt");
+pub const WHICH: &str = assemble::WHICH;
 /// The text of the comparison pages.
 pub const COMPARISONS: &str = include_str!("texts/comparisons.txt");
 /// The ids of the comparisons, listed separately so that looking up a page by name does not pull in
@@ -43,21 +46,8 @@ pub const GLOSSARY: &str = include_str!("texts/glossary.txt");
 /// The sources for statements about real systems.
 const SOURCES: &str = include_str!("texts/documents.txt");
 
-macro_rules! closings {
-    ($($name:literal),*) => { &[$(($name, include_str!(concat!("texts/", $name, ".txt")))),*] };
-}
-
 /// The text of each pattern's closing page, by pattern name, in the order of the learning path.
-pub const CLOSINGS: &[(&str, &str)] = closings![
-    "vector-clock",
-    "version-vector",
-    "failure-detector",
-    "lease",
-    "quorum",
-    "state-machine-replication",
-    "two-phase-commit",
-    "federated-query"
-];
+pub const CLOSINGS: &[(&str, &str)] = assemble::CLOSINGS;
 
 /// Returns the sections of the closing page of `pattern`, or none if it has no text.
 pub fn closing(pattern: &str) -> Vec<Section<'static>> {

@@ -1,8 +1,9 @@
 //! The cards of a closing page: one picture and one takeaway for each chapter.
 //!
-//! `texts/recap.txt` has a section for each pattern and a line for each chapter: the id of the part
-//! to show, a title and a text. A chapter without a line shows its last part in that part's words.
+//! A pattern's `guide/recap.txt` has a line for each chapter: the id of the part to show, a title
+//! and a text. A chapter without a line shows its last part in that part's words.
 
+use super::assemble::RECAPS;
 use super::pictures;
 use super::read::{Item, sections};
 use super::write::Place;
@@ -12,8 +13,11 @@ use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 
-/// The part to show and the takeaway for every chapter.
-pub(super) const RECAP: &str = include_str!("texts/recap.txt");
+/// Returns the part to show and the takeaway for each chapter of `pattern`.
+pub(super) fn lines(pattern: &str) -> Vec<Item<'static>> {
+    let text = RECAPS.iter().find(|(name, _)| *name == pattern).map_or("", |(_, text)| text);
+    sections(text).pop().map(|section| section.items).unwrap_or_default()
+}
 
 /// The summary of a chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,8 +34,7 @@ pub struct Recap {
 pub fn recaps(catalog: &Catalog, pattern: &str) -> Vec<Recap> {
     let storyboard = catalog.get(pattern).and_then(|lesson| lesson.storyboard());
     let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
-    let section = sections(RECAP).into_iter().find(|section| section.id == pattern);
-    let lines = section.map(|section| section.items).unwrap_or_default();
+    let lines = lines(pattern);
     let recaps =
         chapters.iter().enumerate().map(|(index, it)| recap(pattern, it, lines.get(index)));
     recaps.flatten().collect()

@@ -72,5 +72,5 @@ fn minutes_are_measured() {
             wrong.push(format!("{} takes {minutes} minutes", entry.pattern));
         }
     }
-    assert!(wrong.is_empty(), "src/guide/texts/home.txt:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "correct the pattern's guide/home.txt:\n{}", wrong.join("\n"));
 }

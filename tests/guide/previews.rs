@@ -10,9 +10,10 @@ const BYTES_MAX: usize = 300_000;
 #[test]
 fn the_home_page_and_every_pattern_have_a_preview_of_the_open_graph_size() {
     let catalog = catalog();
-    let patterns = catalog.listed().iter().map(|it| format!("preview-{}.png", it.about.name));
-    for file in patterns.chain(["preview.png".to_string()]) {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("static").join(&file);
+    let folders = catalog.listed().iter().map(|it| it.about.name.replace('-', "_"));
+    let patterns = folders.map(|folder| format!("src/patterns/{folder}/guide/preview.png"));
+    for file in patterns.chain(["static/preview.png".to_string()]) {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(&file);
         let png = fs::read(path)
             .unwrap_or_else(|why| panic!("{file}: {why}; run `cargo run --example previews`"));
         assert!(png.starts_with(b"\x89PNG\r\n\x1a\n") && png.len() <= BYTES_MAX, "{file}");

@@ -51,7 +51,7 @@ struct File {
 /// Seals the build that trunk has just finished, if it is a release build.
 pub fn seal() -> Result {
     let folder = trunk_env("TRUNK_STAGING_DIR")?;
-    let sources = trunk_env("TRUNK_SOURCE_DIR")?.join("static");
+    let root = trunk_env("TRUNK_SOURCE_DIR")?;
     let is_release = env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "release");
     if env::var_os(SPLIT).is_some() {
         chunks::split_engine(&folder)?;
@@ -59,8 +59,8 @@ pub fn seal() -> Result {
         return Ok(());
     }
     write_documents(&folder)?;
-    copy_previews(&sources, &folder)?;
-    seal_folder(&folder, &sources)
+    copy_previews(&root, &folder)?;
+    seal_folder(&folder, &root.join("static"))
 }
 
 /// Returns whether a file is a link preview image, which only other sites load.
@@ -69,12 +69,17 @@ fn is_preview(name: &str) -> bool {
 }
 
 /// Copies the images that the documents' Open Graph tags refer to.
-fn copy_previews(sources: &Path, folder: &Path) -> Result {
-    let entries = fs::read_dir(sources).map_err(|error| unreadable(sources, &error))?;
-    for entry in entries.flatten().filter(|it| is_preview(&it.file_name().to_string_lossy())) {
-        let to = folder.join(entry.file_name());
-        fs::copy(entry.path(), &to)
-            .map_err(|error| format!("Cannot write {}: {error}.", to.display()))?;
+fn copy_previews(root: &Path, folder: &Path) -> Result {
+    let patterns = root.join("src/patterns");
+    let entries = fs::read_dir(&patterns).map_err(|error| unreadable(&patterns, &error))?;
+    let of_patterns = entries.flatten().map(|entry| {
+        let name = entry.file_name().to_string_lossy().replace('_', "-");
+        (entry.path().join("guide/preview.png"), format!("preview-{name}.png"))
+    });
+    let home = (root.join("static/preview.png"), "preview.png".to_string());
+    for (from, name) in of_patterns.filter(|(from, _)| from.is_file()).chain([home]) {
+        let to = folder.join(name);
+        fs::copy(from, &to).map_err(|error| format!("Cannot write {}: {error}.", to.display()))?;
     }
     Ok(())
 }
@@ -408,5 +413,21 @@ mod tests {
         let name = |path| relative_name(Path::new("dist"), Path::new(path));
         assert_eq!(name("dist/a/b-1.js"), Ok("a/b-1.js".to_owned()));
         assert!(name("dist/a b.js").is_err());
+    }
+
+    #[test]
+    fn every_pattern_gets_its_preview_under_its_link_name() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+        let folder = env::temp_dir().join(format!("patternscope-previews-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("a temporary folder");
+        copy_previews(&root, &folder).expect("copied previews");
+        // The folders of the golden files have the patterns' link names.
+        let golden = fs::read_dir(root.join("tests/golden")).expect("golden files").flatten();
+        let names = golden.filter(|it| it.path().join("digests.txt").is_file());
+        let files = names.map(|it| format!("preview-{}.png", it.file_name().display()));
+        let files = files.chain(["preview.png".to_string()]);
+        let missing: Vec<String> = files.filter(|file| !folder.join(file).is_file()).collect();
+        fs::remove_dir_all(&folder).expect("a removable folder");
+        assert_eq!(missing, [""; 0]);
     }
 }

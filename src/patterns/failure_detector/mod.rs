@@ -34,6 +34,7 @@ pub mod dispatcher;
 mod fingerprint;
 pub mod gaps;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod listing;
 mod measures;

@@ -60,6 +60,7 @@ mod engine;
 mod evaluation;
 mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 mod history;
 mod manager;
 mod measures;

@@ -34,6 +34,7 @@ mod compat;
 pub mod coordinator;
 mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod measures;
 pub mod message;

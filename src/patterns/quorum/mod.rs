@@ -25,6 +25,7 @@ mod chapters;
 pub mod coordinator;
 mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod latency;
 pub mod measures;

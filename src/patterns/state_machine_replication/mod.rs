@@ -42,6 +42,7 @@ pub mod figures;
 mod fingerprint;
 mod follower;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod leader;
 pub mod lease;

@@ -33,6 +33,7 @@ mod direct;
 mod fingerprint;
 pub mod grounds;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod measures;
 pub mod message;

@@ -20,6 +20,7 @@ pub mod crdt;
 pub mod feed;
 mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod laws;
 pub mod likes;

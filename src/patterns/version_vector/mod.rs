@@ -26,6 +26,7 @@ mod counts;
 pub mod dvvset;
 mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod laws;
 mod listing;

@@ -7,16 +7,6 @@ use e2e::{Key, Page, StaticServer};
 use crate::panels;
 use serde_json::{Value, json};
 
-const PATTERNS: [&str; 8] = [
-    "vector-clock",
-    "two-phase-commit",
-    "quorum",
-    "failure-detector",
-    "version-vector",
-    "lease",
-    "state-machine-replication",
-    "federated-query",
-];
 const PHONES: [(u32, u32); 3] = [(390, 844), (360, 640), (844, 390)];
 
 /// Regions that lie over another, and what a tap on its middle would not reach.
@@ -65,7 +55,7 @@ fn on_a_phone_nothing_lies_over_anything_else() {
     let mut wrong: Vec<String> = Vec::new();
     for (width, height) in PHONES {
         page.set_viewport(width, height);
-        for pattern in PATTERNS {
+        for pattern in crate::patterns() {
             page.visit(&format!("#/{pattern}"));
             page.wait_for("[data-test=stage] .node");
             let tabs = page.exec(

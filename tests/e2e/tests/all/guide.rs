@@ -9,7 +9,7 @@ const LOADED: &str = "performance.getEntriesByType('resource').some(e => e.name.
 fn the_home_page_needs_no_engine() {
     let page = Page::open("#/");
     page.wait_text("[data-test=entry-lease]", "Leases");
-    page.wait_count("[data-test=catalog] .poster > svg:has(text)", 8);
+    page.wait_count("[data-test=catalog] .poster > svg:has(text)", crate::patterns().len());
     assert_eq!(page.exec(&format!("return {LOADED}")), false);
     page.click("[data-test=entry-lease]");
     page.wait_for("[data-test=stage] .node");

@@ -34,3 +34,15 @@ mod workers;
 
 /// JavaScript condition that holds while a run is playing.
 const PLAYING: &str = "document.querySelector('[data-test=play]').title == 'Pause'";
+
+/// Returns the link name of every pattern. The catalog is not linked into these tests.
+fn patterns() -> Vec<String> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/patterns");
+    let entries = std::fs::read_dir(folder).expect("the patterns' folder").flatten();
+    let patterns = entries.filter(|entry| entry.path().join("guide").is_dir());
+    let mut names: Vec<String> =
+        patterns.map(|entry| entry.file_name().to_string_lossy().replace('_', "-")).collect();
+    assert!(!names.is_empty(), "no pattern in {folder}");
+    names.sort();
+    names
+}

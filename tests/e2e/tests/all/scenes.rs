@@ -4,7 +4,7 @@ use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
 /// Each pattern with an event of its second chapter at which a question is asked.
-const QUESTIONS: [(&str, u32); 8] = [
+const QUESTIONS: &[(&str, u32)] = &[
     ("vector-clock", 3),
     ("version-vector", 4),
     ("failure-detector", 36),
@@ -91,7 +91,7 @@ fn the_settings_above_the_scene_change_the_run_and_its_verdict() {
 #[test]
 fn scene_text_is_readable_and_answers_are_in_sight_in_every_window() {
     let page = Page::open("#/");
-    for (pattern, event) in QUESTIONS {
+    for &(pattern, event) in QUESTIONS {
         page.visit(&format!("#/{pattern}?at={event}"));
         page.wait_for(".option");
         for (width, height) in [(1440, 790), (1366, 650), (1280, 720), (390, 750)] {
@@ -143,7 +143,7 @@ fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
 #[test]
 fn every_scene_has_a_sentence_for_screen_readers_and_passes_axe() {
     let page = Page::open("#/");
-    for (pattern, event) in QUESTIONS {
+    for &(pattern, event) in QUESTIONS {
         page.visit(&format!("#/{pattern}?at={event}"));
         page.wait_for("[data-test=stage] .node");
         let label = page.attr(".scene", "aria-label").unwrap_or_default();

@@ -1,0 +1,218 @@
+//! Assembles the guide's texts from the patterns' profiles, at compile time.
+//!
+//! Each result is a separate constant, so a wasm chunk contains only the texts that it uses.
+
+use crate::patterns::PROFILES;
+use crate::patterns::registry::Profile;
+
+const COUNT: usize = PROFILES.len();
+/// Maximum number of pieces in an assembled text.
+const PIECES_MAX: usize = 256;
+
+/// Evaluates to the `&'static str` that a constant [`Pieces`] spells.
+macro_rules! joined {
+    ($pieces:expr) => {{
+        const PIECES: Pieces = $pieces;
+        const BYTES: [u8; PIECES.size()] = PIECES.bytes();
+        match str::from_utf8(&BYTES) {
+            Ok(text) => text,
+            Err(_) => panic!("joined strings are valid UTF-8"),
+        }
+    }};
+}
+
+/// Evaluates to one text of every profile, with the pattern's name, in the order of the path.
+macro_rules! by_name {
+    ($text:ident) => {{
+        let (mut all, mut at) = ([("", ""); COUNT], 0);
+        while at < COUNT {
+            all[at] = (PATH[at].name, PATH[at].$text);
+            at += 1;
+        }
+        all
+    }};
+}
+
+/// The profiles in the order of the learning path.
+const PATH: [&Profile; COUNT] = learning_path();
+
+pub(super) const HOME: &str = joined!(home(&PATH));
+pub(super) const WHICH: &str = joined!(which(PROFILES));
+pub(super) const CLOSINGS: &[(&str, &str)] = &by_name!(closing);
+pub(super) const RECAPS: &[(&str, &str)] = &by_name!(recap);
+pub(super) const PROMISE: &str = joined!(promise(COUNT));
+
+const fn learning_path() -> [&'static Profile; COUNT] {
+    let (mut path, mut sorted) = ([&PROFILES[0]; COUNT], 0);
+    while sorted < COUNT {
+        let (profile, mut at) = (&PROFILES[sorted], sorted);
+        while at > 0 && path[at - 1].path_rank > profile.path_rank {
+            path[at] = path[at - 1];
+            at -= 1;
+        }
+        path[at] = profile;
+        sorted += 1;
+    }
+    path
+}
+
+/// Joins the cards, and leaves out a question that repeats the one before it.
+const fn home(path: &[&Profile]) -> Pieces {
+    let (mut pieces, mut previous, mut at) = (Pieces::EMPTY, "", 0);
+    while at < path.len() {
+        let (question, card) = split_line(path[at].home);
+        if !question.eq_ignore_ascii_case(previous) {
+            pieces.push(if at == 0 { "" } else { "\n" });
+            pieces.push(question);
+        }
+        pieces.insert_lines(0, card);
+        previous = question;
+        at += 1;
+    }
+    pieces
+}
+
+/// Joins the rows of "Which pattern when?" in the order of their ranks.
+const fn which(profiles: &[Profile]) -> Pieces {
+    let (mut pieces, mut at) = (Pieces::EMPTY, 0);
+    pieces.push("# which\n");
+    while at < profiles.len() {
+        let (mut rest, mut rank) = (profiles[at].which, None);
+        while !rest.is_empty() {
+            let line;
+            (line, rest) = split_line(rest);
+            match (line.as_bytes(), rank) {
+                ([b'#', ..], _) => rank = Some(parse_rank(line)),
+                (_, Some(rank)) => pieces.insert_lines(rank, line),
+                (_, None) => panic!("a pattern's which.txt must start with `# rank N`"),
+            }
+        }
+        at += 1;
+    }
+    pieces
+}
+
+const fn parse_rank(heading: &str) -> u32 {
+    if let Some((_, number)) = heading.split_at_checked("# rank ".len())
+        && let Ok(rank) = u32::from_str_radix(number.trim_ascii(), 10)
+    {
+        return rank;
+    }
+    panic!("a heading in a pattern's which.txt must be `# rank N`")
+}
+
+/// Spells the sentence below the headline for `count` patterns.
+const fn promise(count: usize) -> Pieces {
+    const NUMBERS: [&str; 13] = [
+        "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+        "eleven", "twelve",
+    ];
+    let mut pieces = Pieces::EMPTY;
+    pieces.push("Learn ");
+    pieces.push(if count < NUMBERS.len() { NUMBERS[count] } else { "over a dozen" });
+    pieces.push(" design patterns by crashing servers, losing messages, and ");
+    pieces.push("watching what happens.");
+    pieces
+}
+
+/// Splits `text` after its first line break.
+const fn split_line(text: &str) -> (&str, &str) {
+    let (bytes, mut end) = (text.as_bytes(), 0);
+    while end < bytes.len() {
+        end += 1;
+        if bytes[end - 1] == b'\n' {
+            break;
+        }
+    }
+    text.split_at(end)
+}
+
+/// Strings to concatenate, sorted by rank. Strings of equal rank keep their insertion order.
+struct Pieces {
+    ranked: [(u32, &'static str); PIECES_MAX],
+    count: usize,
+}
+
+impl Pieces {
+    const EMPTY: Pieces = Pieces { ranked: [(0, ""); PIECES_MAX], count: 0 };
+
+    /// Adds `text` with the lowest rank.
+    const fn push(&mut self, text: &'static str) {
+        self.insert(0, text);
+    }
+
+    /// Adds `lines`, and the final line break if the file lacks it.
+    const fn insert_lines(&mut self, rank: u32, lines: &'static str) {
+        self.insert(rank, lines);
+        if !matches!(lines.as_bytes(), [.., b'\n']) {
+            self.insert(rank, "\n");
+        }
+    }
+
+    const fn insert(&mut self, rank: u32, text: &'static str) {
+        assert!(self.count < PIECES_MAX, "the text has more than PIECES_MAX pieces");
+        let mut at = self.count;
+        while at > 0 && self.ranked[at - 1].0 > rank {
+            self.ranked[at] = self.ranked[at - 1];
+            at -= 1;
+        }
+        self.ranked[at] = (rank, text);
+        self.count += 1;
+    }
+
+    /// Returns the length of the whole text, in bytes.
+    const fn size(&self) -> usize {
+        let (mut size, mut at) = (0, 0);
+        while at < self.count {
+            size += self.ranked[at].1.len();
+            at += 1;
+        }
+        size
+    }
+
+    /// Returns the whole text. `N` must be its [`size`](Self::size).
+    const fn bytes<const N: usize>(&self) -> [u8; N] {
+        let (mut bytes, mut at) = ([0; N], 0);
+        let mut rest = bytes.as_mut_slice();
+        while at < self.count {
+            let piece = self.ranked[at].1.as_bytes();
+            let (target, after) = rest.split_at_mut(piece.len());
+            target.copy_from_slice(piece);
+            rest = after;
+            at += 1;
+        }
+        bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const fn profile(home: &'static str, which: &'static str) -> Profile {
+        Profile { name: "", aliases: &[], path_rank: 0, home, which, recap: "", closing: "" }
+    }
+
+    const THREE: [Profile; 3] = [
+        profile("# question | A?\none\n", "# rank 30\nlast\n> run\n# rank 10\nfirst\n"),
+        profile("# question | A?\ntwo", "# rank 20\nsecond"),
+        profile("# question | B?\nthree\n", "# rank 20\r\nthird\n"),
+    ];
+
+    #[test]
+    fn neighbors_with_the_same_question_share_a_heading() {
+        let text = joined!(home(&THREE.each_ref()));
+        assert_eq!(text, "# question | A?\none\ntwo\n\n# question | B?\nthree\n");
+    }
+
+    #[test]
+    fn rows_of_all_patterns_are_ordered_by_rank() {
+        assert_eq!(joined!(which(&THREE)), "# which\nfirst\nsecond\nthird\nlast\n> run\n");
+    }
+
+    #[test]
+    fn the_promise_counts_the_patterns() {
+        assert!(joined!(promise(9)).contains(" nine "));
+        assert!(joined!(promise(13)).contains(" over a dozen "));
+    }
+}

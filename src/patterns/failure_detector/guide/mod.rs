@@ -1,0 +1,22 @@
+//! The pattern's names, its place on the learning path, and its texts in the guide.
+
+use crate::patterns::registry::Profile;
+
+pub(crate) const PROFILE: Profile = Profile {
+    name: "failure-detector",
+    aliases: &[
+        ("phi", ""),
+        ("φ", ""),
+        ("phi-accrual", ""),
+        ("accrual", ""),
+        ("heartbeat", ""),
+        ("failure-detection", ""),
+        ("swim", "detector=swim"),
+        ("gossip", "detector=swim"),
+    ],
+    path_rank: 30,
+    home: include_str!("home.txt"),
+    which: include_str!("which.txt"),
+    recap: include_str!("recap.txt"),
+    closing: include_str!("closing.txt"),
+};

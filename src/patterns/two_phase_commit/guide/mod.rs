@@ -1,0 +1,23 @@
+//! The pattern's names, its place on the learning path, and its texts in the guide.
+
+use crate::patterns::registry::Profile;
+
+pub(crate) const PROFILE: Profile = Profile {
+    name: "two-phase-commit",
+    aliases: &[
+        ("2pc", ""),
+        ("2-phase-commit", ""),
+        ("two-phase", ""),
+        ("tpc", ""),
+        ("atomic-commit", ""),
+        ("3pc", "protocol=three-phase"),
+        ("three-phase-commit", "protocol=three-phase"),
+        ("presumed-abort", "protocol=presumed-abort"),
+        ("saga", "protocol=saga"),
+    ],
+    path_rank: 70,
+    home: include_str!("home.txt"),
+    which: include_str!("which.txt"),
+    recap: include_str!("recap.txt"),
+    closing: include_str!("closing.txt"),
+};

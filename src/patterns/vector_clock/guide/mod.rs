@@ -1,0 +1,22 @@
+//! The pattern's names, its place on the learning path, and its texts in the guide.
+
+use crate::patterns::registry::Profile;
+
+pub(crate) const PROFILE: Profile = Profile {
+    name: "vector-clock",
+    aliases: &[
+        ("vc", ""),
+        ("vclock", ""),
+        ("lamport", ""),
+        ("happened-before", ""),
+        ("crdt", ""),
+        ("g-counter", ""),
+        ("pn-counter", ""),
+        ("or-set", "merge=set-of-users"),
+    ],
+    path_rank: 10,
+    home: include_str!("home.txt"),
+    which: include_str!("which.txt"),
+    recap: include_str!("recap.txt"),
+    closing: include_str!("closing.txt"),
+};

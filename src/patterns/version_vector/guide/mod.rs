@@ -1,0 +1,13 @@
+//! The pattern's names, its place on the learning path, and its texts in the guide.
+
+use crate::patterns::registry::Profile;
+
+pub(crate) const PROFILE: Profile = Profile {
+    name: "version-vector",
+    aliases: &[("vv", ""), ("dvv", ""), ("dotted-version-vector", ""), ("siblings", "")],
+    path_rank: 20,
+    home: include_str!("home.txt"),
+    which: include_str!("which.txt"),
+    recap: include_str!("recap.txt"),
+    closing: include_str!("closing.txt"),
+};

@@ -30,6 +30,11 @@ const INSTANCES: &[&str] =
 const CORE: &[&[&str]] =
     &[&["crate::patterns", "crate::view", "crate::session"], BROWSER, CHANCE, FLOATS];
 
+/// The pattern's interface, which depends on the recorder and the model checker.
+const LESSON: &[&str] = &["Lesson", "AnyLesson"];
+/// The folders that consume runs.
+const CONSUMERS: &[&str] = &["crate::exercise", "crate::export"];
+
 /// Where, and what must not be said there.
 const RULES: &[(&str, &[&[&str]])] = &[
     ("src/sim/", &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, CHANCE, FLOATS]),
@@ -37,9 +42,12 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("src/draw/", &[&["crate::lesson", "crate::patterns", "crate::view", "crate::session"]]),
     ("src/draw/", &[BROWSER, CHANCE, FLOATS]),
     ("src/link/", CORE),
+    ("src/link/", &[&["crate::run", "crate::check"], LESSON, CONSUMERS]),
     ("src/lesson/", CORE),
     ("src/run/", CORE),
+    ("src/run/", &[&["crate::check"], CONSUMERS]),
     ("src/check/", CORE),
+    ("src/check/", &[CONSUMERS]),
     ("src/exercise/", CORE),
     ("src/export/", CORE),
     ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),
@@ -155,6 +163,65 @@ fn each_place_uses_what_it_may() {
         }
     }
     none(&wrong);
+}
+
+/// Files that many folders import, and that must not import those folders in turn.
+const LEAVES: &[&str] = &[
+    "src/check/spec.rs",
+    "src/lesson/about.rs",
+    "src/lesson/direction.rs",
+    "src/lesson/inspect.rs",
+    "src/lesson/look.rs",
+    "src/lesson/phrase.rs",
+    "src/link/actor.rs",
+    "src/run/limits.rs",
+    "src/run/verdict.rs",
+];
+
+/// Returns the lines of product code, with their places, for which `is_wrong(path, line)` holds.
+fn offending(is_wrong: impl Fn(&str, &str) -> bool) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for source in product().iter().filter(|source| !source.is_test()) {
+        let lines = source.code().filter(|(_, line)| is_wrong(&source.path, line));
+        wrong.extend(lines.map(|(number, line)| format!("{}:{number}: {line}", source.path)));
+    }
+    wrong
+}
+
+#[test]
+fn leaves_import_only_the_kernel() {
+    assert!(LEAVES.iter().all(|path| root().join(path).is_file()));
+    none(&offending(|path, line| {
+        let line = line.replace("crate::sim::", "");
+        LEAVES.contains(&path) && (says(&line, "crate::") || says(&line, "super::"))
+    }));
+}
+
+#[test]
+fn links_use_only_phrases_from_the_lesson_folder() {
+    none(&offending(|path, line| {
+        path.starts_with("src/link/")
+            && says(&line.replace("crate::lesson::phrase::", ""), "crate::lesson")
+    }));
+}
+
+/// A trace holds a pattern's declarations. If either named `Lesson`, every file that reads a trace
+/// would be in one import cycle with the recorder.
+#[test]
+fn traces_and_declarations_do_not_depend_on_the_lesson_trait() {
+    let users = [
+        "src/lesson/catalog.rs",
+        "src/lesson/erased.rs",
+        "src/lesson/interface.rs",
+        "src/lesson/intervention.rs",
+        "src/lesson/mod.rs",
+        "src/run/recorder/",
+    ];
+    none(&offending(|path, line| {
+        (path.starts_with("src/lesson/") || path.starts_with("src/run/"))
+            && !users.iter().any(|user| path.starts_with(user))
+            && LESSON.iter().any(|word| says(line, word))
+    }));
 }
 
 /// What patterns share, and what their tests do.

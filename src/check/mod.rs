@@ -5,112 +5,23 @@
 //! the shortest counterexample, both as text and as a link that reproduces it.
 
 mod counterexample;
+mod spec;
 
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
+use crate::lesson::intervention;
+use crate::lesson::text::words;
 use crate::link::Link;
-use crate::link::intervention;
 use crate::run::recorder::{Glimpse, Letter, Rest, glimpse, measure};
 use crate::run::trace::{Actor, Verdict};
 use crate::sim::checker::Checker;
 pub use crate::sim::checker::Mail;
 use crate::sim::fault::Intervention;
 use crate::sim::search::{Explored, Move, Recalling, Search, Space};
-use crate::sim::time::{NodeId, Span};
+use crate::sim::time::NodeId;
 use crate::sim::timed_checker::TimedChecker;
 use counterexample::{LinkMove, Runner, build_link};
 use serde::{Deserialize, Serialize};
-
-/// A bounded model check of one property.
-#[derive(Copy, Clone, Debug)]
-pub struct Check {
-    /// A sentence that says what the check demonstrates.
-    pub title: &'static str,
-    /// The settings, in link syntax: `n=3&r=1&w=1`.
-    pub params: &'static str,
-    /// Client commands, such as `write.A.penicillin`. Each is issued once, in this order, at any
-    /// time.
-    pub commands: &'static [&'static str],
-    /// The initial state and the fault budget.
-    pub bounds: Bounds,
-    /// The name of the property to check.
-    pub property: &'static str,
-    /// The expected result.
-    pub expected: Expected,
-}
-
-/// The initial state of a check, and the total number of faults that it may inject.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Bounds {
-    /// The [codes](crate::sim::Move::code) of the moves that lead to the initial state. They do not
-    /// count against the bounds. Empty to begin at the start of a run. Not supported in timed
-    /// checks.
-    pub opening: &'static [&'static str],
-    /// Maximum number of crashes.
-    pub crashes: u8,
-    /// Maximum number of restarts.
-    pub restarts: u8,
-    /// Maximum number of dropped messages.
-    pub drops: u8,
-    /// Maximum number of duplicated messages.
-    pub duplicates: u8,
-    /// Whether a delivered message stays in the network.
-    pub mail: Mail,
-    /// The timer model.
-    pub timers: Timers,
-}
-
-/// The timer model of a check.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Timers {
-    /// Timers fire at any time.
-    Any,
-    /// Timers fire at any time, up to this many times in total.
-    AtMost(u8),
-    /// Timers never fire.
-    Never,
-    /// Timers fire when they are due, in discrete time. The lesson must override
-    /// [`Lesson::begin_check`] to support this.
-    Counted(&'static Pace),
-}
-
-/// The discrete-time model of a timed check.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Pace {
-    /// The length of a tick, in true time.
-    pub tick: Span,
-    /// The last tick to explore.
-    pub ticks: u32,
-    /// The maximum duration of a message delivery or an fsync, in ticks.
-    pub longest: u32,
-    /// The possible clock rates of each node, by node code, in parts per million.
-    pub rates: &'static [(&'static str, &'static [u32])],
-    /// The codes of the nodes that may crash or pause. Empty means all nodes.
-    pub failing: &'static [&'static str],
-    /// Maximum number of pauses.
-    pub pauses: u8,
-}
-
-impl Bounds {
-    /// No faults and no timers.
-    pub const CALM: Bounds = Bounds {
-        opening: &[],
-        crashes: 0,
-        restarts: 0,
-        drops: 0,
-        duplicates: 0,
-        mail: Mail::Taken,
-        timers: Timers::Never,
-    };
-}
-
-/// The expected result of a check.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Expected {
-    /// The property holds in every execution, and the search visits this many distinct states.
-    Holds(u32),
-    /// The shortest counterexample has this many moves, including those of the opening.
-    Breaks(usize),
-}
+pub use spec::{Bounds, Check, Expected, Pace, Timers};
 
 /// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -162,11 +73,11 @@ pub fn asked<L: Lesson>(check: &Check) -> Vec<String> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let lesson = L::new(&L::params().resolve(&base.params).0);
     let cast = crate::run::recorder::cast(&lesson);
-    let words = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
-        Ok((_, act)) => intervention::words(&act, &cast),
+    let describe = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
+        Ok((_, act)) => words(&act, &cast),
         Err(why) => why,
     };
-    check.commands.iter().map(words).collect()
+    check.commands.iter().map(describe).collect()
 }
 
 /// A check with its settings and commands parsed.

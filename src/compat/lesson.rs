@@ -9,3 +9,12 @@ pub use crate::run::{
     imported as recorded, in_slices, intervals as lasted, statistics as sample, trace,
 };
 pub use crate::{check, encoding as file, exercise, link};
+
+/// The items of the former `lesson/lesson.rs`.
+#[expect(clippy::module_inception, reason = "`lesson::lesson` is a released path")]
+pub mod lesson {
+    pub use crate::lesson::{
+        About, AnyLesson, Citation, Entry, Lesson, Preset, Run, Shows, TradeOff,
+    };
+    pub use crate::run::limits::{ACTS_MAX, EVENTS_MAX, limits, limits_within};
+}

@@ -2,5 +2,6 @@
 //!
 //! These paths exist for programs written against earlier versions. The project does not use them.
 
+pub mod intervention;
 pub mod lesson;
 pub mod view;

@@ -14,10 +14,11 @@ mod list;
 
 use super::{Exercise, Outcome, Words, attempt, budget};
 use crate::export::csv::{BOM, escape};
-use crate::lesson::lesson::{ACTS_MAX, AnyLesson};
+use crate::lesson::AnyLesson;
 use crate::lesson::metric::Measured;
 use crate::lesson::{Catalog, SortedMap};
 use crate::link::{LENGTH_MAX, Link, length};
+use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Actor;
 use std::fmt::Write;
 

@@ -7,7 +7,7 @@
 
 use super::{Allowed, Exercise, Goal};
 use crate::check::{Bounds, Check, Expected, Timers};
-use crate::lesson::lesson::AnyLesson;
+use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::{CommandSpec, split_time};
 use crate::run::trace::Source;

@@ -5,7 +5,7 @@
 //! two events rarely matters, so it tries one time in each gap.
 
 use super::{Allowed, Exercise, Outcome, Words, attempt};
-use crate::lesson::lesson::AnyLesson;
+use crate::lesson::AnyLesson;
 use crate::lesson::metric::Measured;
 use crate::link::Link;
 use crate::link::intervention::{ArgKind, CommandSpec};

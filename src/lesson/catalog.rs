@@ -1,6 +1,6 @@
 //! The catalog of patterns, with lookup by name or alias.
 
-use super::lesson::{About, AnyLesson, Entry, Lesson, Preset};
+use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};
 use crate::link::Link;
 use crate::link::complaint::Complaint;

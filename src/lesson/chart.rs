@@ -6,15 +6,9 @@
 //!      0 ┼─╱──┴╱───┴──╱──────▶ time
 //!           '  '   '           ticks: the events that feed the line
 //! ```
-//!
-//! A trace stores no samples. To draw a time range, the run is replayed once from the nearest key
-//! frame, and each line is sampled on a grid and on both sides of every discontinuity. At most four
-//! samples are kept per line and grid interval, including the minimum and the maximum, so a long
-//! run draws as fast as a short one.
 
 use super::inspect::Tone;
 use crate::link::params::{Kind, Param, Value, Values};
-use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Span, Time};
 
 /// A time-series chart.
@@ -120,131 +114,6 @@ pub trait Walk {
     fn jumps(&self, chart: &str, line: usize) -> bool;
     /// Returns the line on which the next event is marked as a tick.
     fn tick(&self, chart: &str) -> Option<usize>;
-}
-
-/// Maximum number of samples kept per line and grid interval.
-const SAMPLES_MAX: usize = 4;
-
-/// A line being sampled: the finished curve, and the samples of the current grid interval.
-#[derive(Default)]
-struct Sampler {
-    curve: Curve,
-    column: Vec<Dot>,
-}
-
-impl Sampler {
-    fn push(&mut self, dot: Dot) {
-        self.column.push(dot);
-        if self.column.len() > 8 * SAMPLES_MAX {
-            self.downsample();
-        }
-    }
-
-    /// Downsamples the current interval to its first, last, minimum and maximum samples.
-    fn downsample(&mut self) {
-        let last = self.column.len().saturating_sub(1);
-        if last < SAMPLES_MAX {
-            return;
-        }
-        let (mut least, mut most) = (0, 0);
-        for (at, dot) in self.column.iter().enumerate() {
-            let value = |at: usize| self.column[at].value;
-            let Some(is) = dot.value else { continue };
-            if value(least).is_none_or(|was| is < was) {
-                least = at;
-            }
-            if value(most).is_none_or(|was| is > was) {
-                most = at;
-            }
-        }
-        let kept = [0, least.min(most), least.max(most), last];
-        let mut at = 0;
-        self.column.retain(|_| {
-            at += 1;
-            kept.contains(&(at - 1))
-        });
-    }
-
-    fn close(&mut self) {
-        self.downsample();
-        self.curve.dots.append(&mut self.column);
-    }
-}
-
-impl Trace {
-    /// Samples the lines of chart number `chart` from the first to the last time of `grid`, which
-    /// must be sorted. Returns no curves if the chart does not exist.
-    pub fn curves(&self, chart: usize, grid: &[Time]) -> Vec<Curve> {
-        let (Some(chart), Some(first)) = (self.charts.get(chart), grid.first()) else {
-            return Vec::new();
-        };
-        let name = chart.name;
-        let mut lines: Vec<Sampler> = chart.lines.iter().map(|_| Sampler::default()).collect();
-        let mut before: Vec<Option<Dot>> = vec![None; lines.len()];
-        let mut at = self.event_at(*first);
-        let mut walk = self.stage.walk(at);
-        let dot = |walk: &dyn Walk, line: usize, time: Time, after: u32| {
-            let value = walk.sample(name, line, time).filter(|value| value.is_finite());
-            Dot { time, after, value }
-        };
-        for now in grid {
-            while at < self.last() && self.record(at + 1).time <= *now {
-                let time = self.record(at + 1).time;
-                let ticked = walk.tick(name);
-                for (line, before) in before.iter_mut().enumerate() {
-                    *before = walk.jumps(name, line).then(|| dot(&*walk, line, time, at));
-                }
-                let done = walk.step();
-                at += 1;
-                for (line, before) in before.iter().enumerate() {
-                    let Some(before) = *before else { continue };
-                    let after = dot(&*walk, line, time, at);
-                    if before.value != after.value {
-                        lines[line].push(before);
-                        lines[line].push(after);
-                    }
-                }
-                if let Some(line) = ticked.and_then(|line| lines.get_mut(line)).filter(|_| done) {
-                    line.curve.ticks.push(at);
-                }
-            }
-            for (number, line) in lines.iter_mut().enumerate() {
-                line.push(dot(&*walk, number, *now, at));
-                line.close();
-            }
-        }
-        lines.into_iter().map(|line| line.curve).collect()
-    }
-
-    /// Returns the value of every line of chart number `chart` at time `now`, in the state after
-    /// the last event at or before `now`.
-    pub fn values(&self, chart: usize, now: Time) -> Vec<Option<f64>> {
-        self.values_after(chart, self.event_at(now), now)
-    }
-
-    /// Returns the value of every line of chart number `chart` right after event `at`.
-    pub fn values_at(&self, chart: usize, at: u32) -> Vec<Option<f64>> {
-        self.values_after(chart, at, self.record(at).time)
-    }
-
-    fn values_after(&self, chart: usize, at: u32, now: Time) -> Vec<Option<f64>> {
-        let Some(chart) = self.charts.get(chart) else { return Vec::new() };
-        let mut values = self.stage.values(chart, at, now);
-        values.iter_mut().for_each(|value| *value = value.filter(|value| value.is_finite()));
-        values
-    }
-
-    /// Returns the distribution behind a line of a chart right after event `at`, without non-finite
-    /// values.
-    pub fn distribution(&self, chart: usize, line: usize, at: u32) -> Option<Distribution> {
-        let (name, now) = (self.charts.get(chart)?.name, self.record(at).time);
-        let mut it = self.stage.distribution((name, line), at, now)?;
-        it.samples.retain(|sample| sample.is_finite());
-        it.fit.retain(|(x, density)| x.is_finite() && density.is_finite());
-        it.tail = it.tail.filter(|tail| tail.is_finite());
-        let (from, to) = it.axis;
-        (from.is_finite() && to.is_finite() && from < to).then_some(it)
-    }
 }
 
 impl Chart {

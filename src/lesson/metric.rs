@@ -1,6 +1,6 @@
 //! Metrics and costs of a run, and the formatting of their values.
 
-use crate::run::trace::Verdict;
+use crate::run::verdict::Verdict;
 use crate::sim::OpId;
 use crate::sim::simulation::End;
 use serde::Serialize;

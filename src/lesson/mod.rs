@@ -1,16 +1,21 @@
 //! The interface of a pattern: the [`Lesson`] trait, and the types with which a pattern declares
 //! its settings, story, pseudocode, cards and metrics.
 
+mod about;
 pub mod algorithm;
 mod catalog;
 pub mod chart;
+mod direction;
+mod erased;
 pub mod inspect;
-#[expect(clippy::module_inception, reason = "`lesson::lesson` is a released path")]
-pub mod lesson;
+mod interface;
+pub(crate) mod intervention;
+mod look;
 pub mod metric;
 pub mod outline;
 pub mod phrase;
-pub(crate) mod shot;
+mod preset;
+mod shot;
 pub mod statement;
 pub mod story;
 pub mod storyboard;
@@ -19,15 +24,20 @@ pub mod sweep;
 pub mod text;
 pub mod tree;
 
+pub use about::{About, Citation, TradeOff};
 pub use algorithm::{Algorithm, Rule, lines};
 pub use catalog::{Catalog, Listed};
 pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
+pub use direction::Direction;
+pub use erased::{AnyLesson, Entry};
 pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
-pub use lesson::{About, AnyLesson, Citation, Entry, Lesson, Preset, Run, Shows, TradeOff, limits};
+pub use interface::{Lesson, Run};
+pub use look::Look;
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, figure, reading};
 pub use outline::Outline;
 pub use phrase::{Elsewhere, Phrase, Phrases, phrase};
-pub use shot::{Direction, Sent, Shot};
+pub use preset::{Preset, Shows};
+pub use shot::{Sent, Shot};
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;
 pub use sweep::{Figures, Plot, Setting, Spacing, Sweep};
@@ -41,7 +51,7 @@ pub use crate::check::{
 pub use crate::link::choice::{self, Choice, Switch, choice};
 pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use crate::link::params::{Group, Kind, Latency, Param, Params, Value, Values};
-pub use crate::run::trace::Look;
+pub use crate::run::limits::limits;
 #[doc(hidden)]
 pub use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 

@@ -1,6 +1,6 @@
 //! Groups of nodes, such as a quorum, that the stage draws an outline around.
 
-use crate::run::trace::{Look, Trace};
+use super::look::Look;
 use crate::sim::time::NodeId;
 
 /// An outline around a group of nodes.
@@ -12,11 +12,4 @@ pub struct Outline {
     pub nodes: Vec<NodeId>,
     /// The style, which matches the messages that formed the group.
     pub look: Look,
-}
-
-impl Trace {
-    /// Returns the outlined groups after event `at`.
-    pub fn outlines(&self, at: u32) -> Vec<Outline> {
-        self.stage.outlines(at.min(self.last()))
-    }
 }

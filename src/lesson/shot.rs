@@ -1,22 +1,13 @@
 //! The input of a scene: one moment of a finished run, with its types.
 
+use super::direction::Direction;
+use super::look::Look;
 use crate::draw::{Flight, Progress};
-use crate::run::trace::{Ending, Look, Message, Trace};
+use crate::run::trace::{Ending, Message, Trace};
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::{Status, World};
-
-/// The story's directions for a scene.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Direction {
-    /// The cues of the chapter and of its current part.
-    pub cues: Vec<&'static str>,
-    /// The keys of the items to highlight. Without any, the node of the event is highlighted.
-    pub focus: &'static [&'static str],
-    /// Messages that were lost after this event stay visible. `None` shows only the current loss.
-    pub losses_after: Option<u32>,
-}
 
 /// One moment of a run, for [`Lesson::scene`](super::Lesson::scene).
 pub struct Shot<'s, P: Protocol> {

@@ -4,10 +4,10 @@
 //! A statement starts in lowercase and has no period, like the reason for a violation. It must be
 //! true for every run in which it is shown, whatever the settings.
 
-use super::lesson::AnyLesson;
+pub use super::erased::violation_by_title;
 use super::metric::figure;
 use super::text::capital;
-use crate::run::trace::Verdict;
+use crate::run::verdict::Verdict;
 
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
@@ -151,12 +151,6 @@ impl Statements {
     pub(crate) fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
         self.metrics.iter().find(|it| it.metric == metric)
     }
-}
-
-/// Returns the violation of the guarantee with this title, by which measurements identify it.
-pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
-    let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
-    lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)
 }
 
 #[cfg(test)]

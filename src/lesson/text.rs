@@ -4,29 +4,12 @@
 //! Each sentence is built from facts. Text that is specific to a pattern is in that pattern's
 //! `text` module.
 
-use super::lesson::Lesson;
-use super::phrase::{Phrase, phrase};
-use crate::run::trace::Actor;
+use crate::link::actor::Actor;
 use crate::sim::SortedSet;
 use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
+use crate::sim::protocol::Protocol;
 use crate::sim::time::{NodeId, Span};
 use std::fmt::Display;
-
-// The labels and descriptions of the settings that most patterns have.
-
-pub(crate) const SETTINGS: &[Phrase] = &[
-    phrase("loss", "Loss", "How many messages never arrive"),
-    phrase("dup", "Duplication", "How many messages arrive twice"),
-    phrase(
-        "seed",
-        "Seed",
-        "Which random delays and losses there are; the same seed gives the same",
-    ),
-    phrase("latency", "Latency", "How long messages take"),
-    phrase("delay", "Mean delay", "How long a message takes on average"),
-    phrase("off", "Rules off", "Which lines of the algorithm are left out"),
-    phrase("mistake", "Broken rule", "Which rule is broken on purpose"),
-];
 
 // Events.
 
@@ -138,7 +121,7 @@ pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every or
 // Interventions.
 
 /// Describes an intervention: "Clinic E crashes".
-pub fn words<L: Lesson>(act: &Intervention<L>, cast: &[Actor]) -> String {
+pub fn words<P: Protocol>(act: &Intervention<P>, cast: &[Actor]) -> String {
     match act {
         Intervention::Command(node, command) => command_words(*node, command, cast),
         Intervention::Fault(fault) => fault_words(fault, cast),

@@ -12,7 +12,6 @@
 //! fills in as the run proceeds and rewinds exactly.
 
 use super::inspect::Tone;
-use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
 
 /// An operator tree at one moment.
@@ -138,21 +137,3 @@ pub struct Table {
 
 /// Maximum number of operators that are drawn. A longer list is truncated.
 pub const OPERATORS_MAX: usize = 60;
-
-impl Trace {
-    /// Returns the tree right after event `at`. It has no operators if the pattern has no tree, or
-    /// none yet.
-    pub fn tree(&self, at: u32) -> Tree {
-        let mut tree = match self.tree {
-            Some(_) => self.stage.tree(at.min(self.last())),
-            None => Tree::default(),
-        };
-        tree.operators.truncate(OPERATORS_MAX);
-        tree
-    }
-
-    /// Returns the details of the operator with index `operator` in the tree after event `at`.
-    pub fn operator(&self, at: u32, operator: usize) -> Detail {
-        self.stage.operator(at.min(self.last()), operator)
-    }
-}

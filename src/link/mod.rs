@@ -12,6 +12,7 @@
 //! Damage from mail, chat and wiki software is undone here (`pasted.rs`). Misspelled settings and
 //! interventions are interpreted later, once the pattern's declarations are known.
 
+pub(crate) mod actor;
 pub mod choice;
 pub mod complaint;
 mod html;

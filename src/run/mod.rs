@@ -2,6 +2,7 @@
 
 mod cache;
 mod causality;
+mod charts;
 pub mod clocks;
 pub mod cut;
 pub mod digest;
@@ -9,12 +10,14 @@ pub mod imported;
 mod incremental;
 pub mod intervals;
 mod legend;
+pub mod limits;
 pub(crate) mod recorder;
 #[cfg(test)]
 pub(crate) mod replay_tests;
 pub mod statistics;
 mod timers;
 pub mod trace;
+pub(crate) mod verdict;
 
 pub use cut::{Cut, Judged};
 pub use incremental::{Deriving, in_slices};

@@ -4,11 +4,12 @@
 //! second time without a recorder, and compare the live state with the trace's state after every
 //! step.
 
-use crate::lesson::lesson::{ACTS_MAX, AnyLesson, EVENTS_MAX, Lesson, limits_within};
+use crate::lesson::intervention;
 use crate::lesson::story::{Cue, Moment};
+use crate::lesson::{AnyLesson, Lesson};
 use crate::link::Link;
-use crate::link::intervention;
 use crate::patterns::catalog;
+use crate::run::limits::{ACTS_MAX, EVENTS_MAX, limits_within};
 use crate::sim::random::{Random, Tag, below};
 use crate::sim::search::hash;
 use crate::sim::simulation::{Priority, Simulation};

@@ -5,15 +5,18 @@ use super::clocks::Dials;
 use super::imported::ImportedData;
 pub use super::intervals::Bar;
 use super::timers::Waits;
+pub use super::verdict::{Standing, Verdict};
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::Direction;
+pub use crate::lesson::Look;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting, Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::outline::Outline;
-use crate::lesson::shot::Direction;
 use crate::lesson::statement::Statements;
-use crate::lesson::tree::{Detail, Tree};
+use crate::lesson::tree::{Detail, OPERATORS_MAX, Tree};
+pub use crate::link::actor::Actor;
 use crate::link::complaint::Complaint;
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
@@ -23,28 +26,6 @@ use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::Status;
 use serde::{Deserialize, Serialize};
-
-/// A node of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Actor {
-    /// Short name used in links.
-    pub code: String,
-    /// Full name.
-    pub name: String,
-    /// The kind of node, such as "clinic".
-    pub kind: &'static str,
-}
-
-/// The role of a message, which determines its marker, line style and color.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Look {
-    /// A request, write or proposal: filled circle, solid line.
-    Request,
-    /// An answer, acknowledgement or vote: hollow diamond, dashed line.
-    Answer,
-    /// A read or a question: triangle, dotted line.
-    Question,
-}
 
 /// The kind of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -216,42 +197,6 @@ pub struct Question {
     /// Runs in which another option is correct: the option, and the link without the pattern's
     /// name.
     pub elsewhere: Vec<(usize, &'static str)>,
-}
-
-/// The status of a property at the end of a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
-    /// It held at every event.
-    Held,
-    /// It was first violated at this event, for this reason.
-    Broken(u32, String),
-    /// It was first reached at this event.
-    Reached(u32),
-    /// It was never reached.
-    NeverReached,
-    /// It could not be evaluated, for this reason.
-    Unjudged(String),
-}
-
-/// A property and its verdict.
-#[derive(Clone, Debug)]
-pub struct Verdict {
-    /// The name of the property.
-    pub name: &'static str,
-    /// The stable id, or `None` if the pattern has no ids.
-    pub id: Option<&'static str>,
-    /// The name used in exports.
-    pub exported: &'static str,
-    /// The property as a sentence.
-    pub title: &'static str,
-    /// A longer description.
-    pub about: &'static str,
-    /// "always", "sometimes" or "finally".
-    pub when: &'static str,
-    /// Whether the settings guarantee the property. The error says why not.
-    pub promised: Result<(), String>,
-    /// The property's status.
-    pub standing: Standing,
 }
 
 /// The origin of an intervention.
@@ -468,6 +413,27 @@ impl Trace {
     /// Returns the digest of the whole run.
     pub fn digest(&self) -> u64 {
         self.record(self.last()).chain
+    }
+
+    /// Returns the outlined groups after event `at`.
+    pub fn outlines(&self, at: u32) -> Vec<Outline> {
+        self.stage.outlines(at.min(self.last()))
+    }
+
+    /// Returns the tree right after event `at`. It has no operators if the pattern has no tree, or
+    /// none yet.
+    pub fn tree(&self, at: u32) -> Tree {
+        let mut tree = match self.tree {
+            Some(_) => self.stage.tree(at.min(self.last())),
+            None => Tree::default(),
+        };
+        tree.operators.truncate(OPERATORS_MAX);
+        tree
+    }
+
+    /// Returns the details of the operator with index `operator` in the tree after event `at`.
+    pub fn operator(&self, at: u32, operator: usize) -> Detail {
+        self.stage.operator(at.min(self.last()), operator)
     }
 }
 

@@ -3,11 +3,11 @@
 use super::chapters::split_part;
 use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
-use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::{CommandSpec, Params, inspect};
 use crate::link::{Complaint, Link, intervention};
 use crate::run::Trace;
 use crate::run::cut::Cut;
+use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Ending;
 use crate::sim::time::NodeId;
 use crate::view::Target;

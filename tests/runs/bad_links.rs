@@ -3,9 +3,9 @@
 //! Ten thousand mutated links, and a table of bad ones with the complaint each must get.
 
 use crate::support::{Rules, chance, disturbed, drawn, pick, sound, stories};
-use patternscope::lesson::lesson::{ACTS_MAX, EVENTS_MAX};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX};
 use patternscope::session::{Place, Session};
 use patternscope::sim::random::below;
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};

@@ -8,11 +8,11 @@ use crate::support::{
     Rules, broken_promise, chance, disturbed, drawn, moment, sound, stories, within,
 };
 use patternscope::export::document::lecture;
-use patternscope::lesson::lesson::EVENTS_MAX;
 use patternscope::lesson::{AnyLesson, Kind, Preset, Shows, Value, Values};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
+use patternscope::run::limits::EVENTS_MAX;
 use patternscope::session::survey::Survey;
 use patternscope::session::variants::Variants;
 use patternscope::sim::{End, Time};

@@ -9,10 +9,10 @@
 pub mod agreement;
 pub mod nemesis;
 
-use patternscope::lesson::lesson::{ACTS_MAX, EVENTS_MAX};
 use patternscope::lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use patternscope::link::Link;
 use patternscope::run::Trace;
+use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX};
 use patternscope::run::trace::{Ending, Standing};
 use patternscope::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;

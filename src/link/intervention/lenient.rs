@@ -5,9 +5,9 @@
 //! form, so the strict parser alone decides what is valid. Free-text arguments are left unchanged.
 
 use super::{ArgKind, CommandSpec, Specs};
+use crate::link::actor::Actor;
 use crate::link::spelling::amounts::{numbers, split, times, unit};
 use crate::link::spelling::{fold, narrow, plain, same};
-use crate::run::trace::Actor;
 use crate::sim::time::{Exact, parse_us};
 
 /// The built-in verbs, which every pattern supports.

@@ -13,14 +13,13 @@
 
 mod lenient;
 
-pub use crate::lesson::text::{fate_words, fault_words, words};
+pub use crate::compat::intervention::*;
 pub use lenient::thing;
 pub(crate) use lenient::{holds_text, loose_time};
 
 use super::spelling::{did_you_mean, is_invisible};
-use crate::lesson::lesson::Lesson;
-use crate::run::trace::Actor;
-use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
+use crate::link::actor::Actor;
+use crate::sim::fault::{Fault, MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
 /// The type of a command's argument.
@@ -73,32 +72,6 @@ pub enum Arg {
 
 const LONGEST_WORD: usize = 40;
 
-/// Parses one intervention. The error is a message for the user, and does not repeat `text`.
-pub fn parse<L: Lesson>(
-    lesson: &L,
-    cast: &[Actor],
-    text: &str,
-) -> Result<(Time, Intervention<L>), String> {
-    understand(lesson, cast, text).map(|(time, act, _)| (time, act))
-}
-
-/// Like `parse`, but also returns a warning if `text` is ambiguous.
-pub fn understand<L: Lesson>(
-    lesson: &L,
-    cast: &[Actor],
-    text: &str,
-) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, read, doubt, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
-    let act = match read {
-        Read::Command(node, verb, args) => {
-            Intervention::Command(node, lesson.command(verb, &args)?)
-        }
-        Read::Fault(fault) => Intervention::Fault(fault),
-        Read::Fate(message, fate) => Intervention::Fate(message, fate),
-    };
-    Ok((time, act, doubt))
-}
-
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
 pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
@@ -112,16 +85,20 @@ pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
     time + rest
 }
 
-struct Parsed {
-    time: Time,
-    read: Read,
+pub(crate) struct Parsed {
+    pub(crate) time: Time,
+    pub(crate) read: Read,
     /// The canonical text, if the input had to be rewritten.
     exact: Option<String>,
-    doubt: Option<String>,
+    pub(crate) doubt: Option<String>,
 }
 
 /// Parses `text` strictly, and falls back to lenient parsing only if that fails.
-fn parse_with_fallback(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<Parsed, String> {
+pub(crate) fn parse_with_fallback(
+    specs: Specs<'_>,
+    cast: &[Actor],
+    text: &str,
+) -> Result<Parsed, String> {
     let why = match read(specs, cast, text) {
         Ok((time, read)) => return Ok(Parsed { time, read, exact: None, doubt: None }),
         Err(why) => why,
@@ -132,7 +109,7 @@ fn parse_with_fallback(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<P
 }
 
 /// A parsed intervention without the pattern's types. Only the pattern can build a command from it.
-enum Read {
+pub(crate) enum Read {
     Command(NodeId, &'static str, Vec<Arg>),
     Fault(Fault),
     Fate(MessageName, MessageFault),

@@ -1,8 +1,7 @@
 //! Parameters that most patterns share: message latency, and rules to leave out.
 
-use super::{Group, Kind, Param, Value, Values};
+use super::{Group, Kind, Param, Value, Values, text};
 use crate::lesson::phrase::said_of;
-use crate::lesson::text;
 use crate::link::choice::{Choice, choice};
 use crate::sim::{Delay, Span};
 

@@ -4,12 +4,12 @@
 mod common;
 mod reading;
 mod resolving;
+mod text;
 mod values;
 
 use super::choice::{Choice, Switch};
 use super::complaint::shortened;
 use crate::lesson::phrase::said_of;
-use crate::lesson::text;
 use crate::sim::random::below;
 use crate::sim::time::{Span, parse_us};
 use rand_pcg::Pcg32;

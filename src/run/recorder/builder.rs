@@ -7,13 +7,13 @@ use super::step_summary::StepSummary;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
 use crate::lesson::inspect::{Symbol, Tone};
-use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
 use crate::run::clocks::Dials;
 use crate::run::digest::extend_chain;
+use crate::run::limits::ACTS_MAX;
 use crate::run::timers::Waits;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, NarratedPart, Planned, Record, RecordKind, Source, Stage,

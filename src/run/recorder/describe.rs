@@ -3,7 +3,7 @@
 use super::Recorder;
 use super::builder::StepDetails;
 use super::step_summary::StepSummary;
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::run::trace::{Announcement, Ending, Message};

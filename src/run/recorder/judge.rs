@@ -1,6 +1,6 @@
 //! Evaluates the properties of a run after each event.
 
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
 use crate::lesson::phrase::find;
 use crate::lesson::story::Moment;
 use crate::run::trace::{Standing, Verdict};

@@ -1,7 +1,7 @@
 //! Counts the costs of a run, event by event.
 
 use super::step_summary::StepSummary;
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
 use crate::lesson::metric::{Costs, Milestone};
 use crate::lesson::story::Moment;
 use crate::sim::protocol::{Effect, OpId};

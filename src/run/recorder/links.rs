@@ -1,6 +1,6 @@
 //! Computes the network topology to draw: the pairs of nodes that are connected.
 
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
 use crate::run::trace::Message;
 use crate::sim::time::NodeId;
 

@@ -1,11 +1,13 @@
 //! Schedules the link's interventions, and the script's lines as they are triggered.
 
 use super::Recorder;
-use crate::lesson::lesson::{ACTS_MAX, Lesson};
+use crate::lesson::Lesson;
+use crate::lesson::intervention;
 use crate::lesson::story::{Cue, Moment};
+use crate::lesson::text::words;
 use crate::link::Link;
 use crate::link::complaint::Complaint;
-use crate::link::intervention;
+use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Source;
 use crate::sim::fault::Intervention;
 use crate::sim::simulation::{Priority, Simulation, Step};
@@ -46,7 +48,7 @@ pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
 
 impl<L: Lesson> Recorder<'_, L> {
     fn plan(&mut self, source: Source, act: &Intervention<L>, time: Option<Time>) -> u32 {
-        let text = intervention::words(act, &self.builder.cast);
+        let text = words(act, &self.builder.cast);
         self.builder.add_intervention(source, text, time)
     }
 

@@ -6,8 +6,9 @@
 use super::begin;
 use super::measure::Plan;
 use super::step_summary::StepSummary;
-use crate::lesson::lesson::{EVENTS_MAX, Lesson};
+use crate::lesson::Lesson;
 use crate::link::Link;
+use crate::run::limits::EVENTS_MAX;
 use crate::run::trace::RecordKind;
 use crate::sim::fault::MessageName;
 use crate::sim::simulation::Envelope;

@@ -4,13 +4,13 @@
 //! states are cached, and the older one is advanced in place, without a copy.
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
-use crate::lesson::lesson::Lesson;
 use crate::lesson::outline::Outline;
-use crate::lesson::shot::{Direction, Shot};
 use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
+use crate::lesson::{Direction, Shot};
 use crate::run::trace::{Stage, Trace};
 use crate::sim::random::Random;
 use crate::sim::search::hash;

@@ -4,7 +4,6 @@
 use super::harness::TestNode;
 use super::{Played, announces, has_part, link, run};
 use crate::lesson::Lesson;
-use crate::lesson::lesson::limits;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
 use crate::patterns::state_machine_replication::guarantees::{ALONE, LINEARIZABLE};
@@ -16,6 +15,7 @@ use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, rules};
 use crate::run::Trace;
+use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::Priority;
 use crate::sim::{

@@ -1,12 +1,12 @@
 //! Steps through a link's run with concrete types, so that tests can inspect any node's state.
 
 use crate::lesson::Lesson;
-use crate::lesson::lesson::limits;
+use crate::lesson::intervention::parse;
 use crate::link::Link;
-use crate::link::intervention::parse;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Server;
+use crate::run::limits::limits;
 use crate::run::trace::Actor;
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};

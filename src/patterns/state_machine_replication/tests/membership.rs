@@ -3,7 +3,6 @@
 
 use super::harness::TestNode;
 use super::{Played, announces, has_part, link, raft, run};
-use crate::lesson::lesson::limits;
 use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Tone};
 use crate::link::Link;
 use crate::patterns::state_machine_replication::Raft;
@@ -15,6 +14,7 @@ use crate::patterns::state_machine_replication::message::{Command, Course, Messa
 use crate::patterns::state_machine_replication::message::{Snapshot, Timer};
 use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::patterns::testing::{assert_no_violations, breaks, holds, promised};
+use crate::run::limits::limits;
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;
 use crate::sim::{

@@ -5,12 +5,12 @@
 //! with the reading client. Every run ends with all faults healed.
 
 use crate::lesson::Lesson;
-use crate::lesson::lesson::limits;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::machine::Ask;
 use crate::patterns::state_machine_replication::message::{Command, Message, Note};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::voters::Change;
+use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::{End, Priority};
 use crate::sim::{

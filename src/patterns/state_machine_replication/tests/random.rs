@@ -2,13 +2,13 @@
 //! loss, duplication, delays, clock drift, and slow or damaged disks.
 
 use crate::lesson::Lesson;
-use crate::lesson::lesson::limits;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::{
     COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE,
 };
 use crate::patterns::state_machine_replication::machine::{Ask, SENSED};
 use crate::patterns::state_machine_replication::message::Command;
+use crate::run::limits::limits;
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;
 use crate::sim::{

@@ -1,0 +1,4 @@
+//! Released paths under `patternscope::link::intervention`.
+
+pub use crate::lesson::intervention::{parse, understand};
+pub use crate::lesson::text::{fate_words, fault_words, words};

@@ -1,0 +1,33 @@
+//! Parses an intervention into a pattern's own types. [`crate::link::intervention`] has the syntax.
+
+use super::interface::Lesson;
+use crate::link::actor::Actor;
+use crate::link::intervention::{Parsed, Read, parse_with_fallback};
+use crate::sim::fault::Intervention;
+use crate::sim::time::Time;
+
+/// Parses one intervention. The error is a message for the user, and does not repeat `text`.
+pub fn parse<L: Lesson>(
+    lesson: &L,
+    cast: &[Actor],
+    text: &str,
+) -> Result<(Time, Intervention<L>), String> {
+    understand(lesson, cast, text).map(|(time, act, _)| (time, act))
+}
+
+/// Like `parse`, but also returns a warning if `text` is ambiguous.
+pub fn understand<L: Lesson>(
+    lesson: &L,
+    cast: &[Actor],
+    text: &str,
+) -> Result<(Time, Intervention<L>, Option<String>), String> {
+    let Parsed { time, read, doubt, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
+    let act = match read {
+        Read::Command(node, verb, args) => {
+            Intervention::Command(node, lesson.command(verb, &args)?)
+        }
+        Read::Fault(fault) => Intervention::Fault(fault),
+        Read::Fate(message, fate) => Intervention::Fate(message, fate),
+    };
+    Ok((time, act, doubt))
+}

@@ -1,0 +1,12 @@
+//! The roles of messages in a drawing.
+
+/// The role of a message, which determines its marker, line style and color.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Look {
+    /// A request, write or proposal: filled circle, solid line.
+    Request,
+    /// An answer, acknowledgement or vote: hollow diamond, dashed line.
+    Answer,
+    /// A read or a question: triangle, dotted line.
+    Question,
+}

@@ -1,0 +1,47 @@
+//! Experiments: predefined links that demonstrate a claim or a mistake.
+
+use super::phrase::Phrase;
+
+/// The purpose of an experiment.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Shows {
+    /// It demonstrates the claim with this number, from 1.
+    Claim(u8),
+    /// It shows what fails when a rule is left out.
+    Mistake,
+}
+
+/// An experiment: a predefined link with a title.
+#[derive(Copy, Clone, Debug)]
+pub struct Preset {
+    /// The experiment's purpose.
+    pub shows: Shows,
+    /// The title, as a question or a statement.
+    pub title: &'static str,
+    /// A hint about what to watch for.
+    pub watch: &'static str,
+    /// The link without the pattern's name: `r=1&w=1`.
+    pub link: &'static str,
+}
+
+impl Preset {
+    /// Creates an experiment that demonstrates the claim numbered `claim`.
+    pub const fn claim(
+        claim: u8,
+        title: &'static str,
+        watch: &'static str,
+        link: &'static str,
+    ) -> Preset {
+        Preset { shows: Shows::Claim(claim), title, watch, link }
+    }
+
+    /// Creates an experiment that takes its title and hint from `phrase`.
+    pub const fn of(shows: Shows, phrase: &Phrase, link: &'static str) -> Preset {
+        Preset { shows, title: phrase.title, watch: phrase.text, link }
+    }
+
+    /// Creates an experiment in which a missing rule violates a property.
+    pub const fn mistake(title: &'static str, watch: &'static str, link: &'static str) -> Preset {
+        Preset { shows: Shows::Mistake, title, watch, link }
+    }
+}

@@ -1,0 +1,20 @@
+//! The limits of a run.
+
+use crate::sim::simulation::Limits;
+use crate::sim::time::{Span, Time};
+
+/// Maximum number of events in a run. Reaching the limit is reported.
+pub const EVENTS_MAX: u32 = 20_000;
+/// Maximum number of interventions in a link. Further ones produce a complaint.
+pub const ACTS_MAX: usize = 1_000;
+
+/// Returns the simulator's limits for a whole run.
+pub fn limits(settle: Span) -> Limits {
+    limits_within(settle, EVENTS_MAX)
+}
+
+/// Returns the simulator's limits for the first `events` events of a run.
+pub fn limits_within(settle: Span, events: u32) -> Limits {
+    let time = Time(7 * 86_400_000_000);
+    Limits { events, messages: 4 * EVENTS_MAX, time, settle }
+}

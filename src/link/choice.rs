@@ -50,7 +50,7 @@ macro_rules! choice {
             $(#[doc = concat!("`", $word, "`")] $variant,)+
         }
 
-        impl $crate::lesson::Choice for $name {
+        impl $crate::link::choice::Choice for $name {
             const ALL: &'static [Self] = &[$($name::$variant),+];
             const WORDS: &'static [(&'static str, &'static str)] =
                 &$crate::lesson::phrase::described([$($word),+], $means);
@@ -65,7 +65,7 @@ macro_rules! choice {
             $(#[doc = concat!("`", $word, "`: ", $means, ".")] $variant,)+
         }
 
-        impl $crate::lesson::Choice for $name {
+        impl $crate::link::choice::Choice for $name {
             const ALL: &'static [Self] = &[$($name::$variant),+];
             const WORDS: &'static [(&'static str, &'static str)] = &[$(($word, $means)),+];
         }

@@ -133,3 +133,37 @@ impl Trace {
         (from.is_finite() && to.is_finite() && from < to).then_some(it)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn downsampled(values: &[Option<f64>]) -> Vec<Option<f64>> {
+        let mut line = Sampler::default();
+        for (at, value) in (0..).zip(values) {
+            line.push(Dot { time: Time(at), after: 0, value: *value });
+        }
+        line.close();
+        assert!(line.curve.dots.is_sorted_by_key(|dot| dot.time));
+        line.curve.dots.iter().map(|dot| dot.value).collect()
+    }
+
+    #[test]
+    fn downsampling_keeps_the_ends_and_the_extremes() {
+        let some = |values: &[f64]| values.iter().copied().map(Some).collect::<Vec<_>>();
+        for (all, kept) in [
+            (&[1.0, 2.0, 3.0][..], &[1.0, 2.0, 3.0][..]),
+            (&[1.0, 9.0, 2.0, -4.0, 3.0, 5.0], &[1.0, 9.0, -4.0, 5.0]),
+            (&[7.0, 1.0, 2.0, 3.0, 0.0], &[7.0, 0.0]),
+            (&[4.0; 50], &[4.0, 4.0]),
+        ] {
+            assert_eq!(downsampled(&some(all)), some(kept), "{all:?}");
+        }
+        let mut long = vec![Some(1.0); 1_000];
+        (long[10], long[700], long[999]) = (Some(-2.0), Some(30.0), None);
+        assert_eq!(downsampled(&long), [Some(1.0), Some(-2.0), Some(30.0), None]);
+        assert_eq!(downsampled(&[None; 40]), [None, None]);
+        long[0] = None;
+        assert_eq!(downsampled(&long), [None, Some(-2.0), Some(30.0), None]);
+    }
+}

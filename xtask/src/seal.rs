@@ -418,9 +418,10 @@ mod tests {
     #[test]
     fn every_pattern_gets_its_preview_under_its_link_name() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let folder = env::temp_dir().join(format!("patternscope-previews-{}", std::process::id()));
+        let folder =
+            std::env::temp_dir().join(format!("patternscope-previews-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a temporary folder");
-        copy_previews(&root, &folder).expect("copied previews");
+        super::copy_previews(&root, &folder).expect("copied previews");
         // The folders of the golden files have the patterns' link names.
         let golden = fs::read_dir(root.join("tests/golden")).expect("golden files").flatten();
         let names = golden.filter(|it| it.path().join("digests.txt").is_file());

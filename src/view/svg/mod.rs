@@ -125,22 +125,22 @@ impl SvgWriter<'_> {
                 writeln!(out, "<text {place} class=\"{class}\"{style}>{text}</text>")
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
-                let [x, y, length, elapsed] =
+                let [x, y, length, offset] =
                     [dial.at.x, dial.at.y, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<path d=\"M{x} {y}h{length}\" class=\"{class}\" \
-                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{elapsed}\"{style}/>"
+                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{offset}\"{style}/>"
                 )
             }
             Shape::Dial(dial) => {
-                let [x, y, r, length, elapsed] =
+                let [x, y, r, length, offset] =
                     [dial.at.x, dial.at.y, dial.r, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\" \
                      transform=\"rotate(-90 {x} {y})\" stroke-dasharray=\"{length} {length}\" \
-                     stroke-dashoffset=\"{elapsed}\"{style}/>"
+                     stroke-dashoffset=\"{offset}\"{style}/>"
                 )
             }
             Shape::Group(group) => {

@@ -1,9 +1,8 @@
 //! Checks the chapters' text against their runs and scenes.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
+use crate::lesson::{AnyLesson, ArgKind, Catalog, Direction, Entry, Listed};
 use crate::link::Link;
-use crate::patterns::catalog;
 use crate::patterns::testing::{experiment, metric, run};
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::chapters::STORYBOARD;
@@ -210,8 +209,9 @@ fn the_suggested_shipment_fits_the_opening_stock() {
 #[test]
 fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
-    let start = Session::open(&catalog(), link).expect("a known pattern");
-    let end = start.update(&catalog(), Action::End);
+    let start = Session::open(&Catalog::new(vec![Listed::new::<VersionVectors>()]), link)
+        .expect("a known pattern");
+    let end = start.update(&Catalog::new(vec![Listed::new::<VersionVectors>()]), Action::End);
     let suggested = |session: &Session, verb| {
         [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
     };

@@ -57,6 +57,8 @@ pub mod logs;
 #[doc(hidden)]
 pub mod native;
 pub mod patterns;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod property;
 pub mod run;
 #[doc(hidden)]
 pub mod session;

@@ -222,7 +222,12 @@ fn two_clocks_are_compared_and_the_record_is_asked_whether_it_is_so() {
         ("Station 2 receives", "Station 1 receives", "One entry is <, another >", UNSEEN),
         ("Station 1 is asked", "Station 2 receives", "Every entry ≤, one <", SAME),
         ("Station 3 is asked", "Station 1 receives", "Every entry ≤", SAME),
-        ("The cluster starts", "Station 3 is asked", "Event 0 has no clock: it is no step", NONE),
+        (
+            "The cluster starts",
+            "Station 3 is asked",
+            "Event 0 has no clock: it is not a step",
+            NONE,
+        ),
         ("Station 1 receives", "The user receives", "has no clock: The user keeps none", NONE),
     ];
     let trace = open("notes").trace;
@@ -247,10 +252,11 @@ fn what_no_clock_carries_is_named() {
     };
     let person = told(saw, asked);
     assert_eq!(person.accord, Accord::Unseen);
-    assert!(person.record.contains("a person saw the one and asked for the other"), "{person:?}");
+    assert!(person.record.contains("person"), "{person:?}");
     let (tells, hears) = (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
     let silent = told(tells, hears);
-    assert!(silent.record.contains("through The user, where no clock is kept"), "{silent:?}");
+    assert_eq!(silent.accord, Accord::Unseen);
+    assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
 }
 
 /// Over every pair: kept by the rule, clocks never contradict the record; kept wrongly, they do.

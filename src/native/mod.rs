@@ -88,21 +88,21 @@ fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
 
 fn only_link(args: &[String]) -> Result<Link, String> {
     match args {
-        [] => Err(format!("there is no link\n\n{}", Cli::command().render_help())),
+        [] => Err(format!("no link was given\n\n{}", Cli::command().render_help())),
         [text] if length(text) > LENGTH_MAX => {
             let (most, has) = (LENGTH_MAX / 1_024, length(text).div_ceil(1_024));
-            Err(format!("a link may have at most {most} KB; this one has {has} KB"))
+            Err(format!("the link is {has} KB long, but the limit is {most} KB"))
         }
         [text] => Ok(Link::parse(text)),
-        _ => Err("only one link is taken; quote it".to_string()),
+        _ => Err("expected one link; put it in quotes if it contains spaces".to_string()),
     }
 }
 
 fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn AnyLesson, String> {
     catalog.get(name).ok_or_else(|| {
         let known: Vec<&str> = catalog.iter().map(|lesson| lesson.about().name).collect();
-        let near = catalog.nearest(name).map(|near| format!("; did you mean {near}?"));
+        let near = catalog.nearest(name).map(|near| format!(" (did you mean {near}?)"));
         let near = near.unwrap_or_default();
-        format!("there is no pattern “{name}”{near}; known are: {}", known.join(", "))
+        format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
     })
 }

@@ -100,7 +100,7 @@ pub(super) fn print(
             let sweep = lesson.sweeps().iter().find(|sweep| sweep.name == name);
             let sweep = sweep.ok_or_else(|| io::Error::other(unknown_sweep(lesson, &name)))?;
             if !link.same_experiment(&Link::of(&link.pattern)) {
-                let why = "a sweep has settings of its own: give it the name of the pattern alone";
+                let why = "a sweep uses its own settings; give only the name of the pattern";
                 return Err(io::Error::other(why));
             }
             let mut survey = Survey::declared(lesson, sweep);
@@ -139,7 +139,7 @@ fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String 
     let params = lesson.params();
     let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
     format!(
-        "--variants needs a parameter with more than one value, not “{name}”; known are: {known}"
+        "--variants needs a parameter with more than one value, not “{name}”; choose one of: {known}"
     )
 }
 

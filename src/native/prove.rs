@@ -62,19 +62,24 @@ fn report(lesson: &dyn AnyLesson, check: &Check) -> String {
     let mut lines = vec![check.title.to_string()];
     lines.extend(lesson.asked(check).into_iter().map(|asked| format!("  {asked}")));
     if let given @ 1.. = check.bounds.opening.len() {
-        lines.push(format!("  It begins with {} given.", many(given as u64, "move")));
+        lines.push(format!(
+            "  The search starts after {} fixed in advance.",
+            many(given as u64, "move")
+        ));
     }
     match found {
         Found::Holds => {
             let depth = many(checked.depth, "move");
-            lines.push(format!("Holds in every one of {states} states, up to {depth} deep."));
+            lines.push(format!("Holds in all {states} states, up to {depth} deep."));
         }
-        Found::TooMany => lines.push(format!("Held in {states} states; there are more.")),
+        Found::TooMany => {
+            lines.push(format!("Held in {states} states, but the search is incomplete."))
+        }
         Found::Broken(shown) => {
             let Counterexample { why, moves, run } = *shown;
             let (guarantee, count) =
                 (lesson.title_of(check.property), many(moves.len() as u64, "move"));
-            lines.push(format!("“{guarantee}” breaks after {count} at the least: {why}."));
+            lines.push(format!("“{guarantee}” breaks after a minimum of {count}: {why}."));
             let moves = (1..).zip(moves);
             lines.extend(moves.map(|(number, way): (u32, String)| format!("{number:>4}  {way}")));
             let run = run.map(|(link, at)| format!("The run, broken at event {at}: {link}"));

@@ -1,8 +1,10 @@
 //! Test helpers for all patterns: run a link or an experiment, and inspect the result.
 
+pub(crate) mod listing;
 pub(crate) mod rules;
 #[path = "../../tests/support/mod.rs"]
 pub(crate) mod support;
+pub(crate) mod wording;
 
 use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
 use crate::link::Link;

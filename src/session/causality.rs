@@ -97,7 +97,7 @@ fn describe_chain(trace: &Trace, chain: &[u32]) -> String {
     match (messages, people) {
         (0, 0) => "at the same node".to_string(),
         (1, 0) => "through one message".to_string(),
-        (0, _) => "through a person who saw the one and asked for the other".to_string(),
+        (0, _) => "through a person who saw one event and caused the other".to_string(),
         (many, 0) => format!("through a chain of {many} messages"),
         (1, _) => "through one message and a person".to_string(),
         (many, _) => format!("through {many} messages and a person"),
@@ -147,7 +147,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
                 Accord::Differs,
                 format!(
                     "But event {first} happened before event {second}: a step was not counted, or \
-                     a clock was not taken over."
+                     a clock was not merged."
                 ),
             ),
         },
@@ -157,7 +157,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
                 .to_string(),
         ),
         (Some(Ordering::Greater), false) => {
-            (Accord::Differs, format!("But event {second} came later and led to nothing earlier."))
+            (Accord::Differs, format!("But event {second} came later, so it cannot be a cause."))
         }
     };
     let conclusion = match order {
@@ -179,16 +179,16 @@ fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
     }
     if !has_path(trace, first, second, |a, b| !by_a_person(trace, a, b)) {
         return Some(
-            "But a person saw the one and asked for the other, which no clock in the system \
-             carries."
+            "But a person saw one event and caused the other, and no clock in the system \
+             records that."
                 .to_string(),
         );
     }
     let chain = trace.chain(first, second)?;
     let silent = |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_clock(*node));
     let through = chain.iter().find_map(silent);
-    let through = through.map_or("somebody", |node| trace.name(node));
-    Some(format!("But the way leads through {through}, where no clock is kept."))
+    let through = through.map_or("another node", |node| trace.name(node));
+    Some(format!("But the path goes through {through}, which keeps no clock."))
 }
 
 /// Whether there is a causal path from `first` to `second` whose edges all satisfy `carries`.
@@ -212,7 +212,7 @@ fn missing(trace: &Trace, first: u32, second: u32) -> Clocks {
         Record { node: Some(node), kind, .. } if kind.is_a_step() => {
             format!("event {at} has no clock: {} keeps none", trace.name(*node))
         }
-        _ => format!("event {at} has no clock: it is no step of a node"),
+        _ => format!("event {at} has no clock: it is not a step of a node"),
     };
     let verdict = capital(&lacks.map(why).collect::<Vec<String>>().join("; ")) + ".";
     let record = "Only the run's own record can tell.".to_string();

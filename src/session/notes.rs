@@ -45,12 +45,12 @@ pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
     for (place, text) in typed.iter().enumerate() {
         let why = match Note::read(text) {
-            None => "a note says its event and a text, as in note=17.Why?".to_string(),
+            None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),
-            Some(_) if place >= NOTES_MAX => format!("a link may have {NOTES_MAX} notes"),
+            Some(_) if place >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
             Some(note) if note.text.chars().count() > LETTERS_MAX => {
                 notes.push(Note { text: note.text.chars().take(LETTERS_MAX).collect(), ..note });
-                format!("a note may have {LETTERS_MAX} characters; the rest is left out")
+                format!("a note can have at most {LETTERS_MAX} characters; the rest is left out")
             }
             Some(note) => {
                 notes.push(note);

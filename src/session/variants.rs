@@ -393,7 +393,7 @@ fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
     let why = match (&planned.unread, planned.void, planned.event) {
         (Some(why), ..) => why.as_str(),
         (None, Some(why), _) => why,
-        (None, None, None) => "its moment does not come",
+        (None, None, None) => "its trigger never occurs",
         _ if unsent => "no such message is sent",
         _ => return None,
     };

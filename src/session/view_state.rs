@@ -126,7 +126,7 @@ impl Session {
             match text.parse::<u32>() {
                 Ok(at) if at <= last => self.cursor = at,
                 Ok(_) => {
-                    let why = format!("the last event is {last}; that one is shown");
+                    let why = format!("the last event is {last}, so it is shown instead");
                     self.cursor = last;
                     self.complaints.push(Complaint::new(&part, &why));
                 }
@@ -159,16 +159,16 @@ impl Session {
             }
         }
         if let Some(text) = self.link.clocks.as_ref().filter(|text| *text != "1") {
-            complain("clocks", text, "it can only be 1; no clocks are shown");
+            complain("clocks", text, "it must be 1; no clocks are shown");
         }
         if let Some(text) = self.link.embed.as_ref().filter(|_| whole_page) {
-            let why = "it can be 1, story, code or chart; the whole page is shown";
+            let why = "it must be 1, story, code or chart; the whole page is shown";
             complain("embed", text, why);
         }
         if let Some(text) = &self.link.cut {
             self.cut = Cut::read(&self.trace, text);
             if self.cut.is_none() {
-                let why = "a cut is an event's number for every node; none is shown";
+                let why = "a cut needs one event number for each node; no cut is shown";
                 complain("cut", text, why);
             }
         }

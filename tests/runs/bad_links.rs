@@ -269,18 +269,18 @@ fn what_cannot_be_used_is_said_and_the_rest_plays() {
         ("nothing=1", &["nothing=1: this pattern has no such parameter"]),
         ("nothing", &["nothing: this pattern has no such parameter"]),
         ("do=1ms.crash.Nobody", &["there is no node called “Nobody”; there are"]),
-        ("do=1ms.sing.A", &["nobody knows how to “sing”; this pattern knows"]),
+        ("do=1ms.sing.A", &["unknown action “sing”"]),
         ("do=crash.A", &["it does not start with a time, as in 12ms.crash.A; it is left out"]),
         ("do=-1ms.crash.A", &["it does not start with a time"]),
         ("do=1.crash.A", &["it does not start with a time"]),
         ("do=86401s.heal", &["it does not start with a time"]),
         ("do=1ms", &["it does not start with a time"]),
-        ("do=1ms.clock.Nobody.1s", &["a clock is set like"]),
-        ("do=1ms.disk.Nobody", &["a disk is set like disk.A.500ms"]),
+        ("do=1ms.clock.Nobody.1s", &["clock.A.-1.5s,120%"]),
+        ("do=1ms.disk.Nobody", &["disk.A.500ms"]),
         ("do=1ms.disk.Nobody.2s", &["there is no node called “Nobody”"]),
-        ("do=1ms.disk.Nobody.slow", &["a disk is set like disk.A.500ms"]),
-        ("do=1ms.drop.x", &["a message is named like A-B.3"]),
-        ("do=1ms.cut.x", &["a cut is written A,B-C"]),
+        ("do=1ms.disk.Nobody.slow", &["disk.A.500ms"]),
+        ("do=1ms.drop.x", &["A-B.3"]),
+        ("do=1ms.cut.x", &["A,B-C"]),
         ("skip=0", &["skip=0: the script has lines 1 to"]),
         ("skip=99", &["the script has lines 1 to"]),
         ("at=x", &["at=x: that is not the number of an event; the start is shown"]),
@@ -300,14 +300,14 @@ fn quorums_that_cannot_be() {
         ("n=10", &["n=10: it must be between 1 and 9; 5 is used"], ""),
         ("r=6", &["r=6: it must be between 1 and 5; 3 is used"], ""),
         ("n=3&r=4", &["r=4: it must be between 1 and 3; 2 is used"], "n=3"),
-        ("n=1&r=2&w=0", &["r=2: here only 1 is possible", "w=0: here only 1"], "n=1"),
+        ("n=1&r=2&w=0", &["r=2: it must be 1 with these settings", "w=0: it must be 1 "], "n=1"),
         ("r=abc", &["r=abc: that is not a number; 3 is used"], ""),
         ("r=2.5", &["that is not a number"], ""),
         ("handoff=maybe", &["it must be one of off, hints, sloppy; off is used"], ""),
         ("timeout=soon", &["that is not a length of time, such as 50ms or 1.5s"], ""),
         ("timeout=5", &["timeout=5: read as 5ms, not as 5s"], "timeout=5ms"),
         ("anti_entropy=1us", &["it must be between 5ms and 60s; off is used"], ""),
-        ("do=1ms.write.A", &["it does not say the allergy"], ""),
+        ("do=1ms.write.A", &["the allergy is missing"], ""),
         ("do=1ms.write.Z.x", &["there is no node called “Z”; there are A, B, C, D, E"], ""),
         ("do=1ms.read.A.x", &["there is no node called “A.x”"], ""),
     ] {
@@ -333,7 +333,7 @@ fn links_beyond_any_bound() {
     }
     for session in sessions(&format!("do={}", kilobytes("1ms.heal~", 100))) {
         let said: Vec<_> = session.trace.complaints.iter().map(ToString::to_string).collect();
-        assert!(said.last().is_some_and(|said| said.contains("at most 1000 interventions")));
+        assert!(said.last().is_some_and(|said| said.contains(&ACTS_MAX.to_string())), "{said:?}");
         assert!(
             session.trace.acts.iter().filter(|act| act.time.is_some()).count() <= ACTS_MAX + 100
         );
@@ -342,7 +342,7 @@ fn links_beyond_any_bound() {
     for session in sessions(&format!("do={million}")) {
         let said: Vec<_> = session.complaints().map(ToString::to_string).collect();
         assert_eq!(said.len(), 1, "one complaint, not a million");
-        assert!(said[0].contains("a link may have 120 KB; this one has more"), "{said:?}");
+        assert!(said[0].contains("120 KB"), "{said:?}");
         assert_eq!(sound(&session.trace), Ok(()));
     }
 }

@@ -4,8 +4,8 @@
 use patternscope::lesson::{AnyLesson, Check, Expected, Found};
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{Message, RecordKind, Standing};
-use patternscope::sim::NodeId;
+use patternscope::run::trace::{Ending, Message, RecordKind, Standing};
+use patternscope::sim::{Loss, NodeId};
 
 /// Checks whose run cannot take the very path: the timers of one node keep the order of its clock,
 /// and the checker lets them go off in any.
@@ -39,7 +39,9 @@ fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
         match (record.kind, letter) {
             // What reaches a node that is down has arrived, as the checker sees it.
             (RecordKind::Deliver, Some(letter)) => arrives(letter, &mut seen),
-            (RecordKind::Lost, Some(letter)) if record.text.contains("is down") => {
+            (RecordKind::Lost, Some(letter))
+                if matches!(letter.ending, Ending::Lost(_, Loss::Down)) =>
+            {
                 arrives(letter, &mut seen);
             }
             (RecordKind::Timer, _) => seen.push(format!("{}: a timer", name(record.node))),

@@ -141,7 +141,7 @@ fn the_command_prints_a_line_per_seed() {
 #[test]
 fn the_command_compares_the_values_of_a_parameter() {
     let text = out(&command(&["--variants", "w", "quorum?n=4&w=1"]));
-    let (differs, same) = text.split_once("The same under all of them").expect("two parts");
+    let (differs, same) = text.split_once("The same for all values").expect("two parts");
     assert!(differs.starts_with("/quorum?n=4&w=1\n") && differs.contains("1*"), "{text}");
     let latency = differs.lines().find(|line| line.starts_with("Write latency")).expect("a line");
     let figures: Vec<f64> = latency.split_whitespace().filter_map(|it| it.parse().ok()).collect();
@@ -165,9 +165,9 @@ fn the_command_prints_what_a_pattern_declares_to_be_measured() {
 #[test]
 fn the_command_tries_every_order() {
     let proved = out(&command(&["--check", "1", "quorum"]));
-    assert!(proved.contains("\nHolds in every one of "), "{proved}");
+    assert!(proved.contains("\nHolds in all "), "{proved}");
     let broken = out(&command(&["--check", "wait-for-w", "quorum"]));
-    assert!(broken.contains(" at the least: ") && broken.contains("   1  "), "{broken}");
+    assert!(broken.contains(" breaks after ") && broken.contains("   1  "), "{broken}");
     let link = broken.lines().last().and_then(|line| line.split_once(": ")).expect("a link").1;
     assert!(out(&command(&[link])).contains("✗"), "{link}");
     let all = out(&command(&["--check", "all", "quorum"]));
@@ -196,9 +196,9 @@ fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
     let link = Link::parse("state-machine-replication?standby=1");
     let title = catalog().run(&link).expect("a pattern").title_of("copied");
     assert!(title != "copied" && told.contains(&format!("“{title}” breaks")), "{told}");
-    assert!(!told.contains("given"), "{told}");
+    assert!(!told.contains("fixed"), "{told}");
     let told = out(&command(&["--check", "ask-first", "raft"]));
-    assert!(told.contains("It begins with 12 moves given."), "{told}");
+    assert!(told.contains(" 12 moves fixed"), "{told}");
 }
 
 #[test]
@@ -215,7 +215,7 @@ fn the_command_refuses_what_is_too_long_for_a_link() {
     let output = command(&[&link]);
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(!output.status.success() && output.stdout.is_empty());
-    assert!(said.contains("a link may have at most 120 KB; this one has 124 KB"), "{said}");
+    assert!(said.contains("120 KB") && said.contains("124 KB"), "{said}");
 }
 
 /// Errors go to standard error, with a status that says so, and nothing to standard output.
@@ -224,22 +224,25 @@ fn the_command_refuses_in_a_sentence() {
     for (args, says) in [
         (
             &["nowhere?n=3"][..],
-            "there is no pattern “nowhere”; known are: vector-clock, two-phase-",
+            "there is no pattern “nowhere”; choose one of: vector-clock, two-phase-",
         ),
-        (&["quroum?n=3"], "there is no pattern “quroum”; did you mean quorum?; known are: vector-"),
-        (&[""], "there is no pattern “”; known are: vector-clock, two-phase-commit, quorum"),
-        (&[], "there is no link"),
+        (
+            &["quroum?n=3"],
+            "there is no pattern “quroum” (did you mean quorum?); choose one of: vector-",
+        ),
+        (&[""], "there is no pattern “”; choose one of: vector-clock, two-phase-commit, quorum"),
+        (&[], "no link was given"),
         (&["--sing", "quorum"], "unexpected argument '--sing'"),
         (&["--json", "--svg", "quorum"], "'--json' cannot be used with '--svg'"),
         (&["--room", "narrow", "quorum"], "--room needs --scene"),
-        (&["quorum", "quorum"], "only one link is taken; quote it"),
+        (&["quorum", "quorum"], "expected one link"),
         (&["--seeds", "9..3", "quorum"], "--seeds needs a range such as 1..1000, not “9..3”"),
         (&["--seeds", "3", "quorum"], "--seeds needs a range"),
         (&["--seeds", "quorum"], "--seeds needs a range"),
         (&["quorum", "--seeds"], "--seeds needs a range"),
-        (&["--variants", "colour", "quorum"], "not “colour”; known are: n, r, w, "),
+        (&["--variants", "colour", "quorum"], "not “colour”; choose one of: n, r, w, "),
         (&["--sweep", "colour", "lease"], "not “colour”; this pattern declares: duration"),
-        (&["--sweep", "duration", "lease?nodes=3"], "give it the name of the pattern alone"),
+        (&["--sweep", "duration", "lease?nodes=3"], "give only the name of the pattern"),
         (&["--check", "everything", "lease"], "--check needs a number or the name of a rule, not"),
         (&["lease", "--sweep"], "--sweep needs the name of a sweep"),
         (&["quorum", "--variants"], "--variants needs a parameter with more than one value"),

@@ -184,7 +184,7 @@ fn guesses_are_told_and_slips_get_the_right_word() {
         ("quorum?conflict=lww", "conflict=lww: read as last-writer-wins"),
         ("quorum?seed=1,000", "seed=1,000: read as 1000, not as 1"),
         ("quorum?do=12ms.kill.E", "12ms.kill.E: “kill” is read as crash"),
-        ("quorum?n=3&N=4", "N=4: n=3 says the same, and is used"),
+        ("quorum?n=3&N=4", "N=4: n=3 sets the same parameter"),
         ("quorum?read_repiar=on", "no such parameter (did you mean read_repair?)"),
         ("quorum?handoff=slopy", "(did you mean sloppy?); off is used"),
         ("quorum?do=12ms.crahs.E", "“crahs” (did you mean crash?)"),

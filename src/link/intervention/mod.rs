@@ -219,7 +219,7 @@ impl Reader<'_> {
         let Some((code, sends)) = rest.split_once('.') else {
             return Ok(Fault::Crash(self.node(rest)?));
         };
-        let sends = sends.parse().map_err(|_| "after how many messages must be a number")?;
+        let sends = sends.parse().map_err(|_| "the message count must be a number")?;
         Ok(Fault::CrashAfter(self.node(code)?, sends))
     }
 
@@ -237,13 +237,14 @@ impl Reader<'_> {
     }
 
     fn one_way(&self, rest: &str) -> Result<Vec<(NodeId, NodeId)>, String> {
-        let (from, to) = rest.split_once('-').ok_or("a cut is written A,B-C: from A and B to C")?;
+        let (from, to) =
+            rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
         let (from, to) = (self.nodes(from)?, self.nodes(to)?);
         Ok(from.iter().flat_map(|a| to.iter().map(|b| (*a, *b))).collect())
     }
 
     fn clock(&self, rest: &str) -> Result<Fault, String> {
-        let form = "a clock is set like clock.A.-1.5s,120%: offset, rate";
+        let form = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
         let (code, setting) = rest.split_once('.').ok_or(form)?;
         let (offset, rate) = setting.split_once(',').ok_or(form)?;
         let (sign, size) = match offset.strip_prefix('-') {
@@ -258,12 +259,12 @@ impl Reader<'_> {
         let ppm = u32::try_from(ppm)
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
-        let ppm = ppm.ok_or("a clock's rate is between 10% and 1000%")?;
+        let ppm = ppm.ok_or("a clock's rate must be between 10% and 1000%")?;
         Ok(Fault::Clock(self.node(code)?, sign * us, ppm))
     }
 
     fn disk(&self, rest: &str) -> Result<Fault, String> {
-        let form = "a disk is set like disk.A.500ms, how long a forced write takes, or \
+        let form = "give a node and the duration of a forced write, as in disk.A.500ms or \
                     disk.A.normal";
         let (code, setting) = rest.split_once('.').ok_or(form)?;
         let span = match setting {
@@ -274,7 +275,7 @@ impl Reader<'_> {
     }
 
     fn name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
-        let form = "a message is named like A-B.3: the third from A to B";
+        let form = "name a message as in A-B.3, the third message from A to B";
         let (from, to) = ends.split_once('-').ok_or(form)?;
         let ordinal = ordinal.parse().ok().filter(|k| (1..=1_000_000).contains(k)).ok_or(form)?;
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
@@ -289,7 +290,7 @@ impl Reader<'_> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
         let name = self.name(part(), part())?;
-        let us = parse_us(part()).ok_or("it does not say by how much, such as 8ms")?;
+        let us = parse_us(part()).ok_or("the length of the delay is missing, such as 8ms")?;
         Ok(Read::Fate(name, MessageFault::Delay(Span(us))))
     }
 
@@ -298,15 +299,15 @@ impl Reader<'_> {
         let code = parts.next().unwrap_or("");
         let node = self.node(code)?;
         if self.cast[node.index()].kind != spec.to {
-            return Err(format!("“{}” is for a {}", spec.verb, spec.to));
+            return Err(format!("“{}” applies only to a {}", spec.verb, spec.to));
         }
         let mut args = Vec::new();
         for arg in spec.args {
-            let text = parts.next().ok_or_else(|| format!("it does not say the {}", arg.label))?;
+            let text = parts.next().ok_or_else(|| format!("the {} is missing", arg.label))?;
             args.push(self.arg(arg, text)?);
         }
         match parts.next() {
-            Some(_) => Err("there is something more at its end".to_string()),
+            Some(_) => Err("it has too many arguments".to_string()),
             None => Ok((node, args)),
         }
     }
@@ -327,7 +328,7 @@ impl Reader<'_> {
             ArgKind::Node(kind) => {
                 let node = self.node(text)?;
                 let fits = self.cast[node.index()].kind == kind;
-                fits.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is no {kind}"))
+                fits.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is not a {kind}"))
             }
         }
     }
@@ -336,7 +337,7 @@ impl Reader<'_> {
         let known: Vec<&str> = specs.iter().map(|spec| spec.verb).collect();
         let suggestion = did_you_mean(verb, known.iter().chain(lenient::VERBS).copied());
         format!(
-            "nobody knows how to “{}”{suggestion}; this pattern knows {}, and everywhere there are \
+            "unknown action “{}”{suggestion}; this pattern has {}, and every pattern has \
              {}",
             brief(verb),
             known.join(", "),

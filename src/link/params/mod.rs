@@ -200,7 +200,7 @@ impl Param {
             }
             let (least, most) = (self.text(self.of(least)), self.text(self.of(most)));
             Err(if least == most {
-                format!("here only {least} is possible")
+                format!("it must be {least} with these settings")
             } else {
                 format!("it must be between {least} and {most}")
             })
@@ -234,7 +234,7 @@ impl Param {
                             0 => String::new(),
                             more => format!(" and {more} others"),
                         };
-                        format!("{} is none of {}{more}", shortened(one), known.join(", "))
+                        format!("{} is not one of {}{more}", shortened(one), known.join(", "))
                     })
                 };
                 let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();

@@ -100,7 +100,7 @@ impl Params {
                     .filter(|(other, confidence)| *other != at && *confidence != Confidence::Exact);
                 for (other, _) in others {
                     let part = format!("{}={}", typed[other].0, typed[other].1);
-                    let why = format!("{name}={text} says the same, and is used");
+                    let why = format!("{name}={text} sets the same parameter and is used instead");
                     complaints.push(Complaint::new(&part, &why));
                 }
                 let mut complain = |why: &str| {
@@ -157,7 +157,7 @@ impl Params {
     fn unknown(&self, name: &str, text: &str, suggest: bool) -> Complaint {
         if name == TOO_LONG {
             let most = LENGTH_MAX / 1_024;
-            let why = format!("a link may have {most} KB; this one has more, so defaults are used");
+            let why = format!("the link is longer than {most} KB, so the defaults are used");
             return Complaint::new(text, &why);
         }
         let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };

@@ -34,7 +34,7 @@ pub(super) fn find_or_build() -> Result<PathBuf, String> {
     if let Some(folder) = beside.chain([PathBuf::from("dist")]).find(|folder| is_page(folder)) {
         return std::path::absolute(&folder).map_err(at(&folder));
     }
-    let program = program.map_err(|why| format!("this program cannot find its file: {why}"))?;
+    let program = program.map_err(|why| format!("cannot locate this executable: {why}"))?;
     let installation = Installation {
         sources: PathBuf::from(SOURCES),
         cache: cache_folder()?,

@@ -48,7 +48,7 @@ pub(super) fn announcement(bound: SocketAddr) -> String {
 }
 
 fn first_line(address: SocketAddr) -> String {
-    format!("The page is at http://{address}. Ctrl+C ends it.\n")
+    format!("The page is at http://{address}. Press Ctrl+C to stop.\n")
 }
 
 fn wildcard_lines(bound: SocketAddr, mut interfaces: Vec<Interface>) -> String {

@@ -67,7 +67,6 @@ impl Gaps {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::random::{Random, Tag, below};
 
     fn of(gaps: &[u64], window: u32) -> Gaps {
         let mut kept = Gaps::default();
@@ -86,11 +85,12 @@ mod tests {
 
     /// After thousands of evictions, the running sums still match the window's contents.
     #[test]
+    #[cfg(not(target_arch = "wasm32"))]
     fn running_sums_match_the_window() {
-        let mut rng = Random::stream(5, Tag::Test, [0; 3]);
-        let all: Vec<u64> = (0..5_000).map(|_| below(&mut rng, 600_000_000)).collect();
-        let (ring, last) = (of(&all, 37), of(&all[all.len() - 37..], 37));
-        assert_eq!(ring, last);
+        crate::property::check(8, proptest::collection::vec(0..600_000_000_u64, 5_000), |all| {
+            let (ring, last) = (of(&all, 37), of(&all[all.len() - 37..], 37));
+            assert_eq!(ring, last);
+        });
     }
 
     #[test]

@@ -97,12 +97,13 @@ fn findings_name_the_violation() {
     assert!(variants.findings(lesson).is_empty());
     while variants.advance(lesson) {}
     let first = &variants.findings(lesson)[0];
-    assert!(first.ends_with(" set to 1, a doctor saw an outdated chart."), "{first}");
+    let outdated = lesson.statements().happened("fresh").expect("a statement");
+    assert!(first.ends_with(&format!(" 1, {outdated}.")), "{first}");
 
     let mut survey = Survey::new(lesson, &link, None, 3);
     while survey.advance(lesson) {}
     let findings = survey.findings(lesson);
-    let stale = findings.iter().find(|it| it.statement == "a doctor saw an outdated chart");
+    let stale = findings.iter().find(|it| it.statement == outdated);
     assert_eq!(stale.map(|it| (it.count, survey.has(&it.example))), Some((3, true)));
 }
 

@@ -31,13 +31,17 @@ impl fmt::Display for Variants {
             }
             writeln!(f)
         };
-        writeln!(f, "{}\n\nSame luck, other choices of {} (* this one)\n", self.link, self.name)?;
+        writeln!(
+            f,
+            "{}\n\nOther values of {} with the same seed (* current value)\n",
+            self.link, self.name
+        )?;
         row(f, self.label, &heads)?;
         for line in differing {
             let cells: Vec<String> = line.cells.iter().map(|cell| text(cell.as_ref())).collect();
             row(f, &line.label, &cells)?;
         }
-        writeln!(f, "\nThe same under all of them")?;
+        writeln!(f, "\nThe same for all values")?;
         for line in lines.iter().filter(|line| !line.differs) {
             writeln!(f, "  {}: {}", line.label, text(line.cells.first().and_then(Option::as_ref)))?;
         }

@@ -1,7 +1,10 @@
 //! Differential tests of the sorted collections and sorts against the standard library.
+#![cfg(not(target_arch = "wasm32"))]
 
 use super::{SortedMap, SortedSet, sort_by_key, sort_numbers};
-use crate::sim::random::{Random, Tag, below};
+use crate::property::check;
+use proptest::collection::vec;
+use proptest::prelude::any;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -13,12 +16,11 @@ fn digest(of: &impl Hash) -> u64 {
 
 #[test]
 fn sorted_map_matches_btree_map() {
-    for seed in 0..50 {
-        let mut rng = Random::stream(seed, Tag::Node, [0, 0, 0]);
+    check(100, vec((0..9_u8, 0..20_u8, 0..20_u8), 100..=200), |steps| {
         let (mut map, mut tree) = (SortedMap::new(), BTreeMap::new());
-        for step in 0..200_u32 {
-            let key = below(&mut rng, 20).to_string();
-            match below(&mut rng, 9) {
+        for (step, (operation, key, probe)) in (0_u32..).zip(steps) {
+            let (key, probe) = (key.to_string(), probe.to_string());
+            match operation {
                 0 => assert_eq!(map.remove(key.as_str()), tree.remove(key.as_str())),
                 1 => {
                     *map.entry(key.clone()).or_insert(7) += step;
@@ -36,24 +38,21 @@ fn sorted_map_matches_btree_map() {
             assert!(map.values().eq(tree.values()) && map.len() == tree.len());
             assert_eq!(map.first_key_value(), tree.first_key_value());
             assert_eq!(map.last_key_value(), tree.last_key_value());
-            let probe = below(&mut rng, 20).to_string();
             assert_eq!(map.get(&probe), tree.get(&probe));
             assert_eq!(map.contains_key(&probe), tree.contains_key(&probe));
             assert_eq!(digest(&map), digest(&tree));
             assert_eq!(format!("{map:?}"), format!("{tree:?}"));
         }
-    }
+    });
 }
 
 #[test]
 fn sorted_set_matches_btree_set() {
-    for seed in 0..50 {
-        let mut rng = Random::stream(seed, Tag::Node, [1, 0, 0]);
+    check(100, vec((0..6_u8, 0..20_u64, 0..20_u64), 100..=200), |steps| {
         let (mut set, mut tree) = (SortedSet::new(), BTreeSet::new());
         let (mut before, mut tree_before) = (set.clone(), tree.clone());
-        for _ in 0..200 {
-            let item = below(&mut rng, 20);
-            match below(&mut rng, 6) {
+        for (operation, item, probe) in steps {
+            match operation {
                 0 => assert_eq!(set.remove(&item), tree.remove(&item)),
                 1 => assert_eq!(set.pop_first(), tree.pop_first()),
                 2 => {
@@ -69,11 +68,10 @@ fn sorted_set_matches_btree_set() {
             assert!(set.intersection(&before).eq(tree.intersection(&tree_before)));
             assert_eq!(set.is_subset(&before), tree.is_subset(&tree_before));
             assert_eq!(set.cmp(&before), tree.cmp(&tree_before));
-            let probe = below(&mut rng, 20);
             assert_eq!(set.contains(&probe), tree.contains(&probe));
             assert_eq!(digest(&set), digest(&tree));
         }
-    }
+    });
 }
 
 #[test]
@@ -85,25 +83,22 @@ fn the_last_value_of_a_duplicate_key_wins() {
 
 #[test]
 fn sorting_is_stable() {
-    let mut rng = Random::stream(1, Tag::Node, [2, 0, 0]);
-    for count in 0..200 {
-        let mut ours: Vec<(u64, usize)> = (0..count).map(|at| (below(&mut rng, 30), at)).collect();
+    check(400, vec(0..30_u64, 0..200), |keys| {
+        let mut ours: Vec<(u64, usize)> = keys.into_iter().zip(0..).collect();
         let mut theirs = ours.clone();
         sort_by_key(&mut ours, |item| item.0);
         theirs.sort_by_key(|item| item.0);
         assert_eq!(ours, theirs);
-    }
+    });
 }
 
 #[test]
 fn numbers_are_sorted_whatever_their_size() {
-    let mut rng = Random::stream(1, Tag::Node, [3, 0, 0]);
-    for count in 0..200 {
-        let size = below(&mut rng, 64);
-        let mut ours: Vec<u64> = (0..count).map(|_| below(&mut rng, u64::MAX) >> size).collect();
+    check(400, (vec(any::<u64>(), 0..200), 0..64_u32), |(numbers, shift)| {
+        let mut ours: Vec<u64> = numbers.iter().map(|number| number >> shift).collect();
         let mut theirs = ours.clone();
         sort_numbers(&mut ours);
         theirs.sort_unstable();
         assert_eq!(ours, theirs);
-    }
+    });
 }

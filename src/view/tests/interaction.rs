@@ -307,7 +307,10 @@ fn concurrent_versions_fork_the_lane() {
         });
         let drawn = drawn.expect("it is drawn");
         let label = drawn.label.as_deref().expect("a label");
-        assert!(label.contains("2 versions (130 by Warehouse A: A.2 [2, 0, 0]; 60 by"), "{label}");
+        assert!(
+            label.contains(&format!("{} ({})", fork.what.words, fork.what.strands.join("; "))),
+            "{label}"
+        );
         let strands = drawn.shapes.iter().filter(|shape| class_of(shape).contains("strand"));
         assert_eq!(strands.count(), paths, "at {cursor}: past and future are two paths");
     }

@@ -5,6 +5,7 @@ use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::algorithm::RULES;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 
 #[test]
@@ -81,13 +82,13 @@ fn swim_events_run_several_lines_and_highlight_one() {
 /// The listing shows the parameter values and changes with the settings.
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<FailureDetector>;
-    assert!(text("phi=9").contains("when phi reaches 9: suspect(s)"));
+    let (text, listing) = (rules::listing::<FailureDetector>, Listing::of::<FailureDetector>);
+    assert!(listing("phi=9").shows("suspect", "9"));
     assert!(text("model=exponential").contains("exp(-silence / average(s.gaps))"));
-    assert!(text("model=timeout").contains("if silence >= 5s:"));
-    assert!(!text("model=timeout").contains("on-call"));
-    assert!(text("model=adaptive").contains("usual + 50% of it"));
-    assert!(!text("").contains("if silence >="));
+    assert!(listing("model=timeout").shows("limit", "5s"));
+    assert!(listing("").has("alert") && !listing("model=timeout").has("alert"));
+    assert!(listing("model=adaptive").shows("limit", "50%"));
+    assert!(!listing("").has("limit"));
     assert!(!text("action=restart").contains("Gateway") && text("").contains("Gateway"));
     assert!(!text("action=alert").contains("Replace"));
     assert_eq!(switch("", "true-tail"), Some(true));
@@ -105,7 +106,7 @@ fn the_listing_follows_the_settings() {
 fn members_have_a_listing_of_their_own() {
     let text = |query: &str| rules::listing::<FailureDetector>(&format!("detector=swim&{query}"));
     assert!(!text("").contains("Monitor") && !text("").contains("Heartbeat"));
-    assert!(text("k=2").contains("send PingReq(target) to 2 others"));
+    assert!(Listing::of::<FailureDetector>("detector=swim&k=2").shows("ask-others", "2"));
     for (query, id) in [
         ("k=0", "ask-others"),
         ("off=ask-others", "ask-others"),

@@ -104,7 +104,8 @@ fn the_story_says_what_phi_is() {
     }
     assert_eq!([0.5, 1.0, 3.5, 8.0].map(text::odds), ["3", "10", "3,160", "100,000,000"]);
     let trace = run("");
-    assert!(trace.charts[0].title.contains("φ = 3: only 1 gap in 1,000"));
+    assert_eq!(trace.charts[0].title, text::chart::PHI);
+    assert!(text::chart::PHI.contains(&text::odds(3.0)));
 }
 
 /// After the story ends, the monitor crashes, and then a service crashes unnoticed. The last part

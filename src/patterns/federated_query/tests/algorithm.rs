@@ -4,6 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::algorithm::RULES;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::run::Trace;
 
@@ -92,21 +93,23 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<Federation>;
-    let default = text("");
-    assert!(default.contains("○   if now - asOf > maxAge:"), "{default}");
-    assert!(text("freshness=3s").contains("●   if now - asOf > 3s:"));
-    assert!(!default.contains("sum(counts)") && !default.contains("rows of result"), "{default}");
-    assert!(text("query=crowded&sources=5").contains("sum(counts)"));
-    assert!(text("query=movers&top=3").contains("keep the first 3 rows of result"));
-    assert!(!text("pushdown=off").contains("push filters"));
+    let (text, listing) = (rules::listing::<Federation>, Listing::of::<Federation>);
+    assert_eq!(listing("").switch("reject-old"), Some(false));
+    assert_eq!(listing("freshness=3s").switch("reject-old"), Some(true));
+    assert!(listing("freshness=3s").shows("reject-old", "3s"));
+    assert!(
+        listing("query=crowded&sources=5").has("sum-and-count")
+            && !listing("").has("sum-and-count")
+    );
+    assert!(listing("query=movers&top=3").has("limit-again") && !listing("").has("limit-again"));
+    assert!(listing("query=movers&top=3").shows("limit-again", "3"));
+    assert!(listing("").has("push-down") && !listing("pushdown=off").has("push-down"));
     assert!(text("execution=sequential").contains("for sub in subs, one by one:"));
-    assert!(text("moment=common").contains("subs.moment = now - 2.3\u{a0}s"));
-    assert!(text("cache=10s").contains("if cached within 10s"));
-    let central = text("centralised=on");
-    assert!(central.contains("1   every 10\u{a0}s:"), "{central}");
-    assert!(!central.contains("provably empty"), "{central}");
-    assert!(!text("replicas=1").contains("follows its primary"));
+    assert!(listing("moment=common").shows("split", "2.3\u{a0}s"));
+    assert!(listing("cache=10s").shows("use-cache", "10s"));
+    assert!(listing("centralised=on").shows("copy-tables", "10\u{a0}s"));
+    assert!(listing("").has("prove-first") && !listing("centralised=on").has("prove-first"));
+    assert!(listing("").has("only-forward") && !listing("replicas=1").has("only-forward"));
     let listed = Federation::new(&Federation::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =
         listed.lines().filter(|line| line.rule.is_some()).map(|line| line.id).collect();

@@ -1,6 +1,9 @@
 //! Regression tests for captions that were wrong in particular runs.
 
 use super::{narrated, run};
+use crate::patterns::federated_query::text;
+use crate::patterns::testing::wording::{common_suffix, difference};
+use crate::sim::Span;
 
 fn part(query: &str, id: &str) -> String {
     let trace = run(query);
@@ -10,7 +13,10 @@ fn part(query: &str, id: &str) -> String {
 
 #[test]
 fn a_freshness_bound_is_recommended_only_if_replicas_would_enforce_it() {
-    assert!(part("latency=constant", "pays").contains("freshness bound"));
+    let pays = |bound| text::pays(1, 2, 1, bound);
+    let (without, short, long) = (pays(None), pays(Some(Span(1))), pays(Some(Span(9_000_000))));
+    let advice = common_suffix(difference(&short, &without), difference(&long, &without));
+    assert!(part("latency=constant", "pays").contains(advice));
     let unenforced = "latency=constant&freshness=3s&off=reject-old";
-    assert!(!part(unenforced, "pays").contains("freshness bound"));
+    assert!(!part(unenforced, "pays").contains(advice));
 }

@@ -1,11 +1,13 @@
 //! Tests of the story, its questions, and the effects of switching off a rule.
 
 use super::{figure, narrated, part_event, run, run_experiment};
+use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
-use crate::patterns::federated_query::message::Note;
+use crate::patterns::federated_query::message::{Command, Note};
 use crate::patterns::federated_query::text::{self, broken};
+use crate::patterns::testing::wording::common_prefix;
 use crate::patterns::testing::{assert_no_violations, breaks, notes, standing};
 use crate::run::trace::{Standing, Trace};
 use crate::sim::NodeId;
@@ -294,8 +296,9 @@ fn command_captions_describe_their_effect() {
     assert_eq!(said("asks"), "The portfolio manager sends the query.");
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
     assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
-    let void =
-        |text: &&&str| text.starts_with("Portfolio manager is asked: send the query. It has");
+    let manager = trace.name(trace.node("M").expect("the manager"));
+    let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
+    let void = |text: &&&str| text.starts_with(common_prefix(&one, &other));
     assert_eq!(all.iter().filter(void).count(), 1, "{all:?}");
 }
 

@@ -4,6 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::algorithm::RULES;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::run::Trace;
 
@@ -70,19 +71,25 @@ fn an_event_runs_several_lines_and_highlights_one() {
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<Lease>;
-    assert!(text("lease=8s").contains("expires = my_clock() + 8s"));
-    assert!(text("off=margin").contains("term = 5s  // instead"));
-    assert!(text("off=margin").contains("○   term = 3.3s"));
-    assert!(!text("deadline=5s").contains("leaves a margin"));
-    assert!(text("mistake=lower-tokens").contains("○   if token < highest:"));
-    assert!(!text("fencing=off").contains("if token < highest:"));
-    let durable = text("coordinator=durable");
-    assert!(durable.contains("last holder on disk") && !durable.contains("deny all requests"));
-    let three = text("coordinator=replicated");
-    let place = |words: &str| three.find(words).expect("a line");
-    assert!(place("on Promise(highest) from 2 of 3") < place("max(all highest) + 1"));
-    assert!(place("max(all highest) + 1") < place("send Confirm(t)"));
+    let (text, listing) = (rules::listing::<Lease>, Listing::of::<Lease>);
+    assert!(listing("lease=8s").shows("grant", "8s"));
+    assert!(listing("off=margin").replacement("margin").is_some_and(|code| code.contains("5s")));
+    assert_eq!(listing("off=margin").switch("margin"), Some(false));
+    assert!(listing("off=margin").shows("margin", "3.3s"));
+    assert!(listing("").has("margin") && !listing("deadline=5s").has("margin"));
+    assert_eq!(listing("mistake=lower-tokens").switch("reject-lower"), Some(false));
+    assert!(listing("").has("reject-lower") && !listing("fencing=off").has("reject-lower"));
+    assert!(
+        listing("coordinator=durable").has("keep-after-crash")
+            && !listing("").has("keep-after-crash")
+    );
+    assert!(
+        listing("").has("wait-after-crash")
+            && !listing("coordinator=durable").has("wait-after-crash")
+    );
+    let three = listing("coordinator=replicated");
+    assert!(three.position("on-promise") < three.position("growing-token"));
+    assert!(three.position("growing-token") < three.position("send-confirm"));
     let alone = text("coordination=none");
     assert!(alone.contains("copy = price") && !alone.contains("Coordinator"));
     assert!(!text("").contains("copy = price") && !text("").contains("Promise"));

@@ -2,6 +2,8 @@
 //! have helped.
 
 use super::run;
+use crate::patterns::lease::roles::{A, B};
+use crate::patterns::lease::{Keeping, text};
 use crate::patterns::testing::support::agreement::texts;
 
 #[track_caller]
@@ -37,6 +39,7 @@ fn no_text_promises_what_a_rule_that_is_off_would_do() {
 
 #[test]
 fn an_expiry_names_only_the_nodes_that_are_notified() {
-    assert!(caption("skip=all&do=1s.crash.A", "expiry").contains("notifies Node B"));
-    assert!(!caption("skip=all&do=0.crash.B~1s.crash.A", "expiry").contains("asked"));
+    let expiry = |notified| text::expiry(A, Keeping::Single, notified);
+    assert_eq!(caption("skip=all&do=1s.crash.A", "expiry"), expiry(&[B]));
+    assert_eq!(caption("skip=all&do=0.crash.B~1s.crash.A", "expiry"), expiry(&[]));
 }

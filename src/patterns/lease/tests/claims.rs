@@ -6,7 +6,8 @@ use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
 use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::roles::{A, B};
-use crate::patterns::lease::text::{broken, card};
+use crate::patterns::lease::text::{self, broken, card};
+use crate::patterns::testing::wording::common_suffix;
 use crate::patterns::testing::{
     assert_no_violations, breaks, holds, metric, moments, promised, standing,
 };
@@ -137,7 +138,8 @@ fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let answer = part.predict.as_ref().and_then(|question| question.answer);
     let (_, from_b) = answer.expect("a trader asks Node B");
     let from_a = seen.event_at(Time(first!(seen, "T1", Note::Traded { at: A, .. })));
-    let has_asked = |event: u32| seen.record(event).text.contains("asked the store");
+    let [at_a, at_b] = [A, B].map(|node| text::fetched(1, 95, node));
+    let has_asked = |event: u32| seen.record(event).text.contains(common_suffix(&at_a, &at_b));
     assert!(has_asked(from_b) && !has_asked(from_a), "a holder shows its own copy");
 }
 

@@ -4,6 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::algorithm::{Line, RULES};
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::run::trace::{Record, RecordKind};
 use crate::sim::Lines;
@@ -52,16 +53,19 @@ fn an_event_runs_several_lines_and_highlights_one() {
 /// The pseudocode shows the parameter values and reflects the settings.
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<Quorum>;
-    assert!(text("w=4").contains("wait until replies.size >= 4"));
+    let (text, listing) = (rules::listing::<Quorum>, Listing::of::<Quorum>);
+    assert!(listing("w=4").shows("wait-for-w", "4"));
     assert!(text("contact=quorum").contains("send Write(value, v) to 3 at random"));
     assert!(text("write_back=on").contains("v = highest number I know + 1"));
-    assert!(text("off=read-repair").contains("18 ○     send Repair(newest)"));
-    assert!(text("").contains("18 ●     send Repair(newest)"));
-    assert!(text("").contains("21 ●   replies[clinic] = message"));
+    assert_eq!(listing("off=read-repair").switch("read-repair"), Some(false));
+    assert_eq!(listing("").switch("read-repair"), Some(true));
+    let number = |query: &str, id: &str| run(query).algorithm.line(id).expect(id).number.clone();
+    assert_eq!(["", "off=read-repair"].map(|query| number(query, "read-repair")), ["18"; 2]);
+    assert_eq!(listing("").switch("count-once"), Some(true));
+    assert_eq!(number("", "count-once"), "21");
     assert!(text("handoff=sloppy").contains("send Hint(c) to a fallback node"));
-    assert!(text("handoff=hints&timeout=1s").contains("after 250ms without an Ack"));
-    assert!(text("off=keep-newest").contains("newer = true  // instead"));
+    assert!(listing("handoff=hints&timeout=1s").shows("keep-hint", "250ms"));
+    assert!(listing("off=keep-newest").replacement("keep-newest").is_some());
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Quorum::new(&Quorum::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =

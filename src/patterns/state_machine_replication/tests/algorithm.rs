@@ -4,6 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::RULES;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 
 #[test]
@@ -62,12 +63,12 @@ fn without_replication_no_rule_is_off() {
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<Raft>;
-    assert!(text("election=200ms").contains("timer = random(200ms, 400ms)"));
-    assert!(text("snapshot=7").contains("every 7 applied entries"));
+    let (text, listing) = (rules::listing::<Raft>, Listing::of::<Raft>);
+    assert!(listing("election=200ms").shows("random-timeout", "200ms, 400ms"));
+    assert!(listing("snapshot=7").shows("snapshot", "7"));
     assert!(!text("snapshot=off").to_lowercase().contains("snapshot"));
-    assert!(text("prevote=off").contains("○   send PreVote"));
-    assert!(text("mistake=truncate").contains("○   if entries conflict: log.truncate()"));
+    assert_eq!(listing("prevote=off").switch("ask-first"), Some(false));
+    assert_eq!(listing("mistake=truncate").switch("cut-on-conflict"), Some(false));
     assert!(text("force=off").contains("keep votedFor through a crash"));
     assert!(text("reads=lease").contains("leaseEnd") && !text("").contains("leaseEnd"));
     let alone = text("replication=none");

@@ -6,10 +6,13 @@ use super::nemesis::NemesisRun;
 use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::algorithm::{ALL_RULES, Line, disabled_rule_names};
+use crate::patterns::state_machine_replication::message::Command;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::story::{self, Now};
 use crate::patterns::state_machine_replication::text::story as text;
+use crate::patterns::state_machine_replication::text::{asked, needs_no_repair};
+use crate::patterns::testing::wording::{common_suffix, difference};
 use crate::sim::NodeId;
 use crate::sim::random::{Random, Tag, below};
 use std::collections::BTreeSet;
@@ -44,16 +47,23 @@ fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
     assert!(part("reads=lease&delay=30ms&election_most=600ms", "lease").is_some());
 }
 
+/// Returns the words that explain a refusal, without the names of the voter and the candidate.
+fn reason(refused: impl Fn(NodeId) -> text::Refused) -> String {
+    let [one, other] = [(NodeId(0), NodeId(1)), (NodeId(2), NodeId(3))].map(|(who, voter)| {
+        let lost = |refused| text::no_winner(who, 1, text::NoWinner::TimedOut, &refused);
+        difference(&lost(refused(voter)), &lost(text::Refused::default())).to_string()
+    });
+    common_suffix(&one, &other).to_string()
+}
+
 #[test]
 fn a_lost_election_names_the_reasons_that_the_voters_gave() {
     let removed = "nodes=3&prevote=off&check_quorum=off&do=400ms.remove.C.A";
-    let text = part(removed, "no-winner").expect("the removed node stands");
-    assert!(text.contains("log is not up to date") && !text.contains("voted for"), "{text}");
-    assert_part_contains(
-        "prevote=off&election_most=150ms",
-        "no-winner",
-        "already voted for another candidate",
-    );
+    let narrated = part(removed, "no-winner").expect("the removed node stands");
+    let behind = reason(|voter| text::Refused { voted: Vec::new(), log_behind: vec![voter] });
+    let voted = reason(|voter| text::Refused { voted: vec![voter], log_behind: Vec::new() });
+    assert!(narrated.contains(&behind) && !narrated.contains(&voted), "{narrated}");
+    assert_part_contains("prevote=off&election_most=150ms", "no-winner", &voted);
 }
 
 #[test]
@@ -71,7 +81,10 @@ fn a_single_voter_is_singular() {
 #[test]
 fn a_repair_without_effect_says_so() {
     let trace = run(&format!("{CALM}&do=400ms.repair.A"));
-    assert!(trace.records.iter().all(|record| !record.text.contains("new disk")));
+    let name = trace.name(NodeId(0));
+    let is_shown = |words: &str| trace.records.iter().any(|record| record.text.contains(words));
+    assert!(is_shown(&needs_no_repair(name)));
+    assert!(!is_shown(&asked(name, &Command::Repair)) && !is_shown(&Command::Repair.to_string()));
 }
 
 /// Returns the number of working voters, the most that any one of them reaches, and the majority

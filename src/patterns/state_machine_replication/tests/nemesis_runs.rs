@@ -6,7 +6,10 @@ use crate::patterns::state_machine_replication::guarantees::LINEARIZABLE;
 use crate::patterns::state_machine_replication::machine::Ask;
 use crate::patterns::state_machine_replication::message::{Course, Message, Note};
 use crate::patterns::state_machine_replication::story::Now;
+use crate::patterns::state_machine_replication::text::Forgotten;
+use crate::patterns::state_machine_replication::voters::Change;
 use crate::patterns::state_machine_replication::{Raft, story};
+use crate::patterns::testing::wording::common_suffix;
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -115,7 +118,11 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let has_crashed = crashed(now) == Some(id);
         let is_leading = now.world.history().leading.contains_key(&id);
         let before = std::mem::replace(&mut queued[id.index()], if is_leading { held } else { 0 });
-        let is_reported = || story::caption(now).is_some_and(|it| it.contains("requested again"));
+        let is_reported = || {
+            let [one, other] =
+                [0, 1].map(|id| Forgotten::Changes(&[Change::Add(NodeId(id))]).to_string());
+            story::caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
+        };
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })
         };

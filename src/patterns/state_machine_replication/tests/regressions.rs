@@ -8,6 +8,7 @@ use crate::patterns::state_machine_replication::log::Position;
 use crate::patterns::state_machine_replication::machine::{Ask, Status};
 use crate::patterns::state_machine_replication::message::{Course, Message, Note};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
+use crate::patterns::state_machine_replication::text::Forgotten;
 use crate::patterns::state_machine_replication::voters::Change;
 use crate::patterns::testing::{assert_no_violations, holds, metric, standing};
 use crate::run::Trace;
@@ -133,12 +134,12 @@ fn a_leader_that_steps_down_reports_each_queued_change() {
 fn a_crash_reports_the_requests_that_were_only_in_memory() {
     let queued = "do=400ms.remove.C.B~401ms.remove.C.A";
     let trace = calm(&format!("{queued}~402ms.crash.C")).trace;
-    assert!(caption(&trace, 402).contains("remove Node A, which must be requested again"));
+    assert!(caption(&trace, 402).contains(&Forgotten::Changes(&[Change::Remove(A)]).to_string()));
     let trace = calm(&format!("{queued}~402ms.crash.C.0~403ms.add.C.B~404ms.cut.A,D,E-C")).trace;
-    let both = "remove Node A and add Node B, which must be requested again";
-    assert!(trace.records.iter().any(|record| record.text.contains(both)));
+    let both = Forgotten::Changes(&[Change::Remove(A), Change::Add(B)]).to_string();
+    assert!(trace.records.iter().any(|record| record.text.contains(&both)));
     let trace = calm("do=400ms.alert.S1~401ms.alert.S1~402ms.crash.S1").trace;
-    assert!(caption(&trace, 402).contains("#1 and 1 request that it has not sent"));
+    assert!(caption(&trace, 402).contains(&Forgotten::Requests { open: 1, queued: 1 }.to_string()));
 }
 
 /// Node A can be removed only after Node B is added, and Node B never catches up.

@@ -1,6 +1,7 @@
 //! Tests that the pseudocode matches the engine.
 
 use super::run;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::RULES;
@@ -86,21 +87,21 @@ fn an_event_runs_several_lines_and_highlights_one() {
 /// Every protocol has its own pseudocode, which reflects the settings.
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<TwoPhaseCommit>;
-    assert!(text("").contains("start the 300ms vote timer"));
-    assert!(text("off=lock").contains("○   lock the account"));
-    assert!(text("mistake=no-locks").contains("○   lock the account"));
-    assert!(text("off=never-guess").contains("abort and unlock  // instead"));
+    let (text, listing) = (rules::listing::<TwoPhaseCommit>, Listing::of::<TwoPhaseCommit>);
+    assert!(listing("").shows("send-prepare", "300ms"));
+    assert_eq!(listing("off=lock").switch("lock"), Some(false));
+    assert_eq!(listing("mistake=no-locks").switch("lock"), Some(false));
+    assert!(listing("off=never-guess").replacement("never-guess").is_some());
     assert!(!text("").contains("peer") && !text("").contains("Debit"));
     assert!(text("protocol=presumed-abort").contains("log.append(ABORT)  // no fsync"));
     assert!(text("protocol=cooperative").contains("if I first asked 300ms ago:"));
     assert!(text("protocol=cooperative&retry=1s").contains("if I first asked 1s ago:"));
     let three = text("protocol=three-phase");
-    assert!(three.contains("after 400ms of silence:") && three.contains("if I have not voted:"));
+    assert!(three.contains("400ms") && listing("protocol=three-phase").has("refuse-first"));
     let none = text("protocol=none");
     assert!(none.starts_with("Coordinator") && !none.contains("Prepare"), "{none}");
     let saga = text("protocol=saga");
-    assert!(saga.contains("on Refused, or no Done in 300ms:") && !saga.contains("Prepare"));
+    assert!(listing("protocol=saga").shows("turn-back", "300ms") && !saga.contains("Prepare"));
     assert!(saga.contains("for each step that may be done:"), "{saga}");
 }
 

@@ -1,7 +1,7 @@
 //! Claims 13 and 14: a saga takes no locks, ends with all steps or none, and gives up isolation.
 
 use super::money::chaos_query;
-use super::{N1, N2, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
+use super::{N1, N2, SECOND, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
 use crate::lesson::Picture;
 use crate::patterns::testing::{
     assert_no_violations, badges, breaks, holds, metric, moments, promised, standing,
@@ -182,7 +182,7 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     assert_eq!(breaks(&audit, ISOLATED), broken::audit(4_000, 5_000));
     let seen = run(link("saga-seen"));
     assert_eq!(balances(&seen), ["$2,500", "$2,500"], "$2,000 could have been paid");
-    assert!(breaks(&seen, ISOLATED).contains("Transfer 2 has used account A"));
+    assert_eq!(breaks(&seen, ISOLATED), broken::isolated(N1, TRANSFER, SECOND));
     // Under locks the same audit waits, and the same payment is made.
     let locked = run("latency=constant&do=30ms.audit.C");
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));

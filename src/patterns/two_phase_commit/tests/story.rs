@@ -7,12 +7,13 @@ use crate::patterns::testing::moments;
 use crate::patterns::testing::support::{
     Rules, chance, disturbed, drawn, link as linked, pick, stories,
 };
+use crate::patterns::testing::wording::{common_prefix, common_suffix};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::{Line, RULES};
 use crate::patterns::two_phase_commit::message::{Message, Note};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
-use crate::patterns::two_phase_commit::text::{self, Commits, Point};
+use crate::patterns::two_phase_commit::text::{self, Commits, Ends, Point};
 use crate::sim::Span;
 
 #[test]
@@ -112,9 +113,11 @@ fn the_story_names_the_account_that_stays_locked() {
     let words = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
     let says = |hides| text::carried_out(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
     assert_eq!(words(""), says(&[N1]));
+    let (one, other) = (says(&[N1]), says(&[N2]));
+    let stays_locked = common_suffix(&one, &other);
     // Three-phase commit does not guarantee that the other node commits too.
-    assert!(!words(link("three-phase-split")).contains("stays locked"));
-    assert!(!words(link("one-no")).contains("stays locked"), "it is aborted");
+    assert!(!words(link("three-phase-split")).contains(stays_locked));
+    assert!(!words(link("one-no")).contains(stays_locked), "it is aborted");
 }
 
 #[test]
@@ -271,9 +274,11 @@ fn predictions_of_the_story_hold() {
                     assert!(!seen.applied.iter().any(early), "{link}\n{}", part.text);
                     finals += 1;
                 }
-                let is_end = part.name == "end"
-                    && names.iter().any(|name| part.text.contains(&format!("forget {name}.")));
-                if is_end && part.text.contains("will not ask") {
+                let is_final = |name: &String| {
+                    let [kept, lost] = [1, 0].map(|sum| text::end(name, Ends::Final, (sum, 1)));
+                    part.text.starts_with(common_prefix(&kept, &lost))
+                };
+                if part.name == "end" && names.iter().any(is_final) {
                     let later = |(event, of): &(u32, Tx)| of == tx && *event > at;
                     assert!(!seen.asked.iter().any(later), "{link}\n{}", part.text);
                     ends += 1;

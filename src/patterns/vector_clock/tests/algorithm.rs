@@ -1,6 +1,7 @@
 //! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::patterns::vector_clock::VectorClocks;
 use crate::patterns::vector_clock::algorithm::RULES;
@@ -45,12 +46,12 @@ fn an_event_runs_several_lines_and_highlights_one() {
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<VectorClocks>;
-    assert!(text("gossip=200ms").contains("about every 200ms:"));
+    let (text, listing) = (rules::listing::<VectorClocks>, Listing::of::<VectorClocks>);
+    assert!(listing("gossip=200ms").shows("send-again", "200ms"));
     assert!(text("merge=set-of-users").contains("show likes.size"));
     assert!(!text("merge=set-of-users").contains("unlikes"));
-    assert!(!text("").contains("a new entry") && !text("").contains("Restart"));
-    assert!(text("disk=lost").contains("●   my own entry = a new entry"));
+    assert!(!listing("").has("new-entry") && !text("").contains("Restart"));
+    assert_eq!(listing("disk=lost").switch("new-entry"), Some(true));
     assert!(text("merge=add").contains("likes += msg.likes"));
 }
 

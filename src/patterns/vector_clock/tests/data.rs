@@ -1,11 +1,13 @@
 //! Tests the CRDTs against published test vectors, the merge laws and a reference implementation.
 
 use crate::patterns::vector_clock::crdt::{Dot, GCounter, OrSet, PNCounter};
+use crate::property::check;
 use crate::sim::SortedSet;
-use crate::sim::random::{Random, Tag, below};
 use crate::sim::{NodeId, VectorClock};
 use crdts::{CmRDT, CvRDT, Orswot};
-use rand_pcg::Pcg32;
+use proptest::collection::vec;
+use proptest::prelude::{Just, Strategy, prop_oneof};
+use std::cell::Cell;
 use std::cmp::Ordering::{Equal, Greater, Less};
 
 fn merged<T: Clone>(a: &T, b: &T, merge: fn(&mut T, &T)) -> T {
@@ -125,28 +127,54 @@ struct Replica {
     their_set: Orswot<u8, u8>,
 }
 
+/// A local update of one of a replica's CRDTs.
+#[derive(Copy, Clone, Debug)]
+enum Change {
+    Grow,
+    Increment,
+    Decrement,
+    Add(u8),
+    Remove(u8),
+}
+
+#[derive(Copy, Clone, Debug)]
+enum Step {
+    Change(Change),
+    MergeFrom(usize),
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    let change = prop_oneof![
+        Just(Change::Grow),
+        Just(Change::Increment),
+        Just(Change::Decrement),
+        (0..5_u8).prop_map(Change::Add),
+        (0..5_u8).prop_map(Change::Remove),
+    ];
+    prop_oneof![2 => change.prop_map(Step::Change), 1 => (0..4_usize).prop_map(Step::MergeFrom)]
+}
+
 impl Replica {
-    fn change(&mut self, me: u8, rng: &mut Pcg32) {
-        let element = below(rng, 5) as u8;
-        match below(rng, 5) {
-            0 => {
+    fn change(&mut self, me: u8, change: Change) {
+        match change {
+            Change::Grow => {
                 self.ups.increment(me);
                 self.their_ups.apply(self.their_ups.inc(me));
             }
-            1 => {
+            Change::Increment => {
                 self.both.increment(me);
                 self.their_both.apply(self.their_both.inc(me));
             }
-            2 => {
+            Change::Decrement => {
                 self.both.decrement(me);
                 self.their_both.apply(self.their_both.dec(me));
             }
-            3 => {
+            Change::Add(element) => {
                 self.set.add(me, element);
                 let context = self.their_set.read_ctx().derive_add_ctx(me);
                 self.their_set.apply(self.their_set.add(element, context));
             }
-            _ => {
+            Change::Remove(element) => {
                 self.set.remove(&element);
                 let context = self.their_set.contains(&element).derive_rm_ctx();
                 self.their_set.apply(self.their_set.rm(element, context));
@@ -168,36 +196,38 @@ impl Replica {
     }
 
     #[track_caller]
-    fn agrees(&self, number: u64) {
-        assert_eq!(self.ups.value().to_string(), self.their_ups.read().to_string(), "{number}");
-        assert_eq!(self.both.value().to_string(), self.their_both.read().to_string(), "{number}");
+    fn agrees(&self) {
+        assert_eq!(self.ups.value().to_string(), self.their_ups.read().to_string());
+        assert_eq!(self.both.value().to_string(), self.their_both.read().to_string());
         let theirs: SortedSet<u8> = self.their_set.read().val.into_iter().collect();
         let ours: SortedSet<u8> = self.set.elements().copied().collect();
-        assert_eq!(ours, theirs, "{number}");
+        assert_eq!(ours, theirs);
     }
 }
 
 #[test]
 fn random_operations_agree_with_the_crdts_crate() {
-    let (mut removed, mut merges) = (0, 0);
-    for number in 0..2_000 {
-        let mut rng = Random::stream(0xc2d7, Tag::Test, [number, 0, 0]);
+    let (removed, merges) = (Cell::new(0), Cell::new(0));
+    check(2_000, vec((0..4_usize, step()), 60), |steps| {
         let mut replicas = vec![Replica::default(); 4];
-        for _ in 0..60 {
-            let at = below(&mut rng, 4) as usize;
-            if below(&mut rng, 3) == 0 {
-                let other = replicas[below(&mut rng, 4) as usize].clone();
-                replicas[at].merge(&other);
-                merges += 1;
-            } else {
-                let before = replicas[at].set.len();
-                replicas[at].change(at as u8, &mut rng);
-                removed += usize::from(replicas[at].set.len() < before);
+        for (at, step) in steps {
+            match step {
+                Step::MergeFrom(other) => {
+                    let other = replicas[other].clone();
+                    replicas[at].merge(&other);
+                    merges.update(|count| count + 1);
+                }
+                Step::Change(change) => {
+                    let before = replicas[at].set.len();
+                    replicas[at].change(at as u8, change);
+                    removed.update(|count| count + usize::from(replicas[at].set.len() < before));
+                }
             }
-            replicas[at].agrees(number);
+            replicas[at].agrees();
         }
         laws(&replicas);
-    }
+    });
+    let (removed, merges) = (removed.get(), merges.get());
     assert!(removed > 1_000 && merges > 10_000, "{removed} removals, {merges} merges");
 }
 

@@ -57,7 +57,7 @@ fn a_lost_disk_is_seen_on_the_card() {
     let clock = card.rows.iter().find(|row| row.name == text::card::VERSION).expect("a row");
     let own = clock.cells.last().expect("cells");
     assert_eq!((own.label.as_str(), own.value.as_str()), ("S1#2", "0"));
-    assert!(own.about.contains("counts now"), "{}", own.about);
+    assert_eq!(own.about, text::card::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::algorithm::RULES;
@@ -82,27 +83,36 @@ fn an_event_runs_several_lines_and_highlights_one() {
 /// there are clerks.
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<VersionVectors>;
+    let (text, listing) = (rules::listing::<VersionVectors>, Listing::of::<VersionVectors>);
     let has = |query: &str, lines: &[&str]| {
         let listing = text(query);
         for line in lines {
             assert!(listing.contains(line), "{query} has no “{line}”:\n{listing}");
         }
     };
-    has("sync=200ms", &["about every 200ms:", "compare vectors entry by entry"]);
-    has("sync=off", &["○ periodically:"]);
-    has("", &["●   seen = max(vectors of versions)", "●   return opening + sum(moves)"]);
+    assert!(listing("sync=200ms").shows("send-again", "200ms"));
+    assert!(listing("sync=200ms").has("by-entry"));
+    assert_eq!(listing("sync=off").switch("send-again"), Some(false));
+    has("sync=off", &["periodically:"]);
+    assert_eq!(listing("").switch("say-what-you-read"), Some(true));
+    assert_eq!(listing("").switch("movements-once"), Some(true));
     has("scheme=dotted", &["dot = (me, vector[me])", "vector = max(vector, theirs.vector)"]);
-    has("scheme=last-writer-wins", &["now()", "if equal:", "○   if concurrent: keep both"]);
-    has("resolve=priority", &["the first warehouse's stock"]);
-    has("resolve=keep-siblings", &["a person decides"]);
-    has("clerks=1", &["Clerk: works through a warehouse", "●   if id is not done yet:"]);
+    has("scheme=last-writer-wins", &["now()", "if equal:"]);
+    assert_eq!(listing("scheme=last-writer-wins").switch("keep-both"), Some(false));
+    assert!(listing("resolve=priority").has("first-warehouse"));
+    assert!(listing("resolve=keep-siblings").has("show-all"));
+    has("clerks=1", &["Clerk"]);
+    assert_eq!(listing("clerks=1").switch("book-once"), Some(true));
     assert!(!text("").contains("Clerk") && !text("").contains("now()"));
     assert!(!text("resolve=priority").contains("sum(moves)"));
     assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
     // Stocks are summed regardless of `resolve`, so the listing shows the disabled line instead.
-    has("resolve=priority&off=movements-once", &["○   return opening + sum", "return sum(stocks)"]);
-    assert!(!text("resolve=priority&mistake=sum-stocks").contains("first warehouse"));
+    assert_eq!(
+        listing("resolve=priority&off=movements-once").switch("movements-once"),
+        Some(false)
+    );
+    assert!(listing("resolve=priority&off=movements-once").replacement("movements-once").is_some());
+    assert!(!listing("resolve=priority&mistake=sum-stocks").has("first-warehouse"));
 }
 
 #[test]

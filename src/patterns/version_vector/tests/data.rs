@@ -4,36 +4,50 @@ use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::dvvset::DvvSet;
 use crate::patterns::version_vector::resolve::resolve;
 use crate::patterns::version_vector::version::{Value, Version, Writer};
-use crate::sim::random::{Random, Tag, below};
+use crate::property::check;
 use crate::sim::{Dot, NodeId, VectorClock};
+use proptest::collection::vec;
+use proptest::prelude::{Strategy, prop_oneof};
+use std::cell::Cell;
 use std::collections::BTreeSet;
 
 /// An explicit causal history: each value with the dots of all the writes that it had read.
 type Full = Vec<(Dot<char>, BTreeSet<Dot<char>>)>;
 
+/// An operation at one replica. Clients and replicas are identified by index.
+#[derive(Copy, Clone, Debug)]
+enum Step {
+    Read(usize),
+    /// A write with the context of a client's last read, or a blind write.
+    Write(Option<usize>),
+    SyncFrom(usize),
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    prop_oneof![
+        (0..3_usize).prop_map(Step::Read),
+        proptest::option::weighted(0.75, 0..3_usize).prop_map(Step::Write),
+        (0..4_usize).prop_map(Step::SyncFrom),
+    ]
+}
+
 /// Runs random syncs and writes at four replicas, by clients that read from a random replica at
 /// random times. The sets must hold exactly the values that survive in the explicit histories.
 #[test]
 fn dvvsets_agree_with_explicit_causal_histories() {
-    let mut siblings = 0;
-    for number in 0..2_000 {
-        let mut rng = Random::stream(0xd5e7, Tag::Test, [number, 0, 0]);
-        let mut draw = |sides: u64| below(&mut rng, sides) as usize;
+    let siblings = Cell::new(0);
+    check(2_000, vec((0..4_usize, step()), 40), |steps| {
         let mut sets = vec![DvvSet::<char, Dot<char>>::default(); 4];
         let mut full: Vec<(Full, BTreeSet<Dot<char>>)> = vec![Default::default(); 4];
         let mut clients = vec![(VectorClock::<char>::new(), BTreeSet::new()); 3];
-        for _ in 0..40 {
-            let (at, client) = (draw(4), draw(3));
+        for (at, step) in steps {
             let id = char::from(b'a' + at as u8);
-            match draw(6) {
-                0 | 1 => {
+            match step {
+                Step::Read(client) => {
                     clients[client] = (sets[at].join(), full[at].1.clone());
                 }
-                2..4 => {
-                    let (context, read) = match draw(4) {
-                        0 => Default::default(),
-                        _ => clients[client].clone(),
-                    };
+                Step::Write(client) => {
+                    let (context, read) = client.map(|it| clients[it].clone()).unwrap_or_default();
                     let dot = Dot { who: id, count: sets[at].join().get(id) + 1 };
                     sets[at] = DvvSet::with_context(&context, dot).update_at(&sets[at], id);
                     let (values, heard) = &mut full[at];
@@ -41,8 +55,7 @@ fn dvvsets_agree_with_explicit_causal_histories() {
                     heard.extend(read.iter().copied().chain([dot]));
                     values.push((dot, read));
                 }
-                _ => {
-                    let from = draw(4);
+                Step::SyncFrom(from) => {
                     let (one, news) = (sets[from].clone(), full[from].clone());
                     sets[at] = sets[at].sync(&one);
                     let (values, heard) = &mut full[at];
@@ -59,12 +72,13 @@ fn dvvsets_agree_with_explicit_causal_histories() {
             }
             let held: BTreeSet<Dot<char>> = sets[at].values().copied().collect();
             let must: BTreeSet<Dot<char>> = full[at].0.iter().map(|(dot, _)| *dot).collect();
-            assert_eq!(held, must, "{number}");
+            assert_eq!(held, must);
             assert_eq!(sets[at].len(), must.len(), "no value twice");
-            siblings += u64::from(must.len() > 1);
+            siblings.update(|count| count + u64::from(must.len() > 1));
         }
         laws(&sets);
-    }
+    });
+    let siblings = siblings.get();
     assert!(siblings > 20_000, "{siblings}");
 }
 

@@ -4,6 +4,7 @@ mod algorithm;
 mod captions;
 mod claims;
 mod counts;
+#[cfg(not(target_arch = "wasm32"))]
 mod data;
 mod deliveries;
 mod dvvset;
@@ -16,6 +17,7 @@ use super::VersionVectors;
 use super::counts::Due;
 use super::message::{Booking, Comparison, Note};
 use super::record::Tag;
+use super::text::card::HAS_READ;
 use super::vectors::Occurred;
 use super::version::parse_dot;
 use crate::patterns::testing::{experiment, notes};
@@ -60,7 +62,7 @@ fn stocks(trace: &Trace, at: u32) -> Vec<String> {
         let stock = line.strip_prefix("stock ").unwrap_or(&line);
         stock.split(", ").next().unwrap_or_default().to_string()
     };
-    let warehouses = cards.filter(|card| !card.line.starts_with("has read"));
+    let warehouses = cards.filter(|card| !card.line.starts_with(HAS_READ));
     warehouses.map(|card| stock(card.line)).collect()
 }
 

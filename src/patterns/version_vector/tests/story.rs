@@ -1,9 +1,11 @@
 //! Tests the default story: its parts, its length, and its outcome under each scheme and rule.
 
 use super::{A, C, events, narration, run, shown, stocks};
+use crate::lesson::text::command_issued;
 use crate::lesson::{AnyLesson, Durability, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::testing::support::stories;
+use crate::patterns::testing::wording::common_prefix;
 use crate::patterns::testing::{
     assert_no_violations, badges, check_alternative_answers, metric, notes, promised,
 };
@@ -256,7 +258,8 @@ fn a_rejected_command_is_not_reported_as_done() {
     let ships = text("skip=all&do=10ms.ship.A.40");
     assert_eq!(ships, "Warehouse A ships 40 items.");
     for query in ["skip=all&do=10ms.ship.A.400", "skip=all&do=10ms.merge.A"] {
-        assert!(text(query).starts_with("Warehouse A is asked"), "{query}: {}", text(query));
+        let [one, other] = ["a", "b"].map(|what| command_issued("Warehouse A", &what, None));
+        assert!(text(query).starts_with(common_prefix(&one, &other)), "{query}: {}", text(query));
     }
     // With a negative stock, every shipment is rejected.
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\

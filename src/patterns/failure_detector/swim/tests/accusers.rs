@@ -1,8 +1,11 @@
 //! Tests that the story attributes a confirmed suspicion to the right member.
 
 use crate::patterns::failure_detector::FailureDetector;
+use crate::patterns::failure_detector::swim::text;
 use crate::patterns::testing::run;
+use crate::patterns::testing::wording::common_prefix;
 use crate::run::Trace;
+use crate::sim::{NodeId, Span};
 
 /// Returns the text of the story part about a second suspicion, if it occurred.
 fn second(trace: &Trace) -> Option<&str> {
@@ -19,10 +22,14 @@ fn a_member_does_not_hear_its_own_suspicion() {
             let query = format!("detector=swim&skip=all&seed={seed}&do=2s.crash.M{victim}");
             let trace = run::<FailureDetector>(&query);
             let Some(text) = second(&trace) else { continue };
-            let (who, rest) = text.split_once(" hears that ").unwrap_or(("nobody", text));
-            assert!(!rest.starts_with(&format!("{who} ")), "{query}: {text}");
-            own += u32::from(text.contains("its own ping"));
-            gossiped += u32::from(who != "nobody");
+            let nodes = (0..).map(NodeId).take(trace.cast.len());
+            let mentions: Vec<usize> =
+                nodes.map(|id| text.matches(trace.name(id)).count()).collect();
+            assert!(mentions.iter().all(|count| *count <= 1), "{query}: {text}");
+            // Besides the member and the suspect, gossip names the other accuser.
+            let named: usize = mentions.iter().sum();
+            own += u32::from(named == 2);
+            gossiped += u32::from(named == 3);
         }
     }
     assert!(own > 0 && gossiped > 0, "{own} by an own probe, {gossiped} by gossip");
@@ -31,6 +38,8 @@ fn a_member_does_not_hear_its_own_suspicion() {
 #[test]
 fn a_confirmation_by_own_probe_is_narrated_as_such() {
     let trace = run::<FailureDetector>("detector=swim&skip=all&do=2s.crash.M3");
-    let text = second(&trace).expect("a part");
-    assert!(text.starts_with("Member 4 had heard that Member 3 is suspected"), "{text}");
+    let narrated = second(&trace).expect("a part");
+    let [who, about] = ["M4", "M3"].map(|code| trace.node(code).expect("a member"));
+    let [over, running] = [Span(0), Span(1)].map(|left| text::second(who, who, about, left));
+    assert!(narrated.starts_with(common_prefix(&over, &running)), "{narrated}");
 }

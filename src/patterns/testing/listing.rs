@@ -1,0 +1,58 @@
+//! Looks up the pseudocode of a pattern by line id, so that tests do not depend on its wording.
+
+use crate::lesson::Lesson;
+use crate::lesson::algorithm::{Algorithm, Line};
+use crate::link::Link;
+use crate::link::params::{Params, Values};
+
+/// The pseudocode of a pattern under the settings of one link.
+pub(crate) struct Listing {
+    algorithm: Algorithm,
+    params: Params,
+    values: Values,
+}
+
+impl Listing {
+    pub(crate) fn of<L: Lesson>(query: &str) -> Listing {
+        let typed = Link::parse(&format!("{}?{query}", L::about().name)).params;
+        let (values, complaints) = L::params().resolve(&typed);
+        assert_eq!(complaints, [], "{query}");
+        Listing { algorithm: L::new(&values).algorithm(), params: L::params(), values }
+    }
+
+    /// Whether the line `id` is listed.
+    pub(crate) fn has(&self, id: &str) -> bool {
+        self.algorithm.line(id).is_some()
+    }
+
+    /// Whether the rule `id` is switched on. `None` if it is not listed as a rule.
+    pub(crate) fn switch(&self, id: &str) -> Option<bool> {
+        let line = self.algorithm.line(id)?;
+        line.rule.map(|_| !self.algorithm.is_off(line))
+    }
+
+    /// Whether the line `id`, or a line that belongs to it, displays `value`.
+    pub(crate) fn shows(&self, id: &str, value: &str) -> bool {
+        self.lines(id).any(|line| !line.is_replacement() && self.words(line).contains(value))
+    }
+
+    /// Returns the code that is listed in place of the rule `id`.
+    pub(crate) fn replacement(&self, id: &str) -> Option<String> {
+        self.lines(id).find(|line| line.is_replacement()).map(|line| self.words(line))
+    }
+
+    /// Returns the row of the line `id`, counted from the top.
+    #[track_caller]
+    pub(crate) fn position(&self, id: &str) -> usize {
+        self.algorithm.all_lines().position(|line| line.id == id).expect("the line is listed")
+    }
+
+    fn lines(&self, id: &str) -> impl Iterator<Item = &Line> {
+        let belongs = move |line: &&Line| self.algorithm.owner(line).is_some_and(|it| it.id == id);
+        self.algorithm.all_lines().filter(belongs)
+    }
+
+    fn words(&self, line: &Line) -> String {
+        line.words(&self.params, &self.values)
+    }
+}

@@ -1,0 +1,44 @@
+//! Extracts a passage from two variants of a product text. A test can then check which variant was
+//! chosen without repeating its words or knowing every value in it.
+
+/// Shorter passages could occur in an unrelated text by accident.
+const LENGTH_MIN: usize = 8;
+
+/// Returns the common prefix of two variants.
+#[track_caller]
+pub(crate) fn common_prefix<'t>(one: &'t str, other: &str) -> &'t str {
+    distinctive(&one[..matching_bytes(one.chars(), other.chars())])
+}
+
+/// Returns the common suffix of two variants.
+#[track_caller]
+pub(crate) fn common_suffix<'t>(one: &'t str, other: &str) -> &'t str {
+    distinctive(&one[one.len() - matching_bytes(one.chars().rev(), other.chars().rev())..])
+}
+
+/// Returns the passage of `with` that remains without the prefix and suffix it shares with
+/// `without`.
+#[track_caller]
+pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
+    let start = matching_bytes(with.chars(), without.chars());
+    let (with, without) = (&with[start..], &without[start..]);
+    distinctive(&with[..with.len() - matching_bytes(with.chars().rev(), without.chars().rev())])
+}
+
+fn matching_bytes(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
+    one.zip(other).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
+}
+
+#[track_caller]
+fn distinctive(passage: &str) -> &str {
+    assert!(passage.len() >= LENGTH_MIN, "“{passage}” is too short to identify a text");
+    passage
+}
+
+#[test]
+fn passages_are_cut_at_character_boundaries() {
+    let (with, without) = ("The doctor sees “latex and iodine” today", "The doctor sees … today");
+    assert_eq!(common_prefix(with, without), "The doctor sees ");
+    assert_eq!(difference(with, without), "“latex and iodine”");
+    assert_eq!(common_suffix("ä is missing", "Ĥ is missing"), " is missing");
+}

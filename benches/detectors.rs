@@ -1,4 +1,4 @@
-//! What failure detectors are worth: detection time against false alarms, on the same heartbeats.
+//! Compares failure detectors by detection time and false alarms, on the same heartbeats.
 //!
 //! ```text
 //! weather    what the network does: calm, noisy all day, heavy tails, or noisy by turns
@@ -6,11 +6,11 @@
 //! setting    thresholds 1 to 16; timeouts and margins that span the same detection times
 //! ```
 //!
-//! `cargo bench --bench detectors` prints a table of every setting for each weather; beside it, how
-//! many false alarms remain of those that a fixed timeout of equal detection time raises, and how
-//! much of the time remains that a timeout with equally many needs: the honest form of "so many per
-//! cent fewer" and "so many per cent faster". A detector alone is measured: nobody acts on it
-//! (`action=alert`), so that all detectors judge the same heartbeats. Last, a year of faults.
+//! `cargo bench --bench detectors` prints a table of every setting for each network. Each row is
+//! compared with a fixed timeout: the false alarms as a share of those at equal detection time, and
+//! the detection time as a share of that at an equal false alarm rate. Suspicions trigger no
+//! failover (`action=alert`), so all detectors judge the same heartbeats. The last table estimates
+//! the downtime in a year of faults.
 
 use patternscope::lesson::{Costs, Lesson, Run, limits};
 use patternscope::patterns::failure_detector::FailureDetector;
@@ -18,12 +18,12 @@ use patternscope::patterns::failure_detector::message::{Command, FIRST, Weather}
 use patternscope::sim::simulation::Priority as When;
 use patternscope::sim::{Intervention, NodeId, Simulation, Span, Time};
 
-/// Runs of each setting, each with its own luck and one death.
+/// Runs per setting, each with its own seed and one crash.
 const SEEDS: u64 = 40;
-/// Services in one run; one of them dies, all of them raise false alarms.
+/// Services per run. One of them crashes, and all of them can cause false alarms.
 const SERVICES: u64 = 4;
 
-/// A network, and when it is noisy.
+/// A network and its periods of noise.
 struct Network {
     name: &'static str,
     query: &'static str,
@@ -32,12 +32,12 @@ struct Network {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Turns {
-    /// The same all day.
+    /// Conditions never change.
     Never,
-    /// So many minutes as usual, then as many jittery, and so on.
+    /// Calm and jittery periods of this many minutes alternate.
     Each(u64),
-    /// All day two of the four links are jittery; the service that dies is behind one of them in
-    /// every second run.
+    /// Two of the four links are always jittery. In every second run, the service that crashes is
+    /// behind one of them.
     Half,
 }
 
@@ -81,14 +81,14 @@ fn margins() -> Vec<String> {
     (0..16).map(|step| format!("model=adaptive&margin={}", step * 15)).collect()
 }
 
-/// What a setting is worth.
+/// The measured quality of one setting.
 #[derive(Clone, Copy)]
 struct Worth {
-    /// From death to suspicion, in seconds.
+    /// Time from the crash to the suspicion, in seconds.
     detection_s: f64,
-    /// False alarms of one service in an hour.
+    /// False alarms per service and hour.
     alarms_per_hour: f64,
-    /// How long a false alarm lasts, in seconds.
+    /// Duration of a false alarm, in seconds.
     mistake_s: f64,
 }
 
@@ -100,7 +100,7 @@ fn detector(query: &str) -> FailureDetector {
     FailureDetector::new(&values)
 }
 
-/// The figures of one run.
+/// Returns the metrics of one run.
 fn figures(
     detector: &FailureDetector,
     seed: u64,
@@ -126,7 +126,7 @@ fn worth(network: &Network, setting: &str) -> Worth {
     let (mut detection, mut found, mut alarms, mut mistakes) = (0.0, 0.0, 0.0, (0.0, 0.0));
     let mut hours = 0.0;
     for seed in 0..SEEDS {
-        // Half of the deaths fall into calm weather, half into noise.
+        // Half of the crashes happen in a calm period, and half in a noisy one.
         let (acts, after) = weather(network.turns, seed % 2);
         let query = format!(
             "services={SERVICES}&workload=probe&action=alert&after={after}s&{}&{setting}",
@@ -147,7 +147,7 @@ fn worth(network: &Network, setting: &str) -> Worth {
     Worth { detection_s: detection / found, alarms_per_hour: alarms / hours, mistake_s }
 }
 
-/// What changes the links of a run, and when, in seconds, the service dies in it.
+/// Returns the commands that change the links' conditions, and the time of the crash in seconds.
 fn weather(turns: Turns, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
     let act = |seconds: u64, service: u64, weather| {
         let node = NodeId(FIRST + service as u16);
@@ -174,8 +174,8 @@ fn weather(turns: Turns, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
     }
 }
 
-/// Between two timeouts that were tried, from fast to slow: `wanted` of the one whose `given` is
-/// `at`.
+/// Interpolates between the measured timeouts, which are ordered from fast to slow. Returns
+/// `wanted` at the point where `given` equals `at`.
 fn equal(
     timeouts: &[Worth],
     given: fn(&Worth) -> f64,
@@ -191,7 +191,7 @@ fn equal(
     Some(wanted(&pair[0]) * (1.0 - share) + wanted(&pair[1]) * share)
 }
 
-/// `mine` of `theirs`, in words.
+/// Formats `mine` as a percentage of `theirs`.
 fn share(mine: f64, theirs: Option<f64>) -> String {
     match theirs {
         Some(theirs) if theirs > 0.0 => format!("{:.0} %", 100.0 * mine / theirs),
@@ -234,9 +234,9 @@ fn compare(network: &Network) {
 /// A kind of fault.
 struct Fault {
     what: &'static str,
-    /// How often it happens to a service in a year.
+    /// Occurrences per service and year.
     times: f64,
-    /// When what is done to the service, in milliseconds.
+    /// The commands sent to the service, with their times in milliseconds.
     script: &'static [(u64, Command)],
 }
 
@@ -261,8 +261,9 @@ const FAULTS: &[Fault] = &[
     },
 ];
 
-/// A year of faults, put together of episodes: of each kind some are run, and their mean downtime
-/// is taken as often as the fault comes. People restore after ten minutes what nobody else has.
+/// Estimates the downtime in a year. Runs several episodes of each kind of fault and multiplies
+/// their mean downtime by the fault's frequency. An operator restores a service after ten minutes
+/// if nothing else has.
 fn year() {
     const EPISODES: u64 = 40;
     const YEAR_S: f64 = 365.0 * 86_400.0;

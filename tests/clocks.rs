@@ -1,4 +1,5 @@
-//! Rows of cells and logical clocks: on the stage, in the diagram, in comparisons and documents.
+//! Tests rows of cells and logical clocks on the stage, in the diagram, in comparisons and in
+//! exports.
 
 #[path = "support/notes.rs"]
 mod notes;
@@ -30,7 +31,7 @@ fn after(query: &str, actions: &[Action]) -> Session {
     actions.iter().fold(open(query), |session, action| session.update(&catalog, action.clone()))
 }
 
-/// The first event of this text.
+/// Returns the first event whose caption contains `text`.
 fn event(trace: &Trace, text: &str) -> u32 {
     let found = trace.records.iter().position(|record| record.text.contains(text));
     found.unwrap_or_else(|| panic!("no {text:?} in {:#?}", trace.records)) as u32
@@ -184,14 +185,14 @@ fn clocks_are_written_beside_events_where_there_is_room() {
         clocks.len()
     };
     assert!(apart(&wide) > apart(&SpacetimeOptions { width: 500.0, ..wide.clone() }));
-    // Without room they give way; what is looked at comes first.
+    // In a narrow diagram some clocks are omitted, and the current event has priority.
     let narrow = SpacetimeOptions { width: 200.0, ..wide.clone() };
     let receives = event(trace, "Station 2 receives");
     let few = drawn(receives, &narrow);
     assert!(few.len() < all.len() && few[0].0 == Some(Target::Event(receives)), "{few:?}");
     assert!(drawn(0, &SpacetimeOptions { lane_height: 12.0, ..wide.clone() }).is_empty());
     assert!(drawn(0, &SpacetimeOptions { clocks: false, ..wide.clone() }).is_empty());
-    // While a question is open, what is to come keeps its clock back.
+    // While a question is open, the clocks of future events are hidden.
     let discreet = drawn(receives, &SpacetimeOptions { discreet: true, ..wide });
     assert!(discreet.iter().all(|(target, _)| *target <= Some(Target::Event(receives))));
 }
@@ -210,7 +211,8 @@ fn among_thousands_of_events_only_the_clocks_that_are_looked_at_are_written() {
     assert!(scene.elements() <= 4_500, "{}", scene.elements());
 }
 
-/// What is compared, a part of the verdict, how the record begins and how the two agree.
+/// The two events to compare, a part of the verdict, and the expected start of the explanation with
+/// its `Accord`.
 type NarratedPart<'t> = (&'t str, &'t str, &'t str, (&'t str, Accord));
 
 #[test]
@@ -259,7 +261,7 @@ fn what_no_clock_carries_is_named() {
     assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
 }
 
-/// Over every pair: kept by the rule, clocks never contradict the record; kept wrongly, they do.
+/// Correct clocks agree with the trace for every pair of events. Faulty clocks contradict it.
 #[test]
 fn clocks_kept_wrongly_are_found_out() {
     for (rule, expected) in [("kept", false), ("deaf", true), ("lazy", true)] {
@@ -290,7 +292,7 @@ fn clocks_kept_wrongly_are_found_out() {
 #[test]
 fn two_nodes_are_put_beside_each_other() {
     let catalog = catalog();
-    // Before they have heard of each other.
+    // Neither station has heard from the other yet.
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
     let (s1, s2, user) = (NodeId(0), NodeId(1), NodeId(3));
     let here = |actions: &[Action]| after(query, actions);
@@ -317,14 +319,15 @@ fn two_nodes_are_put_beside_each_other() {
     let told = told.update(&catalog, Action::Go(heard));
     let words = told.pair(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
-    // Only who counts the same things; pointing is enough; nobody beside himself.
+    // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
+    // compared with itself.
     assert_eq!(apart.comparable(s1), [s2, NodeId(2)]);
     assert!(apart.comparable(user).is_empty());
     let pointed =
         here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
     assert!(pointed.pair(s1).is_some());
     assert_eq!(here(&[Action::Beside(s1, Some(s1))]).beside, None);
-    // It is kept when the run changes, and gone with the selection.
+    // The comparison survives a rerun and ends with the selection.
     let rerun = apart.update(&catalog, Action::AddAct("pause.S3".to_string()));
     assert_eq!(rerun.beside, Some(s2));
     for action in [

@@ -1,14 +1,13 @@
-//! Golden texts: runs as lectures, and the digests that every machine must agree on.
+//! Golden tests: the narrated text of runs, and the digests that every platform must reproduce.
 //!
 //! ```text
 //! UPDATE=1 cargo test --test golden      rewrites tests/golden/, for someone who has read the diff
 //! ```
 //!
-//! A golden text is read like a lecture: what happened, in order, in words. A changed line there is
-//! a changed lesson. A what-if has a text when it has a file: `claim_2_1.txt` is the first that
-//! shows claim 2, `mistake_1.txt` the first mistake; an empty file asks for one more.
-//! `digests.txt` is one line per link; `tests/wasm.rs` derives the same links in
-//! a browser and must find the same digests.
+//! A golden text narrates a run in order, so a changed line means a changed lesson. An experiment
+//! is checked if it has a file: `claim_2_1.txt` is the first experiment for claim 2, and
+//! `mistake_1.txt` is the first mistake. Create an empty file to add one. `digests.txt` has one
+//! line per link. `tests/wasm.rs` runs the same links in a browser and must find the same digests.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod support;
@@ -26,7 +25,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use support::{Rules, chance, disturbed, drawn, stories};
 
-/// One folder a pattern.
+/// Returns the folder of golden files, which has one subfolder per pattern.
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden")
 }
@@ -90,7 +89,7 @@ fn the_default_story_of_every_pattern() {
     all_well(catalog().iter().map(one).collect());
 }
 
-/// The same stories in the notations of other programs.
+/// The default stories in the export formats of other tools.
 #[test]
 fn the_default_story_of_every_pattern_for_mermaid_and_shiviz() {
     let mut results = Vec::new();
@@ -131,7 +130,7 @@ fn presets_that_are_worth_reading() {
     all_well(results);
 }
 
-/// Links of every kind: those that are pinned, for ever, and what has come since.
+/// Returns the links that are already pinned, which are never removed, and any new ones.
 fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
     let file = folder().join(lesson.about().name).join("digests.txt");
     let pinned = fs::read_to_string(file).unwrap_or_default();
@@ -146,8 +145,8 @@ fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
     links
 }
 
-/// The stories, every choice of every parameter (so every distribution of delays), every rule that
-/// is off, loss and duplication, and so many random experiments.
+/// Returns the stories, every choice of every parameter (including every delay distribution), every
+/// disabled rule, loss and duplication, and `random` random experiments.
 fn worth_pinning(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
     let name = lesson.about().name;
     let mut links = stories(lesson);
@@ -173,14 +172,14 @@ fn worth_pinning(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
     links
 }
 
-/// So many random experiments are pinned for each pattern: 304 in all.
+/// Number of random experiments pinned per pattern, 304 in all.
 const RANDOM: u64 = 38;
 
-/// So many events of a link are pinned: every browser derives them all again, and the longest runs
-/// of one pattern would take longer than everything else.
+/// Number of events pinned per link. Every browser reruns them all, and without a limit the longest
+/// runs of one pattern would dominate the test time.
 const EVENTS: u32 = 3_000;
 
-/// One line per link: the digest a shared link carries, the digest of every last letter, the link.
+/// Each line has the short digest of a shared link, the digest of the full text, and the link.
 #[test]
 fn digests_are_those_that_the_browser_finds() {
     let one = |lesson: &dyn AnyLesson| {

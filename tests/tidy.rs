@@ -7,22 +7,24 @@
 //!                   logs ◀─────────────── page
 //! ```
 //!
-//! A rule is a folder and the words its code must not say. Comments and test modules are exempt.
+//! A rule is a folder and the words that its code must not contain. Comments and test modules are
+//! exempt.
 #![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Words that only code for a browser says.
+/// Browser-only crates.
 const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "gloo", "wasm_bindgen"];
-/// Floats of std that differ between native code and wasm; `libm` has the same everywhere.
+/// Float functions of std whose results differ between native code and wasm. Use `libm` instead.
 const FLOATS: &[&str] =
     &[".ln()", ".ln_1p(", ".exp(", ".exp2(", ".exp_m1(", ".powf(", ".log(", ".log2(", ".log10("];
-/// What makes two runs of one link differ.
+/// Sources of nondeterminism.
 const CHANCE: &[&str] = &["SystemTime", "Instant", "thread_rng", "RandomState", "std::env"];
 
-/// What costs the page kilobytes for every type; `sim::sorted` does it by one piece of code.
+/// Generic code that adds kilobytes to the page for each type. `sim::sorted` shares one
+/// implementation instead.
 const INSTANCES: &[&str] =
     &["BTreeMap", "BTreeSet", ".sort()", ".sort_by(", ".sort_by_key(", ".sort_unstable"];
 
@@ -30,7 +32,7 @@ const INSTANCES: &[&str] =
 const CORE: &[&[&str]] =
     &[&["crate::patterns", "crate::view", "crate::session"], BROWSER, CHANCE, FLOATS];
 
-/// Where, and what must not be said there.
+/// Each folder with its forbidden words.
 const RULES: &[(&str, &[&[&str]])] = &[
     ("src/sim/", &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, CHANCE, FLOATS]),
     ("src/sim/", &[&["crate::session", "std::thread", "static mut", "serde_json"]]),
@@ -54,20 +56,20 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("", &[INSTANCES]),
 ];
 
-/// Said all the same, each with the reason.
+/// Exceptions to the rules, each with its reason.
 const EXCEPTIONS: &[(&str, &str)] = &[
     // The one sort that all others share.
     ("src/sim/sorted/order.rs", ".sort_by("),
     // Hundreds of thousands of states, in which a sorted vector would be slow.
     ("src/sim/linearizable.rs", "BTreeSet"),
-    // An object of JSON for `serde`, written by the command and by Share.
+    // Serialized as a JSON object, only by the command and by Share.
     ("src/export/document.rs", "BTreeMap"),
 ];
 
 const COLUMNS: usize = 100;
 
 struct Source {
-    /// With slashes, below the folder that was asked for.
+    /// The path with forward slashes, relative to the requested folder.
     path: String,
     text: String,
 }
@@ -113,7 +115,7 @@ fn sources(folder: &str) -> Vec<Source> {
     paths.into_iter().map(source).collect()
 }
 
-/// The product itself, by paths below the root.
+/// Returns the product's sources, with paths relative to the root.
 fn product() -> Vec<Source> {
     let below = |folder: &'static str| {
         let place = move |source: Source| Source {
@@ -125,7 +127,7 @@ fn product() -> Vec<Source> {
     below("src").chain(below("page/src")).collect()
 }
 
-/// Whether `code` says `word`, and not as a part of a longer name.
+/// Whether `code` contains `word` other than as part of a longer name.
 fn says(code: &str, word: &str) -> bool {
     let name = |c: char| c.is_alphanumeric() || c == '_';
     code.match_indices(word).any(|(at, _)| {
@@ -157,10 +159,10 @@ fn each_place_uses_what_it_may() {
     none(&wrong);
 }
 
-/// What patterns share, and what their tests do.
+/// The folders that all patterns and their tests may use.
 const SHARED: [&str; 2] = ["kit", "testing"];
 
-/// What several patterns need is in `patterns/kit`, which knows none of them.
+/// Shared code belongs in `patterns/kit`, which depends on no pattern.
 #[test]
 fn no_pattern_knows_another() {
     let all = sources("src/patterns");

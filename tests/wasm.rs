@@ -1,7 +1,7 @@
-//! In a browser: the same links give the same runs, to the last letter, as natively.
+//! Checks that links give exactly the same runs in a browser as natively.
 //!
-//! The links and digests are those of `tests/golden/*/digests.txt`, which `tests/golden.rs` asserts
-//! natively. So one file a pattern ties native code, this browser and every other together.
+//! The links and digests come from `tests/golden/*/digests.txt`, which `tests/golden.rs` checks
+//! natively. One file per pattern thus ties the native build to every browser.
 #![cfg(target_arch = "wasm32")]
 
 use patternscope::link::Link;
@@ -13,7 +13,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// One file a pattern.
+/// One file per pattern.
 const DIGESTS: [&str; 8] = [
     include_str!("golden/vector-clock/digests.txt"),
     include_str!("golden/two-phase-commit/digests.txt"),
@@ -25,7 +25,7 @@ const DIGESTS: [&str; 8] = [
     include_str!("golden/federated-query/digests.txt"),
 ];
 
-/// So many events of a link are pinned, see `tests/golden.rs`.
+/// Number of events pinned per link. See `tests/golden.rs`.
 const EVENTS: u32 = 3_000;
 
 /// Every line as (short digest, whole digest, link).
@@ -60,7 +60,7 @@ fn every_pinned_link_has_its_native_digest() {
     assert!(wrong.is_empty(), "{} of {count} differ:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Natively `failure_detector/tests.rs` says the same.
+/// The failure detector's native tests assert the same value.
 #[wasm_bindgen_test]
 fn phi_has_the_same_bits() {
     assert_eq!(patternscope::patterns::failure_detector::phi::fingerprint(), 0xa4939bea061c9d11);

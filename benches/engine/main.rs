@@ -1,15 +1,15 @@
-//! Measures the engine: natively, and as wasm in a browser, by the same code.
+//! Benchmarks the engine with the same code natively and as wasm in a browser.
 //!
 //! ```text
 //! rederive_5000_ms 9.81 9.77 9.93 …        one line per figure: its name, then every sample
 //! ```
 //!
-//! `cargo bench` prints these lines. `cargo xtask bench` also builds this file for wasm, runs both
-//! in turns, and makes one table of them and of what the page weighs and takes.
+//! `cargo bench` prints the results. `cargo xtask bench` also builds this file for wasm, alternates
+//! between the two builds, and puts the results in one table with the page's size and timings.
 //!
-//! A plain program and no Criterion: that does not run in a page, which is where the aims are, and
-//! its statistics assume a quiet machine. Here native and wasm take turns, so that what slows the
-//! machine down slows both, and the figures to trust are medians and their ratio.
+//! This does not use Criterion, which cannot run in a page, where the performance targets apply,
+//! and whose statistics assume a quiet machine. Native and wasm runs alternate so that load affects
+//! both. The reliable figures are the medians and their ratio.
 
 mod scale;
 
@@ -28,24 +28,26 @@ use std::hint::black_box;
 /// Eleven events each: a command, five messages out, five back.
 const OPERATIONS_5000: usize = 455;
 const OPERATIONS_10000: usize = 910;
-/// One operation is over before the next begins.
+/// Each operation ends before the next begins.
 const APART_MS: u64 = 20;
 const CLINICS: u16 = 5;
 
-/// Samples of each figure in one run of this program, after one that warms up.
+/// Samples per measurement, after one warm-up.
 const SAMPLES: usize = 5;
-/// Events sought in the long run, and how often each: a browser's clock is coarse.
+/// Number of events to seek in the long run. Each seek is repeated, because a browser's clock is
+/// coarse.
 const SOUGHT: usize = 200;
 const SEEKS: u32 = 5;
-/// Distinct states of one check: all that most of them have, and some seconds for all of them.
+/// Limit on distinct states per check. Most checks finish within it, and all together take a few
+/// seconds.
 const STATES: u32 = 10_000;
-/// Runs for the curve over R and W: less than a second.
+/// Runs for the sweep over R and W, which take less than a second.
 const SURVEYED: u32 = 15_000;
 
-/// Takes a figure: its name, and every sample.
+/// A callback that receives a measurement's name and samples.
 type Line<'l> = &'l mut dyn FnMut(&str, &[f64]);
 
-/// The figures of speed, or with the word `scale` those of size.
+/// Measures speed, or scalability if `word` is `scale`.
 fn measure(word: &str) -> String {
     let mut report = String::new();
     let figures: fn(Line<'_>) = if word == "scale" { scale::measure } else { speed };
@@ -57,12 +59,12 @@ fn measure(word: &str) -> String {
 }
 
 fn speed(line: Line<'_>) {
-    // First of all, as on opening a link: the browser has not optimised the code yet.
+    // Measured first, before the browser has optimized the code, as when a user opens a link.
     let text = link(OPERATIONS_5000);
     let (cold_ms, events) = timed(|| derive(&text).records.len());
     assert!((5_000..5_100).contains(&events), "{events} events");
     line("first_5000_ms", &[cold_ms]);
-    // The old run is dropped as well: the page replaces one by the other.
+    // The timing includes dropping a run, because the page drops the old one when it replaces it.
     let warm_ms = samples(|| timed(|| drop(black_box(derive(&text)))).0);
     line("rederive_5000_ms", &warm_ms);
     line("rederive_event_us", &warm_ms.map(|ms| ms * 1e3 / events as f64));
@@ -112,7 +114,7 @@ fn speed(line: Line<'_>) {
     line("survey_runs_per_s", &samples(survey));
 }
 
-/// A write and a read in turns, at one clinic after the other.
+/// Alternates writes and reads, round-robin over the clinics.
 fn operation(number: usize) -> (Time, NodeId, Command) {
     let time = Time((number as u64 + 1) * APART_MS * 1_000);
     let command = match number % 2 {
@@ -122,7 +124,7 @@ fn operation(number: usize) -> (Time, NodeId, Command) {
     (time, NodeId((number % usize::from(CLINICS)) as u16), command)
 }
 
-/// The link whose run is these operations and nothing else.
+/// Returns a link whose run consists of this many operations.
 fn link(operations: usize) -> String {
     let act = |number| {
         let (time, node, command) = operation(number);
@@ -136,12 +138,13 @@ fn link(operations: usize) -> String {
     format!("#/quorum?n={CLINICS}&skip=all&do={}", acts.join("~"))
 }
 
-/// All that happens between an address and a run that can be looked at.
+/// Does all the work from parsing a link to a finished trace.
 fn derive(text: &str) -> Trace {
     Entry::<Quorum>::new().run(&Link::parse(text))
 }
 
-/// The kernel and the protocol alone: no records, no sentences, no properties. How many events.
+/// Runs only the kernel and the protocol, without records, captions or properties. Returns the
+/// number of events.
 fn simulate(lesson: &Quorum, operations: usize) -> u32 {
     let limits = limits(lesson.settle());
     let mut simulation = Simulation::new(lesson, lesson.network(), 1, limits);
@@ -162,7 +165,7 @@ fn simulate(lesson: &Quorum, operations: usize) -> u32 {
     events
 }
 
-/// Five nodes that replicate what six sensors send one after the other; how many events.
+/// Runs five nodes that replicate a steady load from six sensors. Returns the number of events.
 fn simulate_steady(raft: &Raft) -> u32 {
     let limits = limits(raft.settle());
     let mut simulation = Simulation::new(raft, raft.network(), 1, limits);
@@ -174,8 +177,9 @@ fn simulate_steady(raft: &Raft) -> u32 {
     events
 }
 
-/// Looks for a story that breaks what `lesson` has proved; how many distinct states a second. What
-/// is known to break is left out: it soon does, and most of its time goes into a run that shows it.
+/// Runs the model checks of `lesson` that hold, and returns distinct states per second. Checks that
+/// fail are left out: they end early and spend most of their time building the counterexample's
+/// run.
 fn explore(lesson: &dyn AnyLesson) -> f64 {
     let holds = |check: &&Check| matches!(check.expected, Expected::Holds(_));
     let look = |check| lesson.check(check).go(STATES).states;
@@ -183,12 +187,12 @@ fn explore(lesson: &dyn AnyLesson) -> f64 {
     f64::from(states) * 1e3 / ms
 }
 
-/// The same arithmetic each time: what its times differ by is the machine's noise.
+/// A fixed computation. The variation of its timings measures the machine's noise.
 fn fixed_work() -> u64 {
     (0..10_000_000).fold(1, |sum: u64, step| black_box(sum.wrapping_mul(31) ^ step))
 }
 
-/// Seeks events at random; the median and the worst of them, in milliseconds.
+/// Seeks to random events. Returns the median and worst times, in milliseconds.
 fn seek(trace: &Trace) -> (f64, f64) {
     let mut rng = Random::stream(1, Tag::Test, [0, 0, 0]);
     let mut all: Vec<f64> = Vec::new();
@@ -217,7 +221,7 @@ fn main() {
     print!("{}", measure(&std::env::args().nth(1).unwrap_or_default()));
 }
 
-/// Whose checks are run: everybody's.
+/// Returns the patterns whose model checks are run: all of them.
 #[cfg(not(target_arch = "wasm32"))]
 fn checked() -> Vec<&'static dyn AnyLesson> {
     let catalog = patternscope::patterns::catalog();
@@ -229,7 +233,7 @@ mod clock {
     use std::sync::LazyLock;
     use std::time::Instant;
 
-    /// Milliseconds since first asked.
+    /// Milliseconds since the first call.
     pub fn now() -> f64 {
         static START: LazyLock<Instant> = LazyLock::new(Instant::now);
         START.elapsed().as_secs_f64() * 1e3
@@ -240,7 +244,7 @@ mod clock {
 #[cfg(target_arch = "wasm32")]
 fn main() {}
 
-/// Whose checks are run: of the patterns that are in this program anyway.
+/// Returns the patterns whose model checks are run: only those that this build links anyway.
 #[cfg(target_arch = "wasm32")]
 fn checked() -> [&'static dyn AnyLesson; 2] {
     [const { &Entry::<Quorum>::new() }, const { &Entry::<Raft>::new() }]

@@ -1,4 +1,4 @@
-//! Ten times the usual size: whether time grows as the work does, and how much memory it takes.
+//! Measures time growth and memory use at ten times the usual size.
 
 use super::{Line, timed};
 use patternscope::check::STATES_MAX;
@@ -7,25 +7,25 @@ use patternscope::patterns::quorum::Quorum;
 use patternscope::session::survey::{Survey, Tally};
 
 const QUORUM: &dyn AnyLesson = &Entry::<Quorum>::new();
-/// A page stops at its bound; the command goes on.
+/// The page stops at its state limit, but the native command does not.
 const STATES: u32 = if cfg!(target_arch = "wasm32") { STATES_MAX } else { 10 * STATES_MAX };
 const RUNS: u32 = 200_000;
 
 pub fn measure(line: Line<'_>) {
-    // Memory is the most so far, so what needs less comes first.
+    // Peak memory only grows, so the smaller workload runs first.
     line("runs_growth", &[growth(survey, RUNS)]);
     line("runs_mb", peak_mb().as_slice());
     line("states_growth", &[growth(explore, STATES)]);
     line("states_mb", peak_mb().as_slice());
 }
 
-/// How many times as long `size` takes as a tenth of it.
+/// Returns the ratio of the time for `size` to the time for a tenth of it.
 fn growth(work: fn(u32) -> u32, size: u32) -> f64 {
     let [tenth, whole] = [size / 10, size].map(|size| timed(|| work(size)).0);
     whole / tenth
 }
 
-/// Measures the curve over R and W with at least so many runs; how many they were.
+/// Runs the sweep over R and W with at least `runs` runs. Returns the actual number.
 pub fn survey(runs: u32) -> u32 {
     let sweep = QUORUM.sweeps().iter().find(|sweep| sweep.name == "fresh").expect("the curve");
     let mut survey = Survey::declared(QUORUM, sweep);
@@ -36,7 +36,7 @@ pub fn survey(runs: u32) -> u32 {
     survey.rows().map(|row| row.done).sum()
 }
 
-/// Looks at so many states of a check that has more; how many they were.
+/// Explores `states` states of a larger model check. Returns the actual number.
 fn explore(states: u32) -> u32 {
     let mut checking = QUORUM.check(&Check {
         commands: &["write.A.penicillin", "read.B", "read.C"],
@@ -49,7 +49,7 @@ fn explore(states: u32) -> u32 {
     checked.states
 }
 
-/// The most memory that this program has had; only Linux tells.
+/// Returns the peak memory of this process. Available only on Linux.
 #[cfg(not(target_arch = "wasm32"))]
 fn peak_mb() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;

@@ -1,5 +1,5 @@
-//! What the `.iq` files of Apache Calcite (2012–2026) say of outer joins over NULL keys, of
-//! conditions, of groups and of unions (`outer`, `conditions`, `agg`, `set-op`).
+//! Test cases from the `.iq` files of Apache Calcite (2012–2026): outer joins over NULL keys,
+//! conditions, aggregates and unions (`outer`, `conditions`, `agg`, `set-op`).
 
 use crate::sqlite::{agrees, database};
 use patternscope::patterns::federated_query::plan::{Plan, Query};
@@ -7,7 +7,6 @@ use patternscope::patterns::federated_query::relation::{
     Relation, Schema, Snapshot, Type, col, count, count_distinct, count_rows, lit, when,
 };
 
-/// A table of these columns.
 fn table(columns: &[(&str, Type)], rows: &str) -> Relation {
     Relation::read(Schema::new(columns), rows).expect("rows that fit")
 }
@@ -40,7 +39,7 @@ fn scan(name: &str) -> Query {
     Query::scan(&tables(), name)
 }
 
-/// Asserts the rows, here and in SQLite; in any order where the query asks for none.
+/// Asserts the rows in our engine and in SQLite. Order matters only if the query specifies one.
 #[track_caller]
 fn check(query: Query, expected: &str) {
     let (plan, tables) = (query.build().expect("a plan"), tables());
@@ -76,7 +75,7 @@ fn outer_joins() {
     check(names(emp().full_join(dept(), on()).filter(women())), &format!("{found}{alone}"));
     let only = || emp().filter(women());
     check(names(only().full_join(dept(), on())), &format!("{found}{alone}{empty}"));
-    // The same condition in a form that no key can be made of.
+    // The same condition, in a form from which no join key can be extracted.
     let apart = (col("emp.deptno") - col("dept.deptno")).eq(0);
     check(names(only().full_join(dept(), apart)), &format!("{found}{alone}{empty}"));
     // A condition on one side alone.
@@ -86,7 +85,7 @@ fn outer_joins() {
     );
 }
 
-/// NULL is no partner of NULL (CALCITE-554).
+/// NULL does not match NULL (CALCITE-554).
 #[test]
 fn outer_joins_over_null_keys() {
     let on = || col("keys.x").eq(col("found.x"));
@@ -116,7 +115,7 @@ fn conditions() {
     let known =
         [s().named("s"), s().or(s().is_null()).named("x"), s().and(s().is_not_null()).named("y")];
     check(scan("truths").select(known), "FALSE|FALSE|FALSE TRUE|TRUE|TRUE NULL|TRUE|FALSE");
-    // What no case asks for is not computed.
+    // A CASE branch that is not taken is not evaluated.
     let share = when(col("a").eq(0), false).otherwise((lit(100) / col("a")).gt(0));
     let rows = scan("bits").filter(col("b").eq(1).and(col("a").is_not_null()));
     check(rows.select([share.named("v")]), "FALSE TRUE");

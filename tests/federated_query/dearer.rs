@@ -1,14 +1,14 @@
-//! What sources do for a question is never dearer than fetching whole tables.
+//! Pushing work down to the sources never costs more than fetching whole tables.
 
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 
-/// Estimates know how many rows a table has and how often a value is there, but not how many rows
-/// belong to a few clients, nor that a source has none of the keys and need not be asked. So the
-/// time may be longer by so much…
+/// Tolerated ratio of times. Estimates use row counts and value frequencies. They do not know how
+/// many rows belong to a few clients, or that a source has none of the keys and can be skipped.
 const TIME: f64 = 1.12;
-/// …and the bytes may be more by this, and by half a kilobyte, which is much for ten rows only.
+/// Tolerated ratio of bytes, plus half a kilobyte, which matters only for results of about ten
+/// rows.
 const BYTES: (f64, f64) = (1.05, 512.0);
 
 /// Milliseconds to the answer, and bytes of rows sent for it.

@@ -1,4 +1,4 @@
-//! Steps made of other steps, against what SQLite itself makes of their own words.
+//! Compares derived operators with SQLite's native implementations of them.
 
 use crate::random::{Draw, tables};
 use crate::splits::{options, same};

@@ -1,4 +1,4 @@
-//! The evaluator in slices, its bounds, and what is wrong with a plan said when it is built.
+//! Tests time-sliced evaluation, its limits, and the errors reported when a plan is built.
 
 use crate::random::{Draw, Plans, tables};
 use patternscope::patterns::federated_query::data::{Data, Setup};
@@ -37,7 +37,7 @@ fn slices_of_any_size_give_the_same_rows() {
     }
 }
 
-/// A frame's work stays a frame's work: a slice does not handle many more rows than it may.
+/// A slice handles few rows beyond its budget, so it fits in a frame.
 #[test]
 fn a_slice_is_as_long_as_its_budget() {
     let data = Data::generate(&Setup { rows: 10_000, ..Setup::default() });

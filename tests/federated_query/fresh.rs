@@ -1,5 +1,5 @@
-//! How old data is, and which answers are whole: over every bound, kind of source and state of its
-//! copies.
+//! Tests data age and answer completeness for every freshness bound, kind of source and replica
+//! state.
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -23,8 +23,7 @@ fn in_full(trace: &Trace) -> bool {
     matches!(found.expect("the guarantee").standing, Standing::Reached(_))
 }
 
-/// The ages in the notes of rows from a node: its announcements are those of the engine when it
-/// receives them.
+/// Returns the engine's notes on receiving rows from a node. They state the rows' age.
 fn rows_from(trace: &Trace, code: &str) -> Vec<String> {
     let of = |letter: &u32| {
         let name = trace.letters[*letter as usize].name;
@@ -35,7 +34,7 @@ fn rows_from(trace: &Trace, code: &str) -> Vec<String> {
     notes.filter(|it| it.fact == "gets-rows").map(|it| it.text.clone()).collect()
 }
 
-/// What an original has now is not too old, however long it has not changed.
+/// A primary's current data is never too old, however long ago it last changed.
 #[test]
 fn an_original_that_can_be_reached_is_never_too_old() {
     let states = [
@@ -58,7 +57,7 @@ fn an_original_that_can_be_reached_is_never_too_old() {
             }
         }
     }
-    // Copies that hear nothing, are down, or were.
+    // Replicas that are cut off, down or restarted.
     for trouble in ["0.cut.FB1-FB2", "1s.crash.FA2", "1s.crash.FB2~5.6s.restart.FB2"] {
         for bound in ["1ms", "1s", "3s"] {
             let query =
@@ -68,8 +67,8 @@ fn an_original_that_can_be_reached_is_never_too_old() {
     }
 }
 
-/// Feeds and databases count alike: an original's rows are as old as the way that they came, a
-/// copy's as old as the last word of its original.
+/// The rule is the same for feeds and databases: a primary's rows are as old as their transit time,
+/// and a replica's rows date from the last update from its primary.
 #[test]
 fn age_is_the_time_since_data_was_known_to_be_true() {
     let originals = run("replicas=1&latency=constant&skip=all&do=2.7s.ask.M");
@@ -77,7 +76,7 @@ fn age_is_the_time_since_data_was_known_to_be_true() {
         let rows = rows_from(&originals, code);
         assert!(rows.len() == 1 && rows[0].ends_with(" 20\u{a0}ms old."), "{code}: {rows:?}");
     }
-    // Originals tell their copies at 0.4, 0.8, 1.2 and 1.6 s; rows are here at 2.74 s.
+    // Primaries update their replicas at 0.4, 0.8, 1.2 and 1.6 s. The rows arrive at 2.74 s.
     let copies = run("latency=constant&skip=all&do=2.7s.ask.M");
     for (code, age) in [("P2", "340 ms"), ("FA2", "1.9 s"), ("FB2", "1.5 s"), ("R2", "1.1 s")] {
         let rows = rows_from(&copies, code);
@@ -86,7 +85,7 @@ fn age_is_the_time_since_data_was_known_to_be_true() {
     }
 }
 
-/// The moment that all prices shall be of may lie before the run: prices stood then, too.
+/// The common snapshot time may precede the start of the run, and prices exist then too.
 #[test]
 fn a_moment_before_the_run_has_prices() {
     for asked in ["0.1s", "1s", "2s", "2.7s"] {
@@ -98,7 +97,8 @@ fn a_moment_before_the_run_has_prices() {
     }
 }
 
-/// A source that the plan needs is in an answer that is whole, whatever the answer says.
+/// An answer counts as complete only if it includes every source that the plan needs, whatever it
+/// claims.
 #[test]
 fn an_answer_without_a_source_is_not_in_full() {
     for mistake in ["none", "silent", "double", "moments", "age-of-request"] {
@@ -107,7 +107,7 @@ fn an_answer_without_a_source_is_not_in_full() {
                 for (down, whole) in [("FB1", false), ("", true)] {
                     let crash =
                         if down.is_empty() { String::new() } else { format!("1.9s.crash.{down}~") };
-                    // What makes no sense beside these values is only complained about.
+                    // Parameters that do not apply to these values only cause a complaint.
                     let replicas = if mistake == "double" { "1&cache=off" } else { "1" };
                     let link = format!(
                         "federated-query?mistake={mistake}&query={query}{more}&replicas={replicas}\
@@ -121,11 +121,11 @@ fn an_answer_without_a_source_is_not_in_full() {
             }
         }
     }
-    // A source that was left out on the word of a stale catalog is missing, too.
+    // A source that was pruned because of a stale catalog also counts as missing.
     let pruned = "catalog=stale&client=3&join=bind&latency=constant&skip=all&do=2s.ask.M";
     assert!(!in_full(&run(&format!("mistake=prune&{pruned}"))));
     assert!(in_full(&run(pruned)));
-    // Data that is older than the bound is not fresh because it has just come.
+    // Data older than the bound is not fresh just because it arrived recently.
     for mistake in ["none", "age-of-request"] {
         let query =
             format!("mistake={mistake}&freshness=10ms&latency=constant&skip=all&do=2s.ask.M");
@@ -133,7 +133,7 @@ fn an_answer_without_a_source_is_not_in_full() {
     }
 }
 
-/// Rows that come when the query is over are not said to be there already.
+/// Rows that arrive after the query has ended are reported as late, not as duplicates.
 #[test]
 fn rows_that_come_too_late_are_said_to() {
     let late = run("replicas=1&timeout=50ms&latency=constant&skip=all&do=1s.slow.FB1.5~2s.ask.M");

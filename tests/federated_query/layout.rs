@@ -1,4 +1,4 @@
-//! Federations drawn from a seed: every table cut into pieces, and a catalog that tells of them.
+//! Generates random federations: partitioned tables and a catalog that describes them.
 
 use crate::random::{Draw, TABLES};
 use patternscope::patterns::federated_query::plan::{
@@ -9,7 +9,7 @@ use patternscope::patterns::federated_query::relation::{
     Nullable, Relation, Row, Snapshot, Tables, Type, Value,
 };
 
-/// Sources with pieces of tables.
+/// Sources that hold partitions of tables.
 pub struct Federation {
     pub catalog: Catalog,
     pub sources: Vec<Snapshot>,
@@ -22,7 +22,7 @@ impl Sources for Federation {
 }
 
 impl Federation {
-    /// These tables over up to five sources: by ranges of a column, or as chance deals them out.
+    /// Partitions the tables over up to five sources, by ranges of a column or at random.
     pub fn cut(tables: &Snapshot, draw: &mut Draw) -> Federation {
         let count = 1 + draw.below(5) as usize;
         let source = |at: usize| Source {
@@ -40,7 +40,7 @@ impl Federation {
             },
             sources: vec![Snapshot::new(); count],
         };
-        // Now and then all tables are cut alike, so that partners are at the same source.
+        // Sometimes partition all tables alike, so that matching rows are at the same source.
         let alike = draw.one_in(3).then_some(draw.0);
         for name in TABLES {
             let relation = tables.table(name).expect("a table");
@@ -56,7 +56,7 @@ impl Federation {
             for (at, (rows, range)) in cut.into_iter().enumerate() {
                 let piece = Relation::new(relation.schema().clone(), rows).expect("rows that fit");
                 let source = SourceId((first + at) as u32);
-                // What was counted may be old: it decides about costs, never about rows.
+                // Statistics may be stale. They affect costs, but never the rows.
                 let counted = if draw.one_in(3) { relation } else { &piece };
                 let mut statistics = Statistics::of(counted);
                 if draw.one_in(2) {
@@ -85,7 +85,8 @@ impl Federation {
 
 type Piece = (Vec<Vec<Value>>, Option<Range>);
 
-/// By ranges of some column; of the column that all tables have, when they are cut alike.
+/// Partitions by ranges of a random column, or of the shared column if all tables are partitioned
+/// alike.
 fn ranges(relation: &Relation, pieces: usize, alike: Option<u64>, draw: &mut Draw) -> Vec<Piece> {
     let schema = relation.schema().columns();
     let integers: Vec<usize> =

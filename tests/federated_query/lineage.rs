@@ -1,4 +1,4 @@
-//! What rows are made from: asking for it changes no row, and it is what a person would say.
+//! Tests row lineage: tracking it changes no row, and it names the expected tables.
 
 use crate::random::{Draw, Plans, tables};
 use crate::scott::scott;
@@ -26,7 +26,7 @@ fn marks_change_no_row() {
     assert!(marked > 2_000, "{marked} marks tell too little");
 }
 
-/// Without the tables that took no part in it a row of scans, filters and joins is still there.
+/// A row of scans, filters and joins survives the removal of the tables outside its lineage.
 #[test]
 fn who_is_not_marked_is_not_needed() {
     let tables = scott();
@@ -46,7 +46,7 @@ fn who_is_not_marked_is_not_needed() {
         let left = evaluate(&plan, &without(table)).expect("rows");
         for (row, marks) in rows.rows().iter().zip(&marks) {
             let took_part = places.iter().any(|place| marks[*place]);
-            // A department without people is there with NULL either way.
+            // A department without employees appears with NULL either way.
             assert_eq!(left.rows().contains(row), !took_part, "{row:?} without {table}");
         }
     }

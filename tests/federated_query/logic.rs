@@ -1,4 +1,4 @@
-//! Three-valued logic, every row of every table; and numbers at the edge.
+//! Tests the full truth tables of three-valued logic, and numeric edge cases.
 //!
 //! The tables are those of SQL-92 (8.12) and SQL:1999 (6.30).
 
@@ -88,7 +88,7 @@ fn numbers_of_an_expression() {
     }
 }
 
-/// An expression over a row: what is wrong with it or with the row is said.
+/// Evaluating an expression reports errors in the expression or in the row.
 #[test]
 fn an_expression_over_a_row() {
     let columns = Schema::new(&[("n", Type::Integer), ("word", Type::Text)]);

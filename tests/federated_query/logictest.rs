@@ -1,8 +1,8 @@
-//! Questions of sqllogictest (Hipp and others, since 2008), with the results that it publishes: of
-//! long ones the digest of their values, a value a line.
+//! Queries from sqllogictest (Hipp et al., since 2008) with their published results. Long results
+//! are published as a digest of their values, one per line.
 //!
-//! Its sub-queries are written as joins: the mean of all rows beside every row, and the number of
-//! rows that a condition holds for, grouped again.
+//! Subqueries are rewritten as joins: the mean of all rows is joined to every row, and rows that
+//! satisfy a condition are counted by grouping.
 
 use crate::sqlite::{agrees, database};
 use md5::{Digest, Md5};
@@ -12,7 +12,7 @@ use patternscope::patterns::federated_query::relation::{
     min, null, sum, when,
 };
 
-/// The table of `select1.test`: every row has the numbers of a handful in another order.
+/// The table of `select1.test`. Each row is a permutation of five consecutive numbers.
 const T1: &str = "104|100|102|101|103\n107|105|106|108|109\n111|112|113|114|110
 115|118|119|116|117\n121|124|123|122|120\n127|129|125|128|126
 131|130|134|133|132\n138|139|137|136|135\n142|143|141|140|144
@@ -74,8 +74,8 @@ fn between(value: Expr, low: Expr, high: Expr) -> Expr {
     value.between(low, high)
 }
 
-/// The table, and beside every row the mean of c, how many rows have a smaller b (`below`), and how
-/// many a larger c and a smaller d (`beyond`).
+/// Extends each row with the mean of c, the number of rows with a smaller b (`below`), and the
+/// number with a larger c and a smaller d (`beyond`).
 fn beside(tables: &Snapshot) -> Query {
     let [a, b, c, d, e] = numbers();
     let scan = |alias| Query::scan_as(tables, "t1", alias);
@@ -96,7 +96,7 @@ fn written(value: &Value, kind: char) -> String {
     }
 }
 
-/// Asserts that the values come in this order to what is published: `30 values hashing to …`.
+/// Asserts that the values, in this order, match the published result: `30 values hashing to …`.
 #[track_caller]
 fn check(kinds: &str, rows: Query, columns: &[Expr], order: &[usize], published: &str) {
     let name = |at: usize| format!("v{at}");
@@ -180,7 +180,7 @@ fn select1_has_the_published_digests() {
     );
 }
 
-/// The same by EXISTS itself: a row is there as often as before.
+/// The same queries with a real EXISTS, which must not duplicate rows.
 #[test]
 fn exists_is_a_count_that_is_not_zero() {
     let tables = t1();
@@ -257,7 +257,7 @@ fn random_aggregates_have_the_published_rows() {
     ] {
         let plan = query.build().expect("a plan");
         let answer = agrees(&database, &tables, &plan).to_string();
-        // Published rows are in the order of their texts.
+        // Published rows are sorted as text.
         let mut found: Vec<&str> = answer.lines().collect();
         found.sort();
         assert_eq!(found.join(" "), published, "{plan:?}");

@@ -1,4 +1,4 @@
-//! The relational engine against SQLite, against one place, and against known answers.
+//! Tests the relational engine against SQLite, centralized evaluation and known answers.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod calcite;

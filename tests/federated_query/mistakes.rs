@@ -1,4 +1,4 @@
-//! Each rule that is left out gives a wrong answer, and the plan says which one it was.
+//! Disabling a rule gives a wrong answer, and the plan names the rule.
 
 use crate::random::{Draw, Plans, tables};
 use crate::splits::told;
@@ -13,7 +13,7 @@ fn data() -> Data {
     Data::generate(&Setup { seed: 3, rows: 200, sources: 6, ..Setup::default() })
 }
 
-/// The answer as it should be, the answer with the mistake, and how that came about.
+/// Returns the correct answer, the answer with the mistake, and the plan that produced it.
 fn with(mistake: Mistake, query: &Plan, data: &Data) -> (Relation, Relation, Federated) {
     let options = Options { mistake, ..Options::default() };
     let right = evaluate(query, &data.centralised()).expect("rows");
@@ -87,7 +87,7 @@ fn a_stale_catalog_proves_nothing() {
     );
 }
 
-/// Two rules may be off at once, and each does its own harm.
+/// Two rules can be off at once, and each causes its own error.
 #[test]
 fn several_rules_can_be_left_out() {
     let both = Mistake::LimitOnce.and(Mistake::AverageOfAverages);
@@ -98,7 +98,7 @@ fn several_rules_can_be_left_out() {
     says(&with(both, &crowded, &data()).2, Rule::Aggregate);
 }
 
-/// Mistakes in the rules would be found by the random plans: here they are.
+/// Checks that the random plans are varied enough to detect each mistake.
 #[test]
 fn random_plans_find_every_mistake() {
     for mistake in [Mistake::LimitOnce, Mistake::AverageOfAverages, Mistake::OuterFilter] {

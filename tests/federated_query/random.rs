@@ -1,4 +1,4 @@
-//! Tables and plans drawn from a seed: small values and many NULLs, so that rows meet.
+//! Generates random tables and plans. Values are small and often NULL, so that rows match.
 
 use patternscope::patterns::federated_query::plan::{Query, SortKey};
 use patternscope::patterns::federated_query::relation::{
@@ -71,7 +71,7 @@ pub fn tables(draw: &mut Draw, most: u64) -> Snapshot {
 /// Plans over these tables.
 pub struct Plans<'d> {
     pub draw: &'d mut Draw,
-    /// How many names have been given.
+    /// Number of names generated so far.
     pub named: u32,
 }
 
@@ -113,7 +113,7 @@ impl Plans<'_> {
         }
     }
 
-    /// A query of one table, much of which its sources can do themselves.
+    /// Returns a single-table query, much of which can be pushed down.
     pub fn of_one_table(&mut self) -> Query {
         let mut query = self.query(1);
         if self.draw.one_in(2) {
@@ -134,7 +134,7 @@ impl Plans<'_> {
         }
     }
 
-    /// In an order that says of any two different rows which comes first.
+    /// Sorts `input` by a total order.
     pub fn ordered(&mut self, input: Query) -> Query {
         let schema = schema(&input);
         let key = |column: &Column, draw: &mut Draw| {
@@ -239,8 +239,8 @@ impl Plans<'_> {
         }
     }
 
-    /// An expression of this type. Averages are compared and handed on, never computed with: a
-    /// float has not their millionths.
+    /// Returns an expression of this type. Averages are compared and passed on, but never used in
+    /// arithmetic, because a float cannot represent their millionths exactly.
     fn value(&mut self, from: &Schema, kind: Type, depth: u32) -> Expr {
         let usable = |column: &&Column| column.kind == kind && stem(&column.label) != "avg";
         let columns: Vec<&Column> = from.columns().iter().filter(usable).collect();
@@ -307,7 +307,7 @@ pub fn schema(query: &Query) -> Schema {
     query.clone().build().and_then(|plan| plan.schema()).unwrap_or_else(|why| panic!("{why}"))
 }
 
-/// Whoever draws plans knows the columns by heart.
+/// The fixed schemas of the generated tables.
 struct Known;
 
 impl patternscope::patterns::federated_query::relation::Schemas for Known {

@@ -1,4 +1,4 @@
-//! The tables EMP and DEPT, known to generations, and what is known of them.
+//! Tests known queries on the classic tables EMP and DEPT.
 //!
 //! The rows are those of Oracle's demonstration schema; most questions are asked in the `.iq` files
 //! of Apache Calcite (2012–2026), too. Every answer is also SQLite's.
@@ -135,7 +135,7 @@ fn joins() {
             .select(["dname", "ename"]),
         &["OPERATIONS|NULL"],
     );
-    // A condition on the right side belongs to ON or to WHERE, and they are not the same.
+    // A condition on the right side means different things in ON and in WHERE.
     let clerks = || col("job").eq("CLERK");
     check(
         dept().left_join(emp(), together().and(clerks())).select(["d.deptno", "ename"]),
@@ -145,7 +145,7 @@ fn joins() {
         dept().left_join(emp(), together()).filter(clerks()).select(["d.deptno", "ename"]),
         &["10|MILLER", "20|ADAMS", "20|SMITH", "30|JAMES"],
     );
-    // One on the left side in ON leaves no left row out.
+    // A condition on the left side in ON removes no left row.
     check(
         dept()
             .left_join(emp(), together().and(col("loc").eq("NEW YORK")))

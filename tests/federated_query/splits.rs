@@ -1,5 +1,5 @@
-//! However the rows are spread, whatever the sources can do and whichever plan is chosen: the
-//! answer is that of one place with all rows.
+//! The federated answer equals the centralized one, for any partitioning, source capabilities and
+//! plan.
 
 use crate::layout::Federation;
 use crate::random::{Draw, Plans, tables};
@@ -36,7 +36,7 @@ pub fn same(query: &Plan, one_place: &Relation, federated: &Relation, how: &Fede
     assert_eq!(pair.0.rows(), pair.1.rows(), "{}\n{}", sql(query), told(how));
 }
 
-/// What is asked where, for a failure.
+/// Describes the plan's sub-queries, for failure messages.
 pub fn told(how: &Federated) -> String {
     let mut text = String::new();
     for part in &how.parts {
@@ -108,8 +108,7 @@ fn every_question_and_every_alternative_has_one_answer() {
     }
 }
 
-/// The SQL of every part is what its source answers, and the SQL of the finish puts the answers
-/// together: SQLite does both as we do.
+/// SQLite gives the same rows as our engine for the SQL of every sub-query and of the final merge.
 #[test]
 fn sqlite_answers_every_part_and_the_finish() {
     for (seed, rows_of, sources) in [(15, 40, 3), (16, 200, 4), (17, 400, 6)] {
@@ -156,7 +155,7 @@ fn agreed(plan: &Plan, tables: &Snapshot) -> Relation {
     answer
 }
 
-/// A source that is left out cannot contribute: all rows of it together change nothing.
+/// Including all rows of a pruned source would not change the answer.
 #[test]
 fn what_is_left_out_has_nothing_to_say() {
     let mut left_out = 0;
@@ -181,7 +180,7 @@ fn what_is_left_out_has_nothing_to_say() {
     assert!(left_out >= 4 * 59, "of eight sources {left_out} in all were left out");
 }
 
-/// The tree for looking at: every operator of every part is there once, below the engine's.
+/// The displayed tree has each operator of each sub-query once, below the engine's operators.
 #[test]
 fn the_tree_has_every_operator_once() {
     let data = Data::generate(&Setup { sources: 6, ..Setup::default() });
@@ -207,7 +206,7 @@ fn the_tree_has_every_operator_once() {
     }
 }
 
-/// The cost model chooses otherwise when there is more to fetch, and the rows do not change.
+/// The cost model chooses another plan for larger tables, with the same result.
 #[test]
 fn a_plan_changes_with_statistics() {
     let binds = |rows: u32| {
@@ -221,7 +220,7 @@ fn a_plan_changes_with_statistics() {
     assert_eq!((binds(10), binds(10_000)), (0, 2));
 }
 
-/// A source that answers by keys alone is asked by keys, or the plan says that it cannot be asked.
+/// A source that supports only key lookups gets a bind join, or planning fails with an error.
 #[test]
 fn a_source_that_wants_keys_gets_keys() {
     let mut data = Data::generate(&Setup::default());

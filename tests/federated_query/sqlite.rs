@@ -1,4 +1,4 @@
-//! SQLite as the oracle: the same tables, the SQL of a plan, and whether the rows are the same.
+//! Uses SQLite as an oracle: loads the same tables, runs a plan's SQL and compares the rows.
 
 use patternscope::patterns::federated_query::plan::{Plan, evaluate};
 use patternscope::patterns::federated_query::relation::{
@@ -48,7 +48,7 @@ fn cell(value: &Value) -> Cell {
     }
 }
 
-/// What SQLite answers, as values of these columns.
+/// Runs `text` in SQLite and converts the rows to `schema`.
 pub fn ask(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
     let statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     let names: Vec<&str> = statement.column_names().collect();
@@ -56,7 +56,7 @@ pub fn ask(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>
     ask_any(database, text, schema)
 }
 
-/// The same, whatever SQLite calls the columns.
+/// Like `ask`, but ignores the column names.
 pub fn ask_any(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
     let mut statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     assert_eq!(statement.column_count(), schema.len(), "{text}");

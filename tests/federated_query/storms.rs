@@ -1,5 +1,5 @@
-//! Whatever is asked, however it is carried out and whatever breaks meanwhile: every answer is what
-//! one place would say of the versions that were read, and says what is missing from it.
+//! Under any query, strategy and faults, every answer equals the centralized answer on the versions
+//! that were read, and reports what is missing.
 
 use crate::random::Draw;
 use patternscope::link::Link;
@@ -9,7 +9,7 @@ use patternscope::run::trace::Standing;
 
 const RUNS: u64 = 1_200;
 
-/// Every word that decides what is asked and how.
+/// The parameters that select the query and its strategy, with their values.
 const CHOICES: [(&str, &[&str]); 14] = [
     ("query", &["holdings", "sectors", "limits", "movers", "largest", "crowded"]),
     ("sector", &["all", "energy", "travel"]),
@@ -34,7 +34,7 @@ fn drawn(draw: &mut Draw) -> Link {
     Link::parse(&format!("#/federated-query?{}&rows={rows}&seed={seed}", chosen.join("&")))
 }
 
-/// Up to five things that people do, most of them harmful.
+/// Adds up to five random interventions, mostly faults.
 fn disturbed(calm: &Link, cast: &[String], draw: &mut Draw) -> Link {
     let mut link = calm.clone();
     for _ in 0..1 + draw.below(5) {

@@ -1,5 +1,4 @@
-//! Questions 1, 3 and 6 of TPC-H (2021) on a handful of rows, in one place, over sources, and in
-//! SQLite.
+//! Runs queries 1, 3 and 6 of TPC-H (2021) on a few rows: centralized, federated and in SQLite.
 
 use crate::random::Draw;
 use crate::sqlite::{agrees, database};
@@ -43,7 +42,7 @@ fn tables() -> Snapshot {
         .with("customer", table(&[("custkey", Integer), ("segment", Text)], CUSTOMERS))
 }
 
-/// Every table cut into three, a piece at each of three sources that can do everything.
+/// Three fully capable sources, each with a third of every table.
 struct Three(Vec<Snapshot>);
 
 impl Sources for Three {
@@ -80,7 +79,7 @@ fn spread(tables: &Snapshot, draw: &mut Draw) -> (Catalog, Three) {
     (catalog, Three(held))
 }
 
-/// Asserts the answer, in SQLite too, and however the rows are spread.
+/// Asserts the answer in our engine, in SQLite and over the three sources.
 #[track_caller]
 fn check(plan: &Plan, expected: &str) {
     let tables = tables();

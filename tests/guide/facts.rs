@@ -1,4 +1,4 @@
-//! What is to be seen in a run, written beside the sentence that says it.
+//! Checks the facts that annotate the guide's sentences against their runs.
 //!
 //! ```text
 //! quorum?at=20 | answered at D; A version = v2A; E is down; holds fresh; messages < 25
@@ -19,13 +19,13 @@
 //! | `after 3`, `concurrent with 3` | how the event is related to another |
 //! | `says confirmed` | words of the event; only where nothing else tells it |
 //!
-//! A number is equal when it is so with the digits that are written.
+//! Numbers are compared at the precision with which they are written.
 
 use patternscope::run::trace::{Relation, Standing, Trace};
 use patternscope::sim::NodeId;
 use patternscope::sim::world::Status;
 
-/// Every fact that is not so at event `at`, with what is so instead.
+/// Returns the facts that are false at event `at`, each with the actual value.
 pub fn wrong(trace: &Trace, at: u32, facts: &str) -> Vec<String> {
     let all = facts.split(';').map(str::trim).filter(|fact| !fact.is_empty());
     all.filter_map(|fact| Some(format!("{fact}: {}", judge(trace, at, fact).err()?))).collect()
@@ -91,7 +91,7 @@ fn so(is: bool, why: impl FnOnce() -> String) -> Result<(), String> {
     if is { Ok(()) } else { Err(why()) }
 }
 
-/// Whether one of these events left this fact: `answered` or `answered at D`.
+/// Whether one of these events announced this fact: `answered` or `answered at D`.
 fn left(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str) -> bool {
     let (fact, node) = fact.split_once(" at ").unwrap_or((fact, ""));
     let node = trace.node(node);
@@ -143,12 +143,12 @@ fn state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String>
     };
     let row = card.rows.iter().find(|row| row.name == name).map(|row| row.value.as_str());
     let value = row.or((name == "badge").then_some(card.badge.as_str())).ok_or_else(rows)?;
-    // Numbers and their units are kept together by spaces that do not break.
+    // A non-breaking space joins a number and its unit.
     let value = value.replace('\u{a0}', " ");
     so(if has { value.contains(wanted) } else { value == wanted }, rows)
 }
 
-/// A cost or a metric of the run, or when the event is.
+/// Returns a cost or metric of the run, or the time of the event.
 fn number(trace: &Trace, at: u32, name: &str) -> Option<f64> {
     let costs = trace.costs;
     let counted = match name {

@@ -57,7 +57,7 @@ fn every_run_shows_what_is_said_of_it() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n\n"));
 }
 
-/// The minutes on the home page are those that a reader needs who reads all of a story.
+/// The minutes on the home page match the time needed to read a whole story.
 #[test]
 fn minutes_are_measured() {
     let catalog = catalog();

@@ -1,6 +1,6 @@
-//! Whatever is typed into the address, the page says what it could not use and plays the rest.
+//! For any input, the page reports the invalid parts of a link and runs the rest.
 //!
-//! Ten thousand mutated links, and a table of bad ones with the complaint each must get.
+//! Tests ten thousand mutated links, and a table of bad links with their expected complaints.
 
 use crate::support::{Rules, chance, disturbed, drawn, pick, sound, stories};
 use patternscope::lesson::lesson::{ACTS_MAX, EVENTS_MAX};
@@ -12,15 +12,17 @@ use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology}
 use rand_pcg::Pcg32;
 use std::rc::Rc;
 
-/// Links in all, shared by as many tests as there are shards.
+/// Total number of links, split across the shards.
 const LINKS: u64 = 10_000;
 const SHARDS: u64 = 4;
-/// All events of all runs of a shard; a loose bound on work that no machine's mood can change.
+/// Limit on the total events of a shard: a loose bound on work that is independent of machine
+/// speed.
 const EVENTS: usize = 5_000_000;
-/// No link makes a run of more events.
+/// Limit on the events of one link.
 const ONE: usize = EVENTS_MAX as usize + 1;
 
-/// Pieces that tend to hurt: separators, numbers beyond every type, broken escapes, other scripts.
+/// Fragments that tend to break parsers: separators, overflowing numbers, invalid escapes and
+/// non-Latin text.
 const PIECES: &[&str] = &[
     "&",
     "=",
@@ -125,7 +127,7 @@ fn mutate(text: &str, rng: &mut Pcg32) -> String {
     chars.into_iter().collect()
 }
 
-/// What mutations start from: every story, and some random experiments.
+/// Returns the seed corpus for mutations: every story, and some random experiments.
 fn parents() -> Vec<String> {
     let mut parents = Vec::new();
     for lesson in catalog().iter() {
@@ -140,7 +142,7 @@ fn parents() -> Vec<String> {
     parents
 }
 
-/// Link number `number`: mostly a mutated one, now and then nothing but noise.
+/// Returns fuzzed link `number`: usually a mutation, and sometimes pure noise.
 fn hostile(parents: &[String], number: u64) -> String {
     let mut rng = chance(0xbad1, number);
     let parent = pick(&mut rng, parents).clone();
@@ -151,20 +153,20 @@ fn hostile(parents: &[String], number: u64) -> String {
     }
     let (head, tail) = parent.split_once('?').unwrap_or((&parent, ""));
     match number % 8 {
-        // The pattern's name suffers too, and mostly nothing is left to play.
+        // This also mutates the pattern's name, which usually leaves nothing to run.
         1 => mutate(&parent, &mut rng),
-        // The list of interventions repeats itself beyond any bound.
+        // Repeat the interventions beyond the limit.
         2 => format!("{parent}&do={}", mutate(tail, &mut rng).repeat(1 + number as usize % 40)),
         _ => format!("{head}?{}", mutate(tail, &mut rng)),
     }
 }
 
-/// One link in so many is opened whole, as the page does. Of the others the run begins: what cannot
-/// be used is found before its first event, and long runs are the same ones again and again.
+/// One link in this many is opened fully, as in the page. The others run only their first events:
+/// invalid parts are detected before the first event, and the long runs would be repetitive.
 const WHOLE: u64 = 5;
 const BEGINNING: u32 = 300;
 
-/// Opens `text`; draws it now and then; returns how many events were run.
+/// Opens `text` and sometimes draws it. Returns the number of events that were run.
 fn open(text: &str, number: u64) -> usize {
     let catalog = catalog();
     let link = Link::parse(text);
@@ -191,13 +193,13 @@ fn open(text: &str, number: u64) -> usize {
     session.trace.records.len()
 }
 
-/// One part of the ten thousand.
+/// Tests one shard of the links.
 fn shard(which: u64) {
     let parents = parents();
     let mut events = 0;
     for number in (0..LINKS).filter(|number| number % SHARDS == which) {
         let text = hostile(&parents, number);
-        // A panic inside says the link through the test's output.
+        // Shows the link in the test's output if the next call panics.
         println!("{number}: {text}");
         let one = open(&text, number);
         assert!(one <= ONE, "{one} events for one link: {text}");
@@ -227,7 +229,7 @@ fn hostile_links_do_no_harm_3() {
     shard(3);
 }
 
-/// The session of `query` in every pattern, which must have been opened whatever was typed.
+/// Opens `query` in every pattern, which must succeed for any input.
 fn sessions(query: &str) -> Vec<Rc<Session>> {
     let catalog = catalog();
     let open = |name: &str| match Place::open(&catalog, Link::parse(&format!("{name}?{query}"))) {
@@ -237,8 +239,8 @@ fn sessions(query: &str) -> Vec<Rc<Session>> {
     catalog.iter().map(|lesson| open(lesson.about().name)).collect()
 }
 
-/// Checks that `query` gets exactly these complaints, each by a part of it, in every pattern, and
-/// that the rest is the run of `plays`.
+/// Checks in every pattern that `query` gets exactly these complaints, matched by substring, and
+/// that its run is that of `plays`.
 #[track_caller]
 fn check(query: &str, expected: &[&str], plays: &str) {
     let short: String = query.chars().take(60).collect();
@@ -255,7 +257,7 @@ fn check(query: &str, expected: &[&str], plays: &str) {
     }
 }
 
-/// What every pattern must answer.
+/// Complaints that are common to all patterns.
 #[test]
 fn what_cannot_be_used_is_said_and_the_rest_plays() {
     for (query, expected) in [
@@ -292,7 +294,7 @@ fn what_cannot_be_used_is_said_and_the_rest_plays() {
     }
 }
 
-/// Numbers of the quorum pattern, which the issue names.
+/// Invalid parameters and commands of the quorum pattern.
 #[test]
 fn quorums_that_cannot_be() {
     for (query, expected, plays) in [
@@ -324,7 +326,7 @@ fn quorums_that_cannot_be() {
     }
 }
 
-/// Links that are far too long: what is beyond the bound is said once and left out.
+/// The excess of an oversized link is reported once and ignored.
 #[test]
 fn links_beyond_any_bound() {
     let kilobytes = |piece: &str, count: usize| piece.repeat(count * 1_024 / piece.len() + 1);

@@ -1,5 +1,5 @@
-//! Every check of every pattern: what is said to be proved is proved, and what is said to break
-//! breaks, in a shortest story that anybody can open as a link.
+//! Runs every declared model check. Each must give its expected result, and each counterexample
+//! must be a shortest one that opens as a link.
 
 use patternscope::lesson::{AnyLesson, Check, Expected, Found};
 use patternscope::patterns::catalog;
@@ -7,13 +7,13 @@ use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, Message, RecordKind, Standing};
 use patternscope::sim::{Loss, NodeId};
 
-/// Checks whose run cannot take the very path: the timers of one node keep the order of its clock,
-/// and the checker lets them go off in any.
+/// Checks whose run cannot follow the counterexample exactly. In a run, a node's timers fire in
+/// clock order, but the checker fires them in any order.
 const LOOSE: &[&str] = &["Broken rule: a suspicion is not refuted"];
 
-/// That the run takes the very path: the same messages arrive, timers go off, writes are durable
-/// and faults strike, in the same order, and no others. Where the property needs time to pass, or
-/// the run to fall quiet, more may follow.
+/// Checks that the run follows the counterexample exactly: the same deliveries, timers, fsyncs and
+/// faults, in the same order. More events may follow if the property needs time to pass or the run
+/// to become quiescent.
 fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     let name = |node: Option<NodeId>| node.map_or("?", |node| trace.name(node));
     let told = moves.iter().filter_map(|words| {
@@ -37,7 +37,7 @@ fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     for record in &trace.records[..=event as usize] {
         let letter = record.message.map(|message| &trace.letters[message as usize]);
         match (record.kind, letter) {
-            // What reaches a node that is down has arrived, as the checker sees it.
+            // For the checker, a message that reaches a crashed node has arrived.
             (RecordKind::Deliver, Some(letter)) => arrives(letter, &mut seen),
             (RecordKind::Lost, Some(letter))
                 if matches!(letter.ending, Ending::Lost(_, Loss::Down)) =>
@@ -57,7 +57,7 @@ fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     }
 }
 
-/// What is wrong with what came of `check`.
+/// Runs `check` and returns an error if its result is not the expected one.
 fn wrong(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
     let checked = lesson.check(check).go(u32::MAX);
     let found = checked.found.expect("it went to the end");
@@ -70,7 +70,7 @@ fn wrong(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
                 .ok_or_else(|| format!("no run goes this way:\n  {}", shown.moves.join("\n  ")))?;
             let trace = lesson.run(link);
             let told = as_told(&shown.moves, &trace, *event);
-            // Within a tick of counted time, timers go off in the order of their clocks.
+            // Within a tick of discrete time, timers fire in clock order.
             let counts = shown.moves.iter().any(|words| words.starts_with("it is "));
             match (told, LOOSE.contains(&check.title)) {
                 _ if counts => {}
@@ -112,7 +112,7 @@ fn what_is_declared_comes_of_every_check() {
     assert!(all.is_empty(), "{}", all.join("\n\n"));
 }
 
-/// A check is done in slices, and comes to the same whatever their size.
+/// A check runs in slices, and its result does not depend on their size.
 #[test]
 fn a_check_goes_on_in_slices() {
     for lesson in catalog().iter() {

@@ -1,4 +1,4 @@
-//! The native command, as built: what it prints, and how it refuses.
+//! Tests the output and the errors of the native command.
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
-/// The command of this build, with these arguments.
+/// Runs the built command with these arguments.
 fn command(args: &[&str]) -> Output {
     let program = env!("CARGO_BIN_EXE_patternscope");
     Command::new(program).args(args).output().expect("the command of this build runs")
@@ -63,7 +63,7 @@ fn the_command_prints_one_json_document() {
     assert!(json["metrics"].as_object().is_some_and(|metrics| !metrics.is_empty()));
 }
 
-/// Programs find a guarantee by its id, and those of the first version by the name it had then.
+/// Programs find a guarantee by its id, or by its name in the first release.
 #[test]
 fn exports_name_every_guarantee_as_ever() {
     for lesson in patternscope::patterns::catalog().iter() {
@@ -88,7 +88,7 @@ fn exports_name_every_guarantee_as_ever() {
     assert_eq!((&first["id"], &first["name"]), (&"fresh".into(), &RELEASED.into()));
 }
 
-/// How the first version called that guarantee.
+/// The guarantee's name in the first release.
 const RELEASED: &str = "A read sees the last confirmed write";
 
 #[test]
@@ -189,7 +189,7 @@ fn without_a_pattern_every_check_of_every_pattern_is_tried() {
     assert_eq!(told, declared.collect::<Vec<String>>());
 }
 
-/// Raft's story has no node that stands by, and so not this guarantee.
+/// Raft's default story has no standby node, so it lacks this guarantee.
 #[test]
 fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
     let told = out(&command(&["--check", "copy-first", "raft"]));
@@ -208,7 +208,7 @@ fn many_seeds_come_in_order_and_once_each() {
     assert!(text.lines().map(seed).eq((5..75).map(Some)), "{text}");
 }
 
-/// The system itself takes no argument of more than 128 KB.
+/// The operating system limits an argument to 128 KB.
 #[test]
 fn the_command_refuses_what_is_too_long_for_a_link() {
     let link = format!("quorum?do={}", "1ms.heal~".repeat(14_000));
@@ -218,7 +218,7 @@ fn the_command_refuses_what_is_too_long_for_a_link() {
     assert!(said.contains("120 KB") && said.contains("124 KB"), "{said}");
 }
 
-/// Errors go to standard error, with a status that says so, and nothing to standard output.
+/// Errors go to standard error with a failure status, and standard output stays empty.
 #[test]
 fn the_command_refuses_in_a_sentence() {
     for (args, says) in [

@@ -1,5 +1,5 @@
-//! A cut is consistent exactly when it is closed under happened-before, on random runs of every
-//! pattern; and the order of events is what the records say.
+//! On random runs of every pattern, a cut is consistent exactly when it is closed under
+//! happened-before, and the order of events matches the records.
 
 use crate::support::{Rules, chance, disturbed, drawn, pick};
 use patternscope::patterns::catalog;
@@ -14,7 +14,7 @@ const WHAT: u64 = 0x0c07;
 /// Longer runs are left out: every event is compared with every other.
 const EVENTS: u32 = 400;
 
-/// Short random runs of every pattern, some with faults and fates.
+/// Returns short random runs of every pattern, some with node and message faults.
 fn runs(each: u64) -> Vec<(String, Trace)> {
     let mut runs = Vec::new();
     for (number, lesson) in (0..).zip(catalog().iter()) {
@@ -33,7 +33,7 @@ fn runs(each: u64) -> Vec<(String, Trace)> {
     runs
 }
 
-/// Upright, upright but for one node, or wild.
+/// Returns a vertical cut, one that is vertical except at one node, or an arbitrary one.
 fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     let events = u64::from(trace.last()) + 1;
     let around = below(rng, events);
@@ -46,7 +46,7 @@ fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
             _ => {}
         }
     }
-    // A message that arrived and may not have been sent.
+    // Include the arrival of a message whose send may be outside the cut.
     if let (0, false) = (below(rng, 3), trace.letters.is_empty()) {
         let letter = pick(rng, &trace.letters);
         if let Ending::Arrived(event) = letter.ending {
@@ -57,7 +57,7 @@ fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     cut
 }
 
-/// By the book: whatever an event inside could have known of is inside, as far as nodes go.
+/// The textbook definition: the cut contains every node event in the causal past of its events.
 fn closed(trace: &Trace, cut: &Cut) -> bool {
     let at_a_node = |at: &u32| {
         let record = trace.record(*at);

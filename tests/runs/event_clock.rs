@@ -1,8 +1,8 @@
 //! The clock that a pattern carries agrees with happened-before, for every pair of steps.
 //!
-//! Happened-before is worked out here from the records alone, by Lamport's two rules: the order of
-//! steps at a node, and a sending before its arrival. What a person saw is no message, so the
-//! edges that lead through people, which `Trace::relation` has, are left out.
+//! Happened-before is computed here from the records alone, by Lamport's two rules: program order
+//! at a node, and a send before its receipt. `Trace::relation` also has edges through users. They
+//! are left out, because no message carries them.
 
 use crate::support::{Rules, chance, disturbed, drawn, stories};
 use patternscope::lesson::AnyLesson;
@@ -14,7 +14,7 @@ use std::cmp::Ordering;
 
 /// Runs per pattern.
 const RUNS: u64 = 150;
-/// Steps of a run that are compared, each with each.
+/// Number of steps per run that are compared pairwise.
 const STEPS: usize = 400;
 
 /// The steps that nodes made, in the order of the run: event, record, clock.
@@ -43,7 +43,8 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
     known
 }
 
-/// The event that sent the message that arrived; of a copy, the sending of the original.
+/// Returns the send event of the delivered message. For a duplicate, that is the send of the
+/// original.
 fn sender(trace: &Trace, record: &Record) -> Option<u32> {
     let letter = &trace.letters[record.message? as usize];
     assert!(matches!(letter.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
@@ -51,7 +52,7 @@ fn sender(trace: &Trace, record: &Record) -> Option<u32> {
     Some(original.sent_by)
 }
 
-/// Compares every pair; how many were ordered and how many concurrent.
+/// Compares every pair, and returns the numbers of ordered and concurrent pairs.
 fn compare(what: &str, trace: &Trace) -> (u64, u64) {
     let steps = steps(trace);
     let known = happened_before(trace, &steps);
@@ -92,7 +93,7 @@ fn clocks_agree_with_happened_before_over_random_runs() {
         for number in 0..RUNS {
             let mut rng = chance(0xec10, number);
             let calm = drawn(lesson, Rules::PerhapsBroken, &mut rng);
-            // Without these rules a clock does not tell what came before.
+            // Without these rules, a clock does not capture causality.
             let off = calm.param("off").unwrap_or_default();
             if ["merge-clock", "count-events"].iter().any(|rule| off.contains(rule)) {
                 continue;
@@ -119,8 +120,7 @@ fn clocks_agree_with_happened_before_in_every_story() {
     });
 }
 
-/// A step that carries a clock is one that its node made: nothing lost, nothing done by people to
-/// the cluster.
+/// Only a node's own steps carry a clock. Message losses and interventions do not.
 #[test]
 fn every_step_has_a_clock_and_nothing_else_has() {
     with_clocks(|lesson| {

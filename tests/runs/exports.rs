@@ -1,4 +1,4 @@
-//! What leaves the program for others to read, judged by the rules of those who read it.
+//! Checks each export format against the rules of the tool that reads it.
 
 use crate::support::{Rules, chance, disturbed, drawn, stories};
 use patternscope::export::mermaid::mermaid;
@@ -12,7 +12,7 @@ use patternscope::view::shapes::{Anchor, Group, Point, Scene, Shape};
 use patternscope::view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 use std::collections::BTreeMap;
 
-/// Stories, what-ifs and random experiments of every pattern, each with its run.
+/// Calls `each` with the stories, experiments and random links of every pattern, and their runs.
 fn runs(each: impl Fn(&Link, &Trace)) {
     for lesson in catalog().iter() {
         for link in stories(lesson) {
@@ -22,9 +22,9 @@ fn runs(each: impl Fn(&Link, &Trace)) {
     }
 }
 
-/// So many events of a random run do.
+/// Event limit of a random run.
 const EVENTS: u32 = 400;
-/// So many events of a run are compared with all others.
+/// Number of events per run that are compared with all others.
 const COMPARED: usize = 100;
 
 fn random(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
@@ -45,8 +45,8 @@ struct Logged<'t> {
     clock: BTreeMap<String, u32>,
 }
 
-/// What `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` finds in `text`, one after the other, as
-/// JavaScript would: `.` ends at four characters, and what matches nowhere is passed over.
+/// Returns the matches of `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` in `text`, with JavaScript's
+/// semantics: `.` excludes four line terminators, and unmatched text is skipped.
 fn found(text: &str) -> Vec<Logged<'_>> {
     let ends = |c: char| matches!(c, '\n' | '\r' | '\u{2028}' | '\u{2029}');
     let (mut found, mut rest) = (Vec::new(), text);
@@ -109,8 +109,8 @@ fn happened_before(a: &Logged<'_>, b: &Logged<'_>) -> bool {
     b.clock.get(a.host).is_some_and(|known| *known >= own)
 }
 
-/// What each entry of a log follows from directly, worked out from the messages of the run: the one
-/// before it at its host, and the sending of what arrives in it.
+/// Returns the direct causes of each log entry, computed from the run's messages: the previous
+/// entry at its host, and the send of the message that it receives.
 fn reasons(trace: &Trace, entries: &[Logged<'_>]) -> Vec<Vec<usize>> {
     // The start happens at every node, in order.
     let hosts: Vec<&str> = entries[..trace.cast.len()].iter().map(|entry| entry.host).collect();
@@ -140,7 +140,8 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
         let mut lines = text.lines();
         assert_eq!(lines.next(), Some(r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"));
         assert_eq!(lines.next(), Some(""), "one execution");
-        // As an uploaded file, whose first two lines are taken off, and as pasted whole.
+        // The log must parse both as an upload, which drops the first two lines, and when pasted
+        // whole.
         let log = text.split_once("\n\n").expect("a log").1;
         let entries = found(log);
         assert_eq!(found(&text).len(), entries.len(), "{link}");
@@ -153,7 +154,7 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
         told.dedup();
         assert_eq!(told, events, "{link}: every event but losses");
         assert_eq!(log.lines().count(), 2 * entries.len(), "{link}");
-        // Of a long run not every event is compared with all others.
+        // In a long run, only a sample of events is compared with all others.
         let reasons = reasons(trace, &entries);
         for b in (0..entries.len()).step_by(1 + entries.len() / COMPARED) {
             let mut past = vec![false; entries.len()];
@@ -167,7 +168,7 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
             for (a, knows) in past.iter().enumerate() {
                 let before = happened_before(&entries[a], &entries[b]);
                 assert_eq!(before, *knows, "{link}: entries {a} and {b}");
-                // What befalls the network is told at every node, and nobody knows of it.
+                // A network event is logged at every node, but is not in any node's causal past.
                 let [a, b] = [a, b].map(|at| number(&entries[at]));
                 let at_nodes = [a, b].iter().all(|at| trace.record(*at).node.is_some());
                 let right = !(before && at_nodes) || told.contains(&a);
@@ -184,8 +185,8 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
     });
 }
 
-/// Whoever is a host of a log is a node of the run: also of what befalls the network, what a person
-/// decides about a message, timers and losses.
+/// Every host in a log is a node of the run, including for network events, interventions on
+/// messages, timers and losses.
 #[test]
 fn hosts_of_a_log_are_the_nodes_of_the_run() {
     let split = "skip=all&do=5ms.split.A,B.C,D,E~6ms.write.A.x~6500us.hold.A-B.1~7ms.dup.A-C.1\
@@ -209,7 +210,7 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
     }
 }
 
-/// Mermaid by itself refuses long texts: whoever is about to save one is told what to do.
+/// Mermaid rejects long texts by default, so the export warns the user and says what to do.
 #[test]
 fn a_text_that_mermaid_refuses_is_announced() {
     use patternscope::export::mermaid::caution;
@@ -290,7 +291,7 @@ fn mermaid_tells_every_message_and_every_other_event_once() {
     });
 }
 
-/// What somebody types into a link reaches the texts as words, not as notation.
+/// User input in a link is exported as text and never as markup.
 #[test]
 fn hostile_words_stay_words() {
     for lesson in catalog().iter() {

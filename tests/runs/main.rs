@@ -1,5 +1,5 @@
-//! Runs of every pattern through the public interface: random ones, hostile ones, all orders of
-//! events, many seeds. It is one program, so that no core waits for the longest test of a file.
+//! Runs of every pattern through the public API: random links, fuzzed links, model checks and
+//! sweeps. They form one binary, so that no core idles during the longest test of a file.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod bad_links;

@@ -41,7 +41,7 @@ fn every_form_of_a_shared_link_is_its_run() {
         assert_eq!(session.trace.digest(), own.trace.digest(), "{name}: {text}");
         assert_eq!(session.shared, Some(Reproduced::Yes), "{name}: {text}");
         assert_eq!((session.cursor, said(&session)), (9, vec![]), "{name}: {text}");
-        // What is written after the first change is the link that was shared.
+        // After the first change, the link is written in its canonical form.
         let next = session.update(&catalog(), Action::Go(3)).link.clone();
         assert_eq!(Link { run: None, ..next }.address(), SHARED.replace("at=9", "at=3"), "{name}");
     }
@@ -63,7 +63,7 @@ fn the_command_takes_what_was_pasted() {
     }
 }
 
-/// Forms that change a word which somebody typed are for links without such words.
+/// The variants that leave user-typed words intact, and so apply to any link.
 const ANY: &[&str] = &[
     "~ encoded",
     "& as in HTML",
@@ -84,7 +84,7 @@ const ANY: &[&str] = &[
     "# twice",
 ];
 
-/// Random experiments on every pattern, each after one change within its address and one round it.
+/// Random experiments of every pattern, each mangled once inside the address and once around it.
 #[test]
 fn random_links_survive_what_is_done_to_them() {
     let forms = |all: &[Form]| -> Vec<Form> {
@@ -111,12 +111,13 @@ fn random_links_survive_what_is_done_to_them() {
     }
 }
 
-/// Whatever the run, the link to it ends where nothing takes a part of it for punctuation.
+/// A generated link never ends in a character that could be mistaken for punctuation.
 #[test]
 fn links_that_we_write_end_safely() {
     let mut escaped = 0;
     for lesson in catalog().iter() {
-        // One digest in 32 ends with a sign; the runs of this pattern are short.
+        // One digest in 32 ends with a symbol. This pattern's runs are short, so it gets more
+        // seeds.
         let name = lesson.about().name;
         for seed in 0..if name == "quorum" { 150 } else { 5 } {
             let link = Link::parse(&format!("{name}?loss=5%&seed={seed}"));
@@ -132,7 +133,7 @@ fn links_that_we_write_end_safely() {
     assert!(escaped > 0, "no digest ended with a sign");
 }
 
-/// Words that people try, and what each stands for.
+/// Common aliases and their canonical forms.
 #[test]
 fn words_that_people_try_are_understood() {
     for (text, is) in [
@@ -174,7 +175,7 @@ fn words_that_people_try_are_understood() {
     }
 }
 
-/// A guess that could be wrong is told, and so is what was not guessed.
+/// An uncertain guess is reported, and a typo gets a suggestion.
 #[test]
 fn guesses_are_told_and_slips_get_the_right_word() {
     for (text, says) in [
@@ -207,7 +208,7 @@ fn guesses_are_told_and_slips_get_the_right_word() {
     }
 }
 
-/// Exact text means what it says, whatever else it could be taken for.
+/// Free text in a canonical link is never reinterpreted.
 #[test]
 fn words_that_somebody_typed_stay_as_they_are() {
     for word in ["Rh+", "PENICILLIN", "a; b", "50% & more", "x~y", "“quoted”", "a  b", "(x)", "5\""]
@@ -223,7 +224,7 @@ fn words_that_somebody_typed_stay_as_they_are() {
     }
 }
 
-/// The digest is compared as far as it arrived, and says no more than that shows.
+/// A truncated digest is compared by its prefix, and confirms no more than that prefix shows.
 #[test]
 fn a_digest_may_arrive_in_part() {
     let link = open("quorum?seed=7").share();

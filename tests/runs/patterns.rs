@@ -1,8 +1,8 @@
-//! What must hold for every pattern there is and every one to come. No pattern is named here.
+//! Invariants of every pattern, present or future. No pattern is named here.
 //!
-//! Experiments are drawn from what a pattern declares: parameters, commands, and every fault a
-//! person can cause, written as a link and read back as one. A failure prints the whole link, and
-//! `cargo run -- '<link>'` reproduces it.
+//! Experiments are drawn from a pattern's declared parameters and commands, and from every fault
+//! that a user can cause. Each is written as a link and parsed again. A failure prints the whole
+//! link, and `cargo run -- '<link>'` reproduces it.
 
 use crate::support::{
     Rules, broken_promise, chance, disturbed, drawn, moment, sound, stories, within,
@@ -22,16 +22,16 @@ use std::collections::BTreeSet;
 const DRAWS: u64 = 240;
 /// Interventions in one experiment, at most.
 const ACTS: u64 = 14;
-/// Events that tell whether two links are the same run.
+/// Number of events compared to decide whether two links give the same run.
 const SHORT: u32 = 600;
 
-/// An experiment: a calm run, and the same disturbed.
+/// A random experiment: one run without interventions, and one with them.
 struct Experiment {
     calm: Link,
     before: Trace,
     stormy: Link,
     after: Trace,
-    /// At most so many events were run of each.
+    /// Event limit of both runs.
     within: u32,
 }
 
@@ -52,7 +52,7 @@ impl Experiment {
     }
 }
 
-/// That a run is sound and within its bounds, and that nothing drawn was misunderstood.
+/// Asserts that a run is sound and within its limits, and that its link causes no complaint.
 fn check(link: &Link, trace: &Trace, within: u32) {
     assert_eq!(trace.complaints, [], "{link}");
     assert_eq!(sound(trace), Ok(()), "{link}");
@@ -60,7 +60,7 @@ fn check(link: &Link, trace: &Trace, within: u32) {
     assert_eq!(trace.end == End::Events, full, "{link}: {:?}", trace.end);
 }
 
-/// Promises are kept, whatever breaks and whenever, as long as no rule is left out on purpose.
+/// With all rules on, the guarantees hold under any faults.
 fn promises(shard: u64) {
     for lesson in catalog().iter() {
         for number in (0..DRAWS).filter(|number| number % 2 == shard) {
@@ -86,7 +86,7 @@ fn promises_are_kept_odd() {
     promises(1);
 }
 
-/// With rules left out promises may break, but nothing else may.
+/// With rules off, guarantees may be violated, but runs must still be sound.
 #[test]
 fn runs_with_mistakes_are_sound() {
     for lesson in catalog().iter() {
@@ -124,7 +124,7 @@ fn values(lesson: &dyn AnyLesson, link: &Link) -> Values {
 fn same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
     let early = |trace: &Trace| trace.records.partition_point(|record| record.time < at);
     let (ours, theirs) = (early(before), early(after));
-    // A run that was over before t gets more time by the intervention, not another past.
+    // An intervention after the end of a run extends the run without changing its past.
     let over = at > before.record(before.last()).time;
     assert!(ours == theirs || (over && ours < theirs), "{link}: {ours} ≠ {theirs} before {at}");
     for index in 0..ours {
@@ -156,8 +156,8 @@ fn the_same_link_is_the_same_run() {
     }
 }
 
-/// What a parameter is said to do nothing beside others, it does not: every one that does not apply
-/// and every word that is not offered, typed all the same, gives the same run.
+/// Setting a parameter that does not apply, or a choice that is not offered, leaves the run
+/// unchanged.
 #[test]
 fn what_does_not_apply_changes_nothing() {
     for lesson in catalog().iter() {
@@ -170,7 +170,7 @@ fn what_does_not_apply_changes_nothing() {
             for param in params.iter() {
                 let value = param.draw(&mut rng, &values);
                 let idle = !param.applies(&values) || !param.offers(&values, value);
-                // A word that is offered and chosen does something.
+                // An offered choice that is selected does have an effect.
                 if idle && values.get(param.name) == param.default_for(&values) {
                     typed = typed.with_param(param.name, Some(&param.text(value)));
                 }
@@ -184,7 +184,7 @@ fn what_does_not_apply_changes_nothing() {
     }
 }
 
-/// Whatever a link says, it says again: `parse` and `Display` undo each other.
+/// Links round-trip through `Display` and `parse`.
 #[test]
 fn links_come_back_as_they_were() {
     for lesson in catalog().iter() {
@@ -192,7 +192,7 @@ fn links_come_back_as_they_were() {
         links.extend((4_000..4_100).map(|number| {
             let mut rng = chance(0xd2a3, number);
             let base = drawn(lesson, Rules::PerhapsBroken, &mut rng);
-            // What is done in a link is drawn from what there is to be done it to.
+            // Interventions need a run from which to draw their nodes and messages.
             let begun = lesson.run_within(&base, 200);
             let mut link = disturbed(lesson, &base, &begun, ACTS, &mut rng);
             link.at = (number % 2 == 0).then(|| number.to_string());
@@ -209,7 +209,7 @@ fn links_come_back_as_they_were() {
     }
 }
 
-/// What-ifs open without a complaint, are sound, and show every claim that a trade-off cites.
+/// Experiments open without a complaint, are sound, and show every claim that a trade-off cites.
 #[test]
 fn presets_play_and_cover_every_claim() {
     for lesson in catalog().iter() {
@@ -236,7 +236,7 @@ fn presets_play_and_cover_every_claim() {
     }
 }
 
-/// What a pattern offers to compare and to measure is there, and is read without a complaint.
+/// The comparisons and measurements that a pattern suggests exist and parse without a complaint.
 #[test]
 fn what_is_worth_trying_can_be_tried() {
     for lesson in catalog().iter() {
@@ -256,7 +256,7 @@ fn what_is_worth_trying_can_be_tried() {
     }
 }
 
-/// Defaults, words, bounds and drawn values are all read back from what they are written as.
+/// Defaults, choices, bounds and random values round-trip through their text.
 #[test]
 fn parameters_are_read_back_from_their_text() {
     for lesson in catalog().iter() {
@@ -292,7 +292,7 @@ fn parameters_are_read_back_from_their_text() {
                             let Some(beyond) = beyond.filter(|amount| *amount >= 0) else {
                                 continue;
                             };
-                            // Where something can be off, people write 0 for that.
+                            // For a parameter that can be off, 0 means off.
                             let is_off = param.can_be_off && beyond == 0;
                             let read = back(param.of(beyond));
                             let is_right =

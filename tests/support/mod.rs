@@ -1,9 +1,9 @@
-//! What several tests share: chance with a name, random experiments on any pattern, and what must
-//! be true of every run whatever was asked for.
+//! Shared test helpers: named random streams, random experiments for any pattern, and the
+//! invariants of every run.
 //!
-//! Nothing here knows a pattern. Parameters are drawn from their declarations, commands from their
-//! specs, nodes and messages from a run; everything goes through the text of a link, because that
-//! is what a person would type.
+//! The helpers are independent of any pattern. Parameters are drawn from their declarations,
+//! commands from their specs, and nodes and messages from a run. Everything goes through the text
+//! of a link, as a user's input would.
 #![allow(dead_code, reason = "every test uses a part of it")]
 
 pub mod agreement;
@@ -17,34 +17,34 @@ use patternscope::run::trace::{Ending, Standing};
 use patternscope::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
-/// The stream of chance called `(what, number)`: every failure can be had again.
+/// Returns the random stream named `(what, number)`, so that every failure is reproducible.
 pub fn chance(what: u64, number: u64) -> Pcg32 {
     Random::stream(what, Tag::Test, [number, 0, 0])
 }
 
-/// So many events of most random runs do…
+/// Event limit of most random runs.
 const EVENTS: u32 = 2_000;
-/// …and one in so many is run to its end.
+/// One random run in this many is run to its end.
 const WHOLE: u64 = 9;
 
-/// How many events of random experiment `number` are run. Most runs of most patterns end before
-/// any of these bounds; a detector's never do by themselves, and 20,000 events of 200 members in
-/// every experiment would take longer than everything else.
+/// Returns the event limit of random experiment `number`. Most runs end before either limit. A
+/// failure detector's runs never end on their own, and 20,000 events of 200 members in every
+/// experiment would dominate the test time.
 pub fn within(number: u64) -> u32 {
     if number.is_multiple_of(WHOLE) { EVENTS_MAX } else { EVENTS }
 }
 
-/// One of `all`.
+/// Returns a random element of `all`.
 pub fn pick<'a, T>(rng: &mut Pcg32, all: &'a [T]) -> &'a T {
     &all[below(rng, all.len() as u64) as usize]
 }
 
-/// The link of a preset, or of the default story when `query` is empty.
+/// Returns the link of an experiment, or of the default story if `query` is empty.
 pub fn link(lesson: &dyn AnyLesson, query: &str) -> Link {
     Link::parse(&format!("{}?{query}", lesson.about().name))
 }
 
-/// The default story, then every preset.
+/// Returns the default story, then every experiment.
 pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
     let presets = lesson.presets().iter().map(|preset| preset.link);
     std::iter::once("").chain(presets).map(|query| link(lesson, query)).collect()
@@ -53,7 +53,7 @@ pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
 /// Whether a drawn link may leave out a rule of the pattern on purpose.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Rules {
-    /// Every rule is kept: what is promised must hold.
+    /// All rules are on, so the guarantees must hold.
     Kept,
     /// A rule may be missing.
     PerhapsBroken,
@@ -70,7 +70,7 @@ pub fn drawn(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
     Link { params: typed, ..Link::of(lesson.about().name) }
 }
 
-/// `base` with up to `most` random interventions, each fit to what happened in `trace`.
+/// Returns `base` with up to `most` random interventions that are based on the events of `trace`.
 pub fn disturbed(
     lesson: &dyn AnyLesson,
     base: &Link,
@@ -91,7 +91,7 @@ pub fn disturbed(
     link
 }
 
-/// A time with its dot, when something happens in `trace` or a little off.
+/// Returns a time at or near an event of `trace`, followed by a dot.
 pub fn moment(trace: &Trace, rng: &mut Pcg32) -> String {
     let record = pick(rng, &trace.records);
     let near = [0, 0, 1, 500, 20_000];
@@ -107,10 +107,10 @@ const VERBS: [&str; 14] = [
     "hold", "deliver", "delay",
 ];
 
-/// A random intervention without its time: a verb that everybody knows, or a command.
+/// Returns a random intervention without its time: a common verb or a command of the pattern.
 pub fn act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |rng: &mut Pcg32| pick(rng, &trace.cast).code.clone();
-    // Under some parameters there is nothing to ask for.
+    // Under some parameters the pattern has no commands.
     let asked = if commands.is_empty() { 0 } else { 5 };
     let which = below(rng, VERBS.len() as u64 + asked) as usize;
     let Some(verb) = VERBS.get(which) else {
@@ -165,7 +165,7 @@ pub fn command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
     for (at, arg) in (1..).zip(spec.args) {
         text.push('.');
         match arg.kind {
-            // What stands last may hold anything, dots included.
+            // The last argument may contain anything, including dots.
             ArgKind::Word(_) if at == spec.args.len() && below(rng, 4) == 0 => {
                 text.push_str(pick::<&str>(
                     rng,
@@ -193,7 +193,7 @@ pub fn command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
     text
 }
 
-/// The first promised property that a run broke, in words.
+/// Describes the first guarantee that the run violated.
 pub fn broken_promise(trace: &Trace) -> Option<String> {
     trace.verdicts.iter().find_map(|verdict| match (&verdict.promised, &verdict.standing) {
         (Ok(()), Standing::Broken(event, why)) => {
@@ -203,7 +203,8 @@ pub fn broken_promise(trace: &Trace) -> Option<String> {
     })
 }
 
-/// What is true of every run: bounds, order of time, causes before effects, no dangling index.
+/// Checks the invariants of every run: limits, time order, causes before effects, and valid
+/// indexes.
 pub fn sound(trace: &Trace) -> Result<(), String> {
     let events = trace.records.len() as u32;
     let check = |holds: bool, what: &str, at: usize| match holds {
@@ -211,7 +212,7 @@ pub fn sound(trace: &Trace) -> Result<(), String> {
         false => Err(format!("{what} (at {at})")),
     };
     check((1..=EVENTS_MAX).contains(&events), "a run has between 1 and EVENTS_MAX events", 0)?;
-    // The step that crosses the bound may still send to everybody, each message twice.
+    // The step that crosses the limit may still broadcast, with each message duplicated.
     let letters = 4 * EVENTS_MAX as usize + 1_000;
     check(trace.letters.len() <= letters, "messages are bounded", trace.letters.len())?;
     check(trace.acts.len() <= ACTS_MAX + 1_000, "acts are bounded", trace.acts.len())?;

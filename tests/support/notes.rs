@@ -1,5 +1,5 @@
-//! A pattern that has nothing but rows of cells and logical clocks: stations write to each other,
-//! every step of theirs is counted, and a user in between counts nothing.
+//! A minimal pattern for testing rows of cells and logical clocks. Stations write to each other and
+//! count every step. A user between them keeps no clock.
 //!
 //! ```text
 //! S1 ──note──▶ S2        a person sees it arrive and asks S3 to write: no clock carries that
@@ -26,7 +26,7 @@ choice! {
     }
 }
 
-/// So many stations and one user, who forwards what he hears to the last station.
+/// Several stations and one user, who forwards each note to the last station.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Notes {
     stations: u16,

@@ -1,17 +1,17 @@
-//! What mail, chats, wikis and people make of a link, as a table for every test that opens links:
-//! natively and in the page.
+//! The ways in which mail clients, chats, wikis and users mangle a link. Both the native and the
+//! browser tests use this table.
 //!
-//! A form is a name, and what it makes of a whole address. Nothing here knows the crate.
+//! This module does not depend on the crate.
 #![allow(dead_code, reason = "every test uses a part of it")]
 
-/// What a form makes of an address.
+/// The name of a variant, and the function that applies it to a whole address.
 pub type Form = (&'static str, fn(&str) -> String);
 
-/// A link as somebody shares it: parameters, interventions, a moment; its digest is put after it.
+/// A typical shared link with parameters, interventions and a playhead. Tests append its digest.
 pub const SHARED: &str = "/quorum?n=4&r=1&w=2&loss=5%25&\
                           do=6ms.write.A.penicillin~12ms.crash.D~40ms.restart.D~45ms.read.B&at=9";
 
-/// Changes to the link that stands in an address: they may be opened in a page, too.
+/// Changes within the address. The page can open these too.
 pub const WITHIN: &[Form] = &[
     ("~ encoded", |link| link.replace('~', "%7E")),
     ("~ encoded in lower case", |link| link.replace('~', "%7e")),
@@ -45,7 +45,7 @@ pub const WITHIN: &[Form] = &[
     ("the end cut off", |link| link[..link.len() - 5].to_string()),
 ];
 
-/// Changes round an address, for who reads a text: the native command.
+/// Changes around the address, which only the native command sees.
 pub const AROUND: &[Form] = &[
     ("as it is", str::to_string),
     ("in brackets", |link| format!("({link})")),
@@ -84,7 +84,7 @@ fn encoded(text: &str, signs: &str) -> String {
     text.chars().map(one).collect()
 }
 
-/// `text` in lines of `columns` letters.
+/// Wraps `text` at `columns` characters.
 fn broken(text: &str, columns: usize, by: &str) -> String {
     let chars: Vec<char> = text.chars().collect();
     let lines: Vec<String> = chars.chunks(columns).map(|line| line.iter().collect()).collect();

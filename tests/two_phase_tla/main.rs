@@ -1,4 +1,4 @@
-//! The engine's own handlers, seen through the eyes of Lamport's TwoPhase.tla.
+//! Checks that the engine's handlers refine Lamport's TwoPhase.tla.
 //!
 //! ```text
 //!  engine: Desk, Banks, messages ──handlers──▶ engine
@@ -34,8 +34,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 
 const T1: Tx = Tx(1);
 
-/// The engine: every node, what has been said, and whose votes have arrived. The last is what the
-/// coordinator remembers as long as it is open, and a specification even longer.
+/// The engine's state: every node, the messages sent, and the votes received. The coordinator keeps
+/// the votes only while the transaction is open, but the specification keeps them afterward.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Engine {
     nodes: Vec<Node>,
@@ -57,7 +57,7 @@ impl Model {
         Model { protocol: TwoPhaseCommit { variant, participants: n, ..defaults } }
     }
 
-    /// One step of a handler: what was sent, and the forced writes asked for.
+    /// Runs one handler, and returns the messages and forced writes that it requested.
     fn step(
         &self,
         node: &mut Node,
@@ -108,7 +108,7 @@ impl Model {
         };
         let (from, amount) = (NodeId(1), 100);
         let command = match n {
-            // One account alone has nowhere to send money to; it can be looked at.
+            // A single account cannot transfer money, so audit it instead.
             1 => Command::Audit,
             _ => Command::Share { from, amount },
         };
@@ -123,7 +123,7 @@ impl Model {
         desk.deals.get(&T1).map(|deal| deal.phase)
     }
 
-    /// What TwoPhase sees of it.
+    /// The refinement mapping from the engine's state to that of TwoPhase.
     fn seen(engine: &Engine) -> State {
         let desk = engine.nodes[0].desk().expect("the coordinator");
         let of = |decision| match decision {
@@ -158,7 +158,7 @@ impl Model {
         State { rm: rm.collect(), tm, prepared: engine.heard.clone(), msgs }
     }
 
-    /// Keeps what was sent, as far as TwoPhase knows of it: it has no NO and no ACK.
+    /// Records the sent messages that TwoPhase models. It has no NO and no ACK.
     fn post(engine: &mut Engine, from: NodeId, sent: Vec<(NodeId, Message)>) {
         for (_, message) in sent {
             match message {
@@ -173,7 +173,7 @@ impl Model {
         }
     }
 
-    /// Everything that may happen next: every enabled handler of the engine.
+    /// Returns the successor states, one for each enabled handler.
     fn next(&self, engine: &Engine) -> Vec<Engine> {
         let mut all = Vec::new();
         let mut step = |id: NodeId, input: Input<TwoPhaseCommit>| {
@@ -187,7 +187,8 @@ impl Model {
             let bank = engine.nodes[rm.index()].bank().expect("a participant");
             if !bank.done.contains_key(&T1) && !bank.held.contains_key(&T1) {
                 step(*rm, heard(COORDINATOR, prepare));
-                // It aborts on its own: there is not enough money for what it is asked.
+                // A spontaneous abort is modeled as a request for more money than the account
+                // holds.
                 let Message::Prepare { tx, peers, .. } = prepare.clone() else { unreachable!() };
                 let change = -self.protocol.balance - 1;
                 step(*rm, heard(COORDINATOR, &Message::Prepare { tx, change, peers }));
@@ -211,7 +212,7 @@ impl Model {
         all
     }
 
-    /// A vote arrives. The COMMIT record that the last one brings about is not durable at once.
+    /// Delivers a vote. The COMMIT record that the last vote triggers is not yet durable.
     fn vote_arrives(&self, engine: &Engine, rm: NodeId, yes: &Message) -> Engine {
         let mut after = engine.clone();
         let input = Input::Message { from: rm, message: yes.clone() };
@@ -222,8 +223,8 @@ impl Model {
         after
     }
 
-    /// The COMMIT record is lost before it is durable. The coordinator knows nothing, and says so
-    /// to whoever asks.
+    /// Loses the COMMIT record before it is durable. The coordinator then has no record, and
+    /// presumes abort when asked.
     fn record_is_lost(&self, engine: &Engine) -> Engine {
         let mut after = engine.clone();
         after.nodes[0] = self.protocol.boot(COORDINATOR, Some(&engine.nodes[0]));
@@ -236,8 +237,8 @@ impl Model {
         after
     }
 
-    /// Every state that TwoPhase sees, with the level at which it is first seen; and every pair
-    /// of states that one step of the engine leads from and to.
+    /// Returns every mapped state with the depth at which it is first reached, and every transition
+    /// between mapped states.
     fn explore(&self) -> (BTreeMap<State, u32>, BTreeSet<(State, State)>) {
         let start = self.start();
         let mut levels = BTreeMap::from([(Self::seen(&start), 1)]);
@@ -293,7 +294,7 @@ fn the_handlers_reach_exactly_the_states_of_two_phase() {
     }
 }
 
-/// TwoPhase implements TCommit: what the resource managers do is a transaction commit.
+/// TwoPhase implements TCommit, so the resource managers' states must also satisfy TCommit.
 #[test]
 fn the_handlers_do_transaction_commit() {
     for variant in VARIANTS {

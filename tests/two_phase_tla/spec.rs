@@ -1,7 +1,7 @@
 //! Lamport's TwoPhase.tla and TCommit.tla (tlaplus/Examples), action by action.
 //!
-//! The specifications say what may happen; the engine says what does. Here they are a yardstick:
-//! states reached by the engine's handlers are looked up among the states that these reach.
+//! The specifications serve as the oracle: every state that the engine's handlers reach must be
+//! reachable in them.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -115,7 +115,7 @@ pub fn next(state: &State) -> Vec<State> {
     all
 }
 
-/// `TCNext` of TCommit: what transaction commit is, whoever brings it about.
+/// `TCNext` of TCommit, the abstract specification of transaction commit.
 pub fn commit_next(rm: &[Rm]) -> Vec<Vec<Rm>> {
     let can_commit = rm.iter().all(|rm| matches!(rm, Rm::Prepared | Rm::Committed));
     let not_committed = rm.iter().all(|rm| *rm != Rm::Committed);

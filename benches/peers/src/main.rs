@@ -1,12 +1,12 @@
-//! Measures the engine beside others that answer the same questions, in one run and in turns.
+//! Benchmarks the engine against other tools that answer the same questions.
 //!
 //! ```text
 //! two_phase_states_per_s 49602.1 51234.5 …        one line per figure: its name, then every sample
 //! ```
 //!
-//! `cargo run --release --package peers` prints these lines; `cargo xtask bench` makes rows of its
-//! table of them. What is compared takes turns, so that what slows the machine down slows both, and
-//! the figure to trust is the ratio: one sample of it for each round.
+//! `cargo run --release --package peers` prints the results, and `cargo xtask bench` adds them to
+//! its table. The implementations alternate so that load affects them equally. The reliable figure
+//! is their ratio, which is sampled once per round.
 
 mod staleness;
 mod two_phase;
@@ -20,7 +20,7 @@ use two_phase::{checker, stateright};
 const ROUNDS: usize = 7;
 /// 50,816 states: about a second for either checker.
 const MANAGERS: u16 = 6;
-/// 288 states, so often that a clock can tell.
+/// 288 states, repeated often enough to be timed.
 const SMALL: u16 = 3;
 const SMALL_TIMES: u32 = 100;
 /// Less than a second each.
@@ -33,7 +33,7 @@ fn main() {
     read();
 }
 
-/// Distinct states of two-phase commit a second.
+/// Measures distinct states of two-phase commit per second.
 fn check() {
     assert_eq!(checker::explore(MANAGERS), stateright::explore(MANAGERS), "they are the same");
     let [ours, theirs] =
@@ -48,7 +48,7 @@ fn check() {
     line("two_phase_small_per_stateright", &ratios(&ours, &theirs));
 }
 
-/// Reads after a write a second, and the share of them that is fresh.
+/// Measures read-after-write trials per second, and the share of fresh reads.
 fn read() {
     let all = [by_loop(TRIALS_OF_LOOP), by_model(TRIALS_OF_MODEL), by_engine(RUNS_OF_ENGINE)];
     assert!(all.iter().all(|reads| reads.agree(&all[0])), "they disagree: {all:?}");
@@ -65,12 +65,13 @@ fn read() {
     line("fresh_engine_per_loop", &ratios(&engine, &plain));
 }
 
-/// Asks for so many reads. The compiler must not know that it has the answer already.
+/// Runs `all` reads. `black_box` keeps the compiler from reusing an earlier result.
 fn again(way: fn(u32) -> Reads, all: u32) -> u32 {
     black_box(way(black_box(all))).all
 }
 
-/// How many things each of these does a second, in every round. They say how many they did.
+/// Runs the functions in alternation and returns their rates per second in every round. Each
+/// function returns the number of items that it processed.
 fn in_turns<const WAYS: usize>(ways: [fn() -> u32; WAYS]) -> [[f64; ROUNDS]; WAYS] {
     let mut rates = [[0.0; ROUNDS]; WAYS];
     for round in 0..ROUNDS {

@@ -1,13 +1,14 @@
-//! How often a read right after a write sees it: by a loop, by the product's model, by its engine.
+//! Computes how often a read sees the write just before it, in three ways: with a plain loop, with
+//! the product's model, and with its engine.
 //!
 //! ```text
 //!  write ──W──▶ replica ──A──▶ saved, when W of N have acknowledged it
 //!  read  ──R──▶ replica ──S──▶ answered by the first R of N; fresh, if the write came there before
 //! ```
 //!
-//! The question is that of Probabilistically Bounded Staleness (Bailis and others 2012), whose WARS
-//! model is this loop: four delays for each replica, sorted. The engine runs the whole protocol
-//! instead, with its messages, its history and its properties, and answers much else besides.
+//! This is Probabilistically Bounded Staleness (Bailis et al. 2012). The loop is its WARS model:
+//! four delays per replica, sorted. The engine runs the whole protocol instead, with messages,
+//! history and properties, and computes much more than this one figure.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -22,7 +23,7 @@ const N: usize = 3;
 const R: usize = 1;
 const W: usize = 1;
 
-/// How many of so many reads were fresh.
+/// The number of fresh reads among all reads.
 #[derive(Copy, Clone, Debug)]
 pub struct Reads {
     pub fresh: f64,
@@ -34,7 +35,7 @@ impl Reads {
         self.fresh / f64::from(self.all)
     }
 
-    /// Whether chance alone may tell the two shares apart: by at most four standard errors.
+    /// Whether the two shares differ by at most four standard errors.
     pub fn agree(&self, other: &Reads) -> bool {
         let (one, two) = (f64::from(self.all), f64::from(other.all));
         let both = (self.fresh + other.fresh) / (one + two);
@@ -43,7 +44,7 @@ impl Reads {
     }
 }
 
-/// The quickest way to the answer: delays in units of their mean, and nothing but the question.
+/// The fastest method: samples only the delays, in units of their mean.
 pub fn by_loop(all: u32) -> Reads {
     let mut chance = Chance(1);
     let mut fresh = 0;
@@ -62,13 +63,13 @@ pub fn by_loop(all: u32) -> Reads {
     Reads { fresh: f64::from(fresh), all }
 }
 
-/// What the page shows as theory, which has the mean latencies, too.
+/// Uses the model that the page shows as theory, which also computes mean latencies.
 pub fn by_model(all: u32) -> Reads {
     let quorum = Quorum::new(&Quorum::params().resolve(&Link::parse(LINK).params).0);
     Reads { fresh: wars_means(&quorum, quorum.after, all).fresh * f64::from(all), all }
 }
 
-/// As a survey does it: a run for every seed.
+/// Uses one simulated run per seed, as a survey does.
 pub fn by_engine(all: u32) -> Reads {
     let (catalog, link) = (catalog(), Link::parse(LINK));
     let lesson = catalog.get(&link.pattern).expect("a pattern of this name");
@@ -81,7 +82,7 @@ pub fn by_engine(all: u32) -> Reads {
     Reads { fresh, all }
 }
 
-/// SplitMix64 (Steele, Lea, Flood 2014): a few instructions for a number.
+/// SplitMix64 (Steele, Lea, Flood 2014), which needs only a few instructions per number.
 struct Chance(u64);
 
 impl Chance {

@@ -8,18 +8,18 @@
 //!  transaction manager  Init ─▶ Committed │ Aborted             may abort until it commits
 //! ```
 //!
-//! Nothing fails and nothing takes time, so it is the checkers that are measured.
+//! The model has no failures and no time, so the benchmark measures only the checkers.
 
 pub mod checker;
 pub mod stateright;
 
-/// The specification for so many resource managers; the constant RM.
+/// The specification. `managers` is the size of the constant RM.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TwoPhase {
     pub managers: u16,
 }
 
-/// What a resource manager has come to: rmState.
+/// The state of a resource manager: rmState.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Rm {
     Working,
@@ -28,7 +28,7 @@ pub enum Rm {
     Aborted,
 }
 
-/// What the transaction manager has come to: tmState.
+/// The state of the transaction manager: tmState.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Tm {
     Init,
@@ -36,16 +36,16 @@ pub enum Tm {
     Aborted,
 }
 
-/// What a checker has found: the same by whichever it was.
+/// The size of the state graph, on which both checkers must agree.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Graph {
     /// Distinct states.
     pub states: u32,
-    /// How many states the longest of the shortest ways passes, the first among them.
+    /// Number of states on the longest shortest path, including the initial state.
     pub levels: u32,
 }
 
-/// TCConsistent: nobody has aborted what somebody else has committed.
+/// TCConsistent: no resource manager has aborted while another has committed.
 fn is_consistent(rms: impl Iterator<Item = Rm> + Clone) -> bool {
     let some = |state| rms.clone().any(|rm| rm == state);
     !(some(Rm::Aborted) && some(Rm::Committed))
@@ -55,7 +55,7 @@ fn is_consistent(rms: impl Iterator<Item = Rm> + Clone) -> bool {
 mod tests {
     use super::{Graph, checker, stateright};
 
-    /// As TLC counts them.
+    /// The expected counts are those of TLC.
     #[test]
     fn both_checkers_find_the_same_states() {
         for (managers, states, levels) in [(1, 12, 5), (2, 56, 8), (3, 288, 11), (5, 8_832, 17)] {

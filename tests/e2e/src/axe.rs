@@ -1,4 +1,4 @@
-//! axe-core: the rules of WCAG that a program can check, checked in the page as it is right now.
+//! Runs axe-core's automated WCAG checks on the current state of the page.
 
 use std::env;
 use std::fs;
@@ -7,14 +7,15 @@ use serde_json::Value;
 
 use crate::page::Page;
 
-/// Runs in the page: one line for every element that breaks a rule.
+/// A script that returns one line per element that violates a rule.
 const RUN: &str = include_str!("axe.js");
 
 impl Page {
-    /// What breaks a rule of WCAG 2.x A or AA or axe's best practice: the rule, the element, why.
+    /// Returns the violations of WCAG 2.x A and AA and of axe's best practices, each with its rule,
+    /// element and reason.
     ///
-    /// The variable AXE names the script, `axe.min.js`; `cargo xtask test` installs it and sets it.
-    /// Where there is no npm to install it, it sets AXE to `none`, and nothing is found.
+    /// The variable AXE is the path of `axe.min.js`. `cargo xtask test` installs the script and
+    /// sets the variable. Without npm it sets AXE to `none`, which skips the checks.
     #[track_caller]
     pub fn axe(&self) -> Vec<String> {
         const HOW: &str = "run `cargo xtask test e2e`, or set AXE to the path of axe.min.js";

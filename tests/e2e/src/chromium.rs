@@ -1,4 +1,4 @@
-//! What is particular to Chromium: nearly everything goes through its DevTools protocol.
+//! Chromium-specific code, which mostly uses the DevTools protocol.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -24,7 +24,7 @@ pub fn complete(all: &mut Capabilities, profile: &Path) {
     all.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "SEVERE" }));
 }
 
-/// A command of the DevTools protocol.
+/// Sends a DevTools protocol command.
 pub fn cdp(driver: &Driver, method: &str, params: Value) -> Result<Value, CmdError> {
     driver.vendor_command("goog/cdp/execute", json!({ "cmd": method, "params": params }))
 }
@@ -32,7 +32,7 @@ pub fn cdp(driver: &Driver, method: &str, params: Value) -> Result<Value, CmdErr
 pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
     let run = |method, params| cdp(driver, method, params).map(drop).map_err(explain);
     if let Some((width, height)) = device.size {
-        // A zoomed desk is narrow too, and no phone.
+        // A zoomed desktop window is narrow too, but is not a phone.
         let mobile = width < PHONE_WIDTH && device.scale == 1.0;
         let size = json!({ "width": width, "height": height,
             "deviceScaleFactor": device.scale, "mobile": mobile });
@@ -44,7 +44,7 @@ pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
     run("Emulation.setEmulatedMedia", media)
 }
 
-/// The messages of level SEVERE: exceptions, files refused or missing.
+/// Returns the console messages of level SEVERE: exceptions, and blocked or missing files.
 pub fn console_errors(driver: &Driver) -> Result<Vec<String>, CmdError> {
     let entries = driver.vendor_command("se/log", json!({ "type": "browser" }))?;
     let message = |entry: &Value| entry["message"].as_str().unwrap_or_default().to_owned();

@@ -1,4 +1,4 @@
-//! One driver process and the browser session it runs; both end with the value.
+//! A WebDriver process and its browser session. Both end on drop.
 //!
 //! ```text
 //!            Driver                one process, one session, what both browsers understand alike
@@ -35,7 +35,7 @@ pub enum Browser {
 }
 
 impl Browser {
-    /// The one that the environment asks for by E2E_BROWSER; Chromium if it says nothing.
+    /// Returns the browser that E2E_BROWSER names. The default is Chromium.
     pub fn chosen() -> Result<Self, String> {
         match env::var("E2E_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Self::Chromium),
@@ -44,7 +44,8 @@ impl Browser {
         }
     }
 
-    /// The driver's program: the variable that may name it, its name, and what to do without it.
+    /// Returns the environment variable that can name the driver, its executable, and a hint for
+    /// when it is missing.
     fn program(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Self::Chromium => (
@@ -69,10 +70,10 @@ pub enum ColorScheme {
     Dark,
 }
 
-/// The device that the browser pretends to be.
+/// The device that the browser emulates.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Device {
-    /// CSS pixels; `None` is the window as it opened.
+    /// The viewport in CSS pixels. `None` keeps the initial window size.
     pub size: Option<(u32, u32)>,
     /// Device pixels in a CSS pixel.
     pub scale: f64,
@@ -84,7 +85,7 @@ pub struct Device {
 
 const AS_OPENED: Device = Device { size: None, scale: 1.0, medium: "screen", features: Vec::new() };
 
-/// So often a driver is started before it is given up.
+/// Maximum number of attempts to start a driver.
 const STARTS: u32 = 3;
 
 pub struct Driver {
@@ -107,7 +108,7 @@ impl Driver {
         let device = RefCell::new(AS_OPENED);
         // From here on, dropping the value cleans up.
         let mut driver = Self { browser, process, profile, runtime, client: None, device };
-        // Read on: a driver that cannot write any more stands still, and so does its browser.
+        // Drain stdout, because a full pipe would block the driver and its browser.
         thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
         driver.client = Some(driver.open_session(port)?);
         if browser == Browser::Firefox {
@@ -134,7 +135,7 @@ impl Driver {
         })
     }
 
-    /// Leaves one new tab, with no key held, nothing pretended and nothing in the console.
+    /// Resets the browser to one new tab, with no keys held, no emulation and an empty console.
     pub fn renew(&self) -> Result<(), String> {
         let client = self.client();
         let replaced = self.block_on(async {
@@ -160,7 +161,7 @@ impl Driver {
         self.runtime.block_on(future)
     }
 
-    /// Pretends to be a device that differs from the one so far in what `change` changes.
+    /// Applies `change` to the emulated device.
     pub fn pretend(&self, change: impl FnOnce(&mut Device)) -> Result<(), String> {
         let mut device = self.device.borrow_mut();
         change(&mut device);
@@ -170,7 +171,7 @@ impl Driver {
         }
     }
 
-    /// Firefox forgets some of it when it opens another document.
+    /// Reapplies the emulation, because Firefox loses part of it when it opens another document.
     pub fn pretend_on(&self) -> Result<(), String> {
         match self.browser {
             Browser::Chromium => Ok(()),
@@ -178,7 +179,7 @@ impl Driver {
         }
     }
 
-    /// The errors of the console since last asked.
+    /// Returns the console errors since the last call.
     pub fn console_errors(&self) -> Result<Vec<String>, CmdError> {
         match self.browser {
             Browser::Chromium => chromium::console_errors(self),
@@ -186,7 +187,7 @@ impl Driver {
         }
     }
 
-    /// A command that this driver has beyond the WebDriver standard.
+    /// Sends a vendor-specific command that is not in the WebDriver standard.
     pub fn vendor_command(&self, path: &'static str, body: Value) -> Result<Value, CmdError> {
         self.block_on(self.client().issue_cmd(VendorCommand { path, body }))
     }
@@ -194,7 +195,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Ending the session ends the browser, which killing the driver alone would leave behind.
+        // Close the session first, because killing only the driver would leave the browser running.
         if let Some(client) = self.client.take() {
             let close =
                 async { tokio::time::timeout(Duration::from_secs(10), client.close()).await };
@@ -206,7 +207,7 @@ impl Drop for Driver {
     }
 }
 
-/// The first line of the driver's message; the others are its own stack.
+/// Returns the first line of the driver's message. The rest is the driver's stack trace.
 pub fn explain(error: CmdError) -> String {
     let text = error.to_string();
     text.lines().next().unwrap_or_default().to_owned()
@@ -228,8 +229,8 @@ fn spawn(browser: Browser, profile: &Path) -> Result<(Child, BufReader<ChildStdo
     Ok((process, BufReader::new(stdout)))
 }
 
-/// A driver that listens, and its port. On a busy machine one in hundreds ends at once, and the
-/// next one does not.
+/// Starts a driver and returns it with its port. Retries, because on a busy machine about one start
+/// in hundreds exits immediately.
 fn announced(
     browser: Browser,
     profile: &Path,
@@ -245,7 +246,8 @@ fn announced(
     Err(format!("{} ended {STARTS} times without naming its port.", browser.program().1))
 }
 
-/// A driver picks a free port itself, which no two processes can both believe to be free.
+/// Reads the port from the driver's output. The driver picks it, so two processes cannot race for
+/// the same free port.
 fn port_announced(stdout: &mut impl BufRead) -> Option<u16> {
     stdout.lines().map_while(Result::ok).find_map(|line| port_in(&line))
 }

@@ -1,5 +1,5 @@
-//! What is particular to Firefox: it has no DevTools protocol, but geckodriver runs scripts with
-//! the privileges of the browser itself, and those can do the same.
+//! Firefox-specific code. Firefox has no DevTools protocol, so this uses privileged scripts that
+//! geckodriver runs in the browser itself.
 
 use std::env;
 use std::path::PathBuf;
@@ -19,7 +19,7 @@ pub const DRIVER_ARGS: [&str; 2] = ["--allow-system-access", "--websocket-port=0
 const LISTEN: &str = include_str!("firefox/listen.js");
 const ERRORS: &str = include_str!("firefox/errors.js");
 const PRETEND: &str = include_str!("firefox/pretend.js");
-/// What the page was told and could not get, in the document shown now.
+/// A script that lists the resources that the current document failed to load.
 const NOT_FOUND: &str = "return performance.getEntriesByType('resource')
     .filter((file) => file.responseStatus >= 400)
     .map((file) => `${file.name} - the server answered ${file.responseStatus}`)";
@@ -31,14 +31,14 @@ pub fn complete(all: &mut Capabilities) {
     }
 }
 
-/// Listens to the console from now on.
+/// Starts recording the console.
 pub fn prepare(driver: &Driver) -> Result<(), CmdError> {
     privileged(driver, LISTEN, Vec::new()).map(drop)
 }
 
 pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
     let mut prefs = serde_json::Map::new();
-    // Firefox knows them as numbers in its settings, where 0 is light, or as usual.
+    // Firefox stores these features as numeric preferences, where 0 means light or the default.
     for name in ["ui.systemUsesDarkTheme", "ui.prefersReducedMotion"] {
         prefs.insert(name.to_owned(), json!(0));
     }
@@ -59,7 +59,7 @@ pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
     wait_for_size(driver, device.size)
 }
 
-/// The page learns of its size some frames later.
+/// Waits for the new size, which the page sees only a few frames later.
 fn wait_for_size(driver: &Driver, size: Option<(u32, u32)>) -> Result<(), String> {
     let Some((width, height)) = size else { return Ok(()) };
     let script = "return [innerWidth, innerHeight]";
@@ -74,8 +74,8 @@ fn wait_for_size(driver: &Driver, size: Option<(u32, u32)>) -> Result<(), String
     Err(format!("Firefox does not become {width} by {height} pixels large"))
 }
 
-/// Uncaught errors, rejections, scripts not loaded or refused, what the page says by
-/// `console.error`; and, of the document shown now, files that the host does not have.
+/// Returns uncaught errors, rejections, missing or blocked scripts, `console.error` output, and the
+/// files that the current document failed to load.
 pub fn console_errors(driver: &Driver) -> Result<Vec<String>, CmdError> {
     let said = privileged(driver, ERRORS, Vec::new())?;
     let missing = driver.block_on(driver.client().execute(NOT_FOUND, Vec::new()))?;

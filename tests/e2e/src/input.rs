@@ -1,4 +1,4 @@
-//! Keys, mouse and wheel: what a reader does with their hands.
+//! Keyboard, mouse and wheel input.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use fantoccini::key::Key;
 
 use crate::page::Page;
 
-/// A drag is a press, so many moves, and a release.
+/// Number of moves between the press and the release of a drag.
 const DRAG_MOVES: u32 = 8;
 const DRAG_MOVE: Duration = Duration::from_millis(16);
 
@@ -22,7 +22,7 @@ impl Page {
         self.keys(&format!("press {value:?}"), &[(value, true), (value, false)]);
     }
 
-    /// The same while another key is held down, such as [`crate::Key::Shift`].
+    /// Presses a key while a modifier such as [`crate::Key::Shift`] is held down.
     #[track_caller]
     pub fn press_with(&self, modifier: Key, key: impl Into<char>) {
         let (modifier, value) = (modifier.into(), key.into());
@@ -86,7 +86,7 @@ impl Page {
         self.mouse(&format!("click `{css}`"), &press);
     }
 
-    /// Turns the wheel over the middle of an element by so many pixels.
+    /// Scrolls the wheel over the middle of an element by the given number of pixels.
     #[track_caller]
     pub fn wheel(&self, css: &str, delta_x: i64, delta_y: i64) {
         let (x, y) = self.centre(css);
@@ -103,7 +103,7 @@ impl Page {
         });
     }
 
-    /// The same with a key held down, such as [`crate::Key::Control`].
+    /// Scrolls the wheel while a modifier such as [`crate::Key::Control`] is held down.
     #[track_caller]
     pub fn wheel_with(&self, modifier: Key, css: &str, delta_x: i64, delta_y: i64) {
         let modifier = modifier.into();
@@ -124,7 +124,7 @@ impl Page {
         (side(0), side(1), side(2), side(3))
     }
 
-    /// The middle of an element, which is brought into the viewport first.
+    /// Scrolls an element into view and returns its center.
     #[track_caller]
     pub fn centre(&self, css: &str) -> (f64, f64) {
         self.wait_for(css);

@@ -1,8 +1,8 @@
 //! End-to-end harness: the built page on a static host, opened in a real browser.
 //!
-//! A test is a plain function: it opens a [`Page`], acts as a reader would, and asserts. Each page
-//! has its own server, origin and tab, so tests leave each other nothing and may run in parallel.
-//! The browser is the one that E2E_BROWSER names, `chromium` or `firefox`.
+//! A test is a plain function: it opens a [`Page`], acts as a user would, and asserts. Each page
+//! has its own server, origin and tab, so tests share no state and can run in parallel. E2E_BROWSER
+//! selects the browser: `chromium` or `firefox`.
 
 mod axe;
 mod chromium;
@@ -27,7 +27,7 @@ pub fn dist_folder() -> PathBuf {
     env::var_os("E2E_DIST").map_or_else(|| workspace().join("dist"), PathBuf::from)
 }
 
-/// Asked at run time: a path compiled in would outlive the clone it was compiled in.
+/// Resolved at run time, because a compiled-in path could refer to a clone that no longer exists.
 fn workspace() -> PathBuf {
     let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from).unwrap_or_default();
     package.ancestors().nth(2).unwrap_or(&package).to_owned()

@@ -1,4 +1,4 @@
-//! What a reader can do with the page, as blocking calls that wait for it and fail with a sentence.
+//! User actions on the page, as blocking calls that wait for it and fail with a clear message.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,7 +21,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(90);
 const DESKTOP: (u32, u32) = (1440, 900);
 const POLL: Duration = Duration::from_millis(40);
 
-/// The page in a browser that it has to itself.
+/// The page, in a browser that no other test is using.
 ///
 /// Calls that name an element by CSS selector take the first that matches and wait for one to
 /// appear. Calls that read or act first wait until the page has rendered all earlier input.
@@ -52,23 +52,23 @@ impl Page {
         }
     }
 
-    /// Starts a browser that shows nothing yet: for programs, and to set the viewport beforehand.
+    /// Starts a browser without loading the page. Used by tools, and to set the viewport first.
     pub fn start() -> Result<Self, String> {
         Self::start_at(crate::dist_folder())
     }
 
-    /// The same for the page of another folder.
+    /// Like `start`, but serves the page from `folder`.
     pub fn start_at(folder: PathBuf) -> Result<Self, String> {
         let server = StaticServer::start(folder)?;
         Ok(Self { driver: Lent::take()?, server })
     }
 
-    /// The browser it is in.
+    /// Returns the browser that shows the page.
     pub fn browser(&self) -> Browser {
         self.driver.browser
     }
 
-    /// Loads the page anew at this link, as somebody does who was sent it.
+    /// Loads the page from scratch at this link.
     #[track_caller]
     pub fn visit(&self, link: &str) {
         self.visit_url(&(self.server.url() + link));
@@ -77,14 +77,15 @@ impl Page {
     /// Loads an absolute address, for tests that run a server of their own.
     #[track_caller]
     pub fn visit_url(&self, url: &str) {
-        // From another document: a change of the fragment alone would not load anything.
+        // Go through another document, because changing only the fragment would not reload the
+        // page.
         self.once("leave the page", async |client| client.goto("about:blank").await);
         self.once(&format!("open `{url}`"), async |client| client.goto(url).await);
         self.pretend_on();
         self.wait_loaded();
     }
 
-    /// From here on every call is about the first frame in the page.
+    /// Directs all later calls to the first frame in the page.
     #[track_caller]
     pub fn enter_frame(&self) {
         self.once("enter a frame", async |client| client.enter_frame(0).await);
@@ -111,7 +112,7 @@ impl Page {
         self.once("go forward", async |client| client.forward().await);
     }
 
-    /// The address from its `#` on.
+    /// Returns the URL's fragment, including the `#`.
     #[track_caller]
     pub fn link(&self) -> String {
         let hash = self.exec("return location.hash");
@@ -140,7 +141,7 @@ impl Page {
         });
     }
 
-    /// Waits until a JavaScript expression is truthy; `goal` is how a failure calls it.
+    /// Waits until a JavaScript expression is truthy. `goal` describes it in the failure message.
     #[track_caller]
     pub fn wait_until(&self, goal: &str, expression: &str) {
         let script = format!("return Boolean({expression})");
@@ -169,7 +170,7 @@ impl Page {
         self.with_element(&goal, css, async |element| element.prop(name).await)
     }
 
-    /// How many elements match right now.
+    /// Returns the number of elements that match now.
     #[track_caller]
     pub fn count(&self, css: &str) -> usize {
         self.wait_idle();
@@ -177,7 +178,7 @@ impl Page {
         self.once(&goal, async |client| client.find_all(Locator::Css(css)).await).len()
     }
 
-    /// Waits until exactly so many match: what was opened or changed is drawn a moment later.
+    /// Waits until exactly `count` elements match. Rendering lags slightly behind a change.
     #[track_caller]
     pub fn wait_count(&self, css: &str, count: usize) {
         self.wait_idle();
@@ -185,7 +186,7 @@ impl Page {
         self.wait_until(&format!("{count} of `{css}`"), &format!("{found} == {count}"));
     }
 
-    /// Waits until at least so many match.
+    /// Waits until at least `least` elements match.
     #[track_caller]
     pub fn wait_least(&self, css: &str, least: usize) {
         let found = format!("document.querySelectorAll({css:?}).length");
@@ -197,7 +198,7 @@ impl Page {
     pub fn click(&self, css: &str) {
         let goal = format!("click `{css}`");
         self.wait_still(css);
-        // Firefox's driver finds no place to click in a group of an SVG drawing.
+        // Firefox's driver cannot find a click point in an SVG group.
         if self.browser() == Browser::Firefox {
             let group = format!("return document.querySelector({css:?}) instanceof SVGGElement");
             if self.exec(&group) == true {
@@ -244,13 +245,13 @@ impl Page {
         succeed(&format!("run {method}"), result)
     }
 
-    /// Exactly this many CSS pixels, also those smaller than a window can be.
+    /// Sets the viewport in CSS pixels, even below the minimum size of a window.
     #[track_caller]
     pub fn set_viewport(&self, width: u32, height: u32) {
         self.set_zoomed_viewport(width, height, 1.0);
     }
 
-    /// The same of a page enlarged so many times: `width` and `height` are those it still has.
+    /// Sets the viewport of a zoomed page. `width` and `height` are the CSS pixels after zooming.
     #[track_caller]
     pub fn set_zoomed_viewport(&self, width: u32, height: u32, zoom: f64) {
         let size = Some((width, height));
@@ -296,9 +297,9 @@ impl Page {
         succeed(&format!("save {}", file.display()), self.try_screenshot(file));
     }
 
-    /// The errors of the console since this was last asked; a good page causes none. Both browsers
-    /// tell exceptions, rejections, `console.error`, refused and missing scripts. Files of another
-    /// kind that are missing, Firefox tells only of the document that it shows.
+    /// Returns the console errors since the last call. Both browsers report exceptions, rejections,
+    /// `console.error`, and blocked or missing scripts. Firefox reports other missing files only
+    /// for the current document.
     #[track_caller]
     pub fn console_errors(&self) -> Vec<String> {
         succeed("read the console", self.driver.console_errors().map_err(explain))
@@ -339,7 +340,8 @@ impl Page {
         succeed(goal, result)
     }
 
-    /// Tries again until it works: the page draws in its own time, and replaces elements.
+    /// Retries until the call succeeds, because the page renders asynchronously and replaces
+    /// elements.
     #[track_caller]
     pub(crate) fn eventually<T>(
         &self,
@@ -383,7 +385,7 @@ fn succeed<T>(goal: &str, result: Result<T, String>) -> T {
     }
 }
 
-/// Named after the test, which is what the test harness calls its thread.
+/// The file is named after the test, whose name the test harness gives to the thread.
 fn failure_file(browser: Browser) -> PathBuf {
     let thread = thread::current();
     let name = thread.name().unwrap_or("unnamed").replace("::", "-");

@@ -1,4 +1,4 @@
-//! Browsers that wait for the next page: starting one takes longer than most tests.
+//! A pool of idle browsers, because starting one takes longer than most tests.
 //!
 //! A page gets a new tab, so it has its own history and device, and an origin that no other page
 //! has had (server.rs), so it has its own storage, caches and service worker.
@@ -16,11 +16,11 @@ fn idle() -> MutexGuard<'static, Vec<Driver>> {
     IDLE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// A browser that nobody else uses as long as this value lives.
+/// Exclusive use of a browser until this value is dropped.
 pub struct Lent(Option<Driver>);
 
 impl Lent {
-    /// One that waits, or a new one.
+    /// Takes an idle browser, or starts a new one.
     pub fn take() -> Result<Self, String> {
         static AT_EXIT: Once = Once::new();
         AT_EXIT.call_once(|| assert_eq!(atexit(end_all), 0, "browsers would be left running"));
@@ -38,7 +38,7 @@ impl Deref for Lent {
     }
 }
 
-/// A browser in which something has failed ends.
+/// Returns the browser to the pool, unless the test or the reset failed.
 impl Drop for Lent {
     fn drop(&mut self) {
         if let Some(driver) = self.0.take().filter(|it| !thread::panicking() && it.renew().is_ok())
@@ -53,7 +53,7 @@ unsafe extern "C" {
     safe fn atexit(call: extern "C" fn()) -> c_int;
 }
 
-/// On a new thread, because the one that exits has lost the thread-locals that tokio needs.
+/// Uses a new thread, because the exiting one has already lost the thread-locals that tokio needs.
 extern "C" fn end_all() {
     let all = mem::take(&mut *idle());
     let _ = thread::spawn(move || drop(all)).join();

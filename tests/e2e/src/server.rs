@@ -1,7 +1,7 @@
-//! A static file host like any other: it serves a folder below some path and knows MIME types.
+//! A minimal static file server. It serves a folder under a path prefix, with MIME types.
 //!
-//! One thread and one connection for each request: whatever a browser leaves unread or keeps open,
-//! the next request is answered.
+//! Each request has its own thread and connection, so a connection that the browser leaves open or
+//! unread cannot block the next request.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
@@ -56,7 +56,7 @@ impl StaticServer {
                         return;
                     }
                     let folder = Arc::clone(&folder);
-                    // An error means that the browser hung up, which is its right.
+                    // An error only means that the browser closed the connection.
                     thread::spawn(move || stream.and_then(|stream| answer(&stream, host, &folder)));
                 }
             }
@@ -81,7 +81,8 @@ impl Drop for StaticServer {
     }
 }
 
-/// On a port that this program has not had: a browser remembers what an origin has stored.
+/// Listens on a port that this process has not used before, because browsers keep storage per
+/// origin.
 fn listen_anew() -> io::Result<(TcpListener, SocketAddr)> {
     static HAD: Mutex<Vec<SocketAddr>> = Mutex::new(Vec::new());
     let mut had = HAD.lock().unwrap_or_else(PoisonError::into_inner);

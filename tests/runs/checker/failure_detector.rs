@@ -1,7 +1,7 @@
-//! The monitor of failure detectors: what many orders of events do not break, and what few do.
+//! Model checks of the failure detector's monitor: properties that hold, and short counterexamples.
 //!
-//! Heartbeats are numbered without end, so no search is ever complete: each looks at so many
-//! states, those that fewer moves lead to first.
+//! Heartbeat numbers are unbounded, so no search is complete. Each explores a fixed number of
+//! states, breadth first.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;

@@ -36,7 +36,7 @@ fn path(explored: &Explored<Lease>, lease: &Lease) -> Vec<String> {
     violation.path.iter().map(|step| step.code(lease)).collect()
 }
 
-/// Proves it; so many distinct states.
+/// Proves `property` and returns the number of distinct states.
 #[track_caller]
 fn proves(counted: &TimedChecker<Lease>, property: &str) -> u32 {
     let explored = counted.explore(&[property]);
@@ -52,7 +52,7 @@ fn shortest(counted: &TimedChecker<Lease>, property: &str) -> Vec<String> {
     path(&counted.explore(&[property]), &counted.protocol)
 }
 
-/// A clock of A that is slower by one part per million makes the difference.
+/// Slowing the clock of A by one part per million causes a violation.
 #[test]
 fn the_bound_is_exact() {
     let with = |rate: u32| TimedChecker {
@@ -63,8 +63,8 @@ fn the_bound_is_exact() {
         [proves(&with(666_667), guarantees::ONE), proves(&with(666_667), guarantees::COVERED)];
     assert_eq!(states, [3286, 3286]);
     let path = shortest(&with(666_666), guarantees::ONE);
-    // The grant takes no time, and B's takes none when the lease has expired: for less than two
-    // microseconds both hold.
+    // Both grants are instant, and B's comes as the lease expires, so both nodes hold it for less
+    // than two microseconds.
     assert_eq!(path[0], format!("{:?}", Fault::Clock(A, 0, 666_666)));
     assert_eq!(path.iter().filter(|step| *step == "tick").count(), 6, "{path:#?}");
     assert_eq!(path.last().expect("a last"), "deliver.L-B.GRANT");
@@ -85,7 +85,7 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
         proves(&lossy, guarantees::COVERED),
     ];
     assert_eq!(found, [37_381, 1_152, 8_321, 8_321]);
-    // 75 % and 122 % are 1.63.
+    // The ratio of 122% to 75% is 1.63.
     let beyond = TimedChecker { rates: vec![(A, vec![750_000]), (L, vec![1_220_000])], ..slow };
     let path = shortest(&beyond, guarantees::ONE);
     assert_eq!(path.len(), 18, "{path:#?}");

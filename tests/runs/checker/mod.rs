@@ -1,5 +1,5 @@
-//! Every story within bounds: what the checker proves of the patterns, and the shortest runs it
-//! finds where nothing is promised. One module a pattern.
+//! Bounded model checks, with one module per pattern: proofs of the guarantees, and shortest
+//! counterexamples where there is no guarantee.
 
 mod failure_detector;
 mod lease;

@@ -1,4 +1,4 @@
-//! Quorum reads and writes: what is proved of them, and the shortest runs that go wrong.
+//! Model checks of quorum reads and writes: proofs and shortest counterexamples.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -54,8 +54,8 @@ fn meeting_quorums_never_read_stale_in_any_order_with_loss_and_duplication() {
     }
 }
 
-/// The coordinator of the second write may not have heard of the first. Its letter comes earlier,
-/// so by numbers and letters alone it would lose.
+/// The coordinator of the second write may not have seen the first. Its letter sorts earlier, so it
+/// would lose if only version numbers and clinic letters were compared.
 #[test]
 fn the_later_of_two_writes_is_read_in_any_order() {
     let story = || vec![write(B, "latex"), write(A, "iodine"), read(B)];

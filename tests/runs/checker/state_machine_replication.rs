@@ -1,4 +1,4 @@
-//! What the checker proves of Raft, over the very handlers that the page runs.
+//! Model checks of Raft, with the same handlers that the page runs.
 //!
 //! ```text
 //! three nodes   two elections, in any order of everything                no crash
@@ -8,10 +8,9 @@
 //!               Figure 8 from its (b) on: two more elections, in any order of everything
 //! ```
 //!
-//! Every promise is judged in every state. A message may be late for ever, which is the same as
-//! lost. Every timer that goes off is counted, because with each election everything begins anew.
-//! PreVote and CheckQuorum are off: they rest on time, which does not pass here, and only ever keep
-//! messages back.
+//! Every guarantee is checked in every state. A message may be delayed forever, which models loss.
+//! Timer firings are bounded, because each election starts a new term. PreVote and CheckQuorum are
+//! off: they depend on time, which this model lacks, and they only ever suppress messages.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -25,7 +24,7 @@ use patternscope::sim::{Checker, Explored, NodeId};
 
 const B: NodeId = NodeId(1);
 
-/// So many timers may go off.
+/// Returns a checker in which up to `timeouts` timers may fire.
 fn checker(query: &str, timeouts: u8, commands: Vec<(NodeId, Command)>) -> Checker<Raft> {
     let base = "nodes=3&sensors=1&workload=idle&prevote=off&check_quorum=off&snapshot=off";
     let link = Link::parse(&format!("state-machine-replication?{base}&{query}"));
@@ -34,13 +33,13 @@ fn checker(query: &str, timeouts: u8, commands: Vec<(NodeId, Command)>) -> Check
     Checker { timeouts, ..Checker::new(Raft::new(&values), commands) }
 }
 
-/// Every promise holds in every state; so many there are.
+/// Asserts that every guarantee holds, in exactly `states` states.
 #[track_caller]
 fn proves(checker: &Checker<Raft>, states: u32) -> Explored<Raft> {
     keeps(checker, &[], states)
 }
 
-/// These promises hold in every state.
+/// Asserts that these guarantees hold in every state.
 #[track_caller]
 fn keeps(checker: &Checker<Raft>, promises: &[&str], states: u32) -> Explored<Raft> {
     let explored = checker.explore(promises);
@@ -77,13 +76,15 @@ fn an_alert_in_any_order_of_messages() {
 fn a_log_that_is_lost_and_a_node_that_is_repaired() {
     let commands = vec![(B, Command::Damage), (B, Command::Repair)];
     let calm = checker("force=off", 1, commands);
-    // That a majority has on disk what was committed is no promise when a disk breaks.
+    // Once a disk is damaged, committed entries are no longer guaranteed to be on a majority of
+    // disks.
     let all = [ONE_LEADER, ONE_VOTE, COMPLETE, FORWARD, MATCHING, SAME, IN_ORDER];
     keeps(&Checker { crashes: 1, restarts: 1, ..calm }, &all, 45_625);
 }
 
-/// From where the figure has two leaders whose entries reached nobody. With the rule that the
-/// figure is about, no entry that was committed is lost; `tests/checks.rs` shows how without it.
+/// Starts where the figure has two leaders whose entries reached no other node. With the figure's
+/// commit rule, no committed entry is lost. `tests/runs/checks.rs` has the counterexample without
+/// it.
 #[test]
 fn figure_8_from_its_b_on() {
     let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
@@ -92,8 +93,7 @@ fn figure_8_from_its_b_on() {
     keeps(&Checker { opening, ..calm }, &[COMPLETE, SAME], 724_246);
 }
 
-/// Nothing is proved by a model in which nothing can break: the same search finds what a missing
-/// rule breaks, and by which moves.
+/// Guards against a vacuous model: the same search finds a counterexample when a rule is missing.
 #[test]
 fn without_comparing_logs_a_committed_entry_is_lost() {
     let checker = checker("force=off&mistake=no-check", 2, Vec::new());

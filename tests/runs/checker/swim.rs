@@ -1,8 +1,8 @@
-//! What the checker proves of SWIM, over the very handlers that the page runs.
+//! Model checks of SWIM, with the same handlers that the page runs.
 //!
-//! Three members, every order of messages and timers, every order in which chance lets them probe.
-//! Time is out of the picture: a suspicion may end at any moment, so whatever a false death leads
-//! to is among the stories. What is bounded is the number of periods that each member begins.
+//! Three members, with every order of messages, timers and probe targets. Time is not modeled: a
+//! suspicion may expire at any moment, so the search covers all consequences of a false positive.
+//! The number of protocol periods per member is bounded.
 //!
 //! ```text
 //! to refute   gossip   periods   crashes
@@ -20,7 +20,7 @@ use patternscope::patterns::failure_detector::swim::guarantees::{
 };
 use patternscope::sim::{Checker, Explored, Mail};
 
-/// What is promised whatever happens.
+/// The unconditional guarantees.
 const SAFE: [&str; 5] = [OWNER, SUICIDE, FORWARD, REFUTES, LIVES];
 
 fn checker(query: &str) -> Checker<FailureDetector> {
@@ -35,7 +35,7 @@ fn words(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Ve
     violation.path.iter().map(|step| step.words(protocol)).collect()
 }
 
-/// Every story within the bounds, and exactly so many states.
+/// Asserts that the guarantees hold within the bounds, in exactly `states` states.
 #[track_caller]
 fn proves(checker: &Checker<FailureDetector>, states: u32) {
     let explored = checker.explore(&SAFE);
@@ -56,8 +56,8 @@ fn a_period_with_suspicions_and_refutations_is_safe() {
     proves(&checker("periods=1&k=0&gossip=0"), 172_417);
 }
 
-/// With indirect probes there are more states than there is time for: no story of up to some
-/// length breaks anything, and that is all that is said.
+/// Indirect probes give too many states for a complete search, so this only shows that there is no
+/// violation up to some depth.
 #[test]
 fn indirect_probes_and_gossip_are_safe_as_far_as_was_looked() {
     let checker = Checker { crashes: 1, restarts: 1, ..checker("periods=2") };
@@ -66,7 +66,7 @@ fn indirect_probes_and_gossip_are_safe_as_far_as_was_looked() {
     assert!(explored.depth >= 7, "only {} moves deep", explored.depth);
 }
 
-/// Coming back, three times and at any moment, also while the disk is being written.
+/// Three restarts at any moment, including during a disk write.
 #[test]
 fn no_life_is_used_twice() {
     let calm = Checker { timers: false, ..checker("") };
@@ -74,7 +74,7 @@ fn no_life_is_used_twice() {
     proves(&Checker { crashes: 2, restarts: 2, mail: Mail::Kept, ..calm }, 241);
 }
 
-/// Every rule that is left out is found out, by a shortest run.
+/// Disabling any rule yields a shortest counterexample.
 #[test]
 fn every_mistake_is_found() {
     for (mistake, property, moves) in [
@@ -89,7 +89,7 @@ fn every_mistake_is_found() {
         let path = words(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }
-    // With no time to refute the first news is that of its death.
+    // Without time to refute, the member first learns that it has been declared dead.
     let checker = checker("mistake=no-refutation&suspicion=0&k=0");
     let path = words(&checker.explore(&[SUICIDE]), &checker.protocol);
     assert_eq!(path.len(), 3, "{path:#?}");

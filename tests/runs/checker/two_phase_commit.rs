@@ -1,9 +1,9 @@
-//! What the checker proves of two-phase commit, over the very handlers that the page runs.
+//! Model checks of two-phase commit, with the same handlers that the page runs.
 //!
-//! Proofs keep every message that was ever sent: it may arrive late, again, or never, so any loss
-//! and any duplication is among the stories. Timers go off at any moment. What is bounded is the
-//! number of crashes and recoveries, at any moment, and in a crash the disk finishes any number of
-//! the writes that were under way. All eight promises are judged in every state:
+//! The proofs keep every message that was ever sent. It may arrive late, repeatedly or never, which
+//! covers any loss and duplication. Timers fire at any moment. A bounded number of crashes and
+//! recoveries happen at any moment, and in a crash any number of the pending writes reach the disk.
+//! All eight guarantees are checked in every state:
 //!
 //! ```text
 //!                    2 participants          3 participants
@@ -12,8 +12,8 @@
 //! cooperative        1 crash of each node    1 crash, and no more than a first part
 //! ```
 //!
-//! With three participants and a crash of each node, basic has more than a million and a half
-//! states after two crashes: that is not proved here.
+//! With three participants and one crash per node, the basic protocol exceeds 1.5 million states
+//! after two crashes, so that case is not proved here.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -27,11 +27,11 @@ use patternscope::sim::{Checker, Explored, Mail, NodeId};
 
 const C: NodeId = NodeId(0);
 
-/// What is promised whatever happens.
+/// The unconditional guarantees.
 const SAFE: [&str; 8] =
     [AGREEMENT, UNANIMITY, GROUNDED, STABILITY, MONEY, OVERDRAFT, LOGGED, LOCKED];
 
-/// One transfer in which every participant takes part; nothing goes wrong yet.
+/// Returns a checker for one transfer among all participants, without faults.
 fn checker(query: &str) -> Checker<TwoPhaseCommit> {
     let link = Link::parse(&format!("two-phase-commit?{query}"));
     let (values, complaints) = TwoPhaseCommit::params().resolve(&link.params);
@@ -41,12 +41,12 @@ fn checker(query: &str) -> Checker<TwoPhaseCommit> {
     Checker::new(protocol, vec![(C, Command::Share { from, amount })])
 }
 
-/// As many crashes as recoveries, and messages that may do anything.
+/// Allows `crashes` crashes and recoveries, and any loss, delay or duplication of messages.
 fn stormy(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
     Checker { mail: Mail::Kept, crashes, restarts: crashes, ..checker(query) }
 }
 
-/// The same, and no node crashes twice.
+/// Like `stormy`, but no node crashes twice.
 fn each_once(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
     Checker { crashes_each: 1, ..stormy(query, crashes) }
 }
@@ -56,7 +56,7 @@ fn words(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<
     violation.path.iter().map(|step| step.words(protocol)).collect()
 }
 
-/// Every story within the bounds, and so many states at least.
+/// Asserts that the guarantees hold within the bounds, in at least `least` states.
 #[track_caller]
 fn proves(checker: &Checker<TwoPhaseCommit>, least: u32) {
     let explored = checker.explore(&SAFE);
@@ -67,7 +67,8 @@ fn proves(checker: &Checker<TwoPhaseCommit>, least: u32) {
     assert!(explored.states >= least, "only {} states", explored.states);
 }
 
-/// Looks at so many states, and no further; finds nothing wrong, at least so many moves deep.
+/// Asserts that a search of `states_max` states finds no violation and reaches at least `depth`
+/// moves.
 #[track_caller]
 fn finds_nothing(checker: Checker<TwoPhaseCommit>, only: &[&str], states_max: u32, depth: u32) {
     let explored = Checker { states_max, ..checker }.explore(only);
@@ -100,21 +101,21 @@ fn cooperative_is_safe_with_two_participants_when_everybody_crashes() {
     proves(&each_once("protocol=cooperative", 3), 300_000);
 }
 
-/// Three participants that ask each other have more states than there is time for: no story of up
-/// to some length breaks anything, and that is all that is said.
+/// Three cooperating participants give too many states for a complete search, so this only shows
+/// that there is no violation up to some depth.
 #[test]
 fn cooperative_is_safe_with_three_participants_as_far_as_was_looked() {
     finds_nothing(stormy("protocol=cooperative&participants=3", 1), &SAFE, 100_000, 12);
 }
 
-/// What three-phase commit promises whatever happens: not agreement.
+/// The unconditional guarantees of three-phase commit do not include agreement.
 #[test]
 fn three_phase_keeps_what_it_promises_as_far_as_was_looked() {
     let promised = [UNANIMITY, GROUNDED, OVERDRAFT, LOGGED, LOCKED];
     finds_nothing(stormy("protocol=three-phase", 1), &promised, 60_000, 10);
 }
 
-/// Two transfers at once: the second waits for the lock, and finds too little.
+/// Of two concurrent transfers, the second waits for the lock and then finds insufficient funds.
 #[test]
 fn two_transfers_at_once_cannot_overdraw() {
     let checker = stormy("protocol=presumed-abort&amount=1500", 0);
@@ -130,7 +131,8 @@ fn a_transfer_that_is_refused_is_safe() {
     }
 }
 
-/// A saga: all steps or none, and every dollar, whatever messages, timers and two crashes do.
+/// A saga applies all steps or none and conserves money, under any messages and timers and two
+/// crashes.
 #[test]
 fn a_saga_is_whole_with_two_participants_and_two_crashes() {
     let checker = stormy("protocol=saga", 2);
@@ -139,8 +141,8 @@ fn a_saga_is_whole_with_two_participants_and_two_crashes() {
     assert!(explored.complete && explored.states >= 10_000, "{} states", explored.states);
 }
 
-/// Three coordinators, and one node crashes at any moment: whoever takes over agrees with what may
-/// have been decided, as far as was looked. Without asking a majority it does not.
+/// With three coordinators and one crash at any moment, the one that takes over respects any
+/// earlier decision, up to the search depth. Without asking a majority, it does not.
 #[test]
 fn another_coordinator_finds_out_what_was_decided() {
     let replicated = |query: &str| Checker { timeouts: 2, ..checker(query) };
@@ -152,7 +154,7 @@ fn another_coordinator_finds_out_what_was_decided() {
     assert_eq!(path.len(), 18, "{path:#?}");
 }
 
-/// The crash of its coordinator blocks a node that has voted: nothing is left to happen but asking.
+/// A coordinator crash blocks a node that has voted: all it can do is keep asking.
 #[test]
 fn the_shortest_blocked_run_of_basic() {
     for (protocol, moves) in [("basic", 8), ("presumed-abort", 8), ("cooperative", 8)] {
@@ -165,7 +167,7 @@ fn the_shortest_blocked_run_of_basic() {
     }
 }
 
-/// Messages that do not arrive in time are what a partition is. No node crashes.
+/// Late messages model a partition. No node crashes.
 #[test]
 fn the_shortest_disagreement_of_three_phase() {
     let checker = checker("protocol=three-phase");
@@ -176,7 +178,7 @@ fn the_shortest_disagreement_of_three_phase() {
     assert_eq!(path.len(), 12, "{path:#?}");
 }
 
-/// Every rule that is left out is found out, by a shortest run.
+/// Disabling any rule yields a shortest counterexample.
 #[test]
 fn every_mistake_is_found() {
     for (mistake, property, moves) in [

@@ -1,8 +1,8 @@
-//! Vector clocks: merging per slot converges in every order, with loss and duplication, and the
-//! other ways to merge go wrong as soon as they can.
+//! Model checks of vector clocks. Merging per slot converges in every order, with loss and
+//! duplication, and the other merge strategies have short counterexamples.
 //!
-//! Gossip is off, so that a run ends: states travel when somebody asks for a sync. Messages may
-//! arrive in any order, which takes in every order of syncs as well.
+//! Gossip is off so that runs are finite: states are sent only on a sync command. Messages may
+//! arrive in any order, which also covers every order of syncs.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -38,7 +38,7 @@ fn checker(query: &str, commands: Vec<(NodeId, Command)>) -> Checker<VectorClock
     Checker::new(lesson(query), commands)
 }
 
-/// Proves everything that these parameters promise; the number of states there are.
+/// Proves all guarantees of these parameters, and returns the number of states.
 #[track_caller]
 fn proves(checker: &Checker<VectorClocks>) -> u32 {
     let explored = checker.explore(&[]);
@@ -54,8 +54,8 @@ fn words(explored: &Explored<VectorClocks>, lesson: &VectorClocks) -> Vec<String
     violation.path.iter().map(|step| step.words(lesson)).collect()
 }
 
-/// Finds `property` broken by a shortest run, and plays that run again, move by move, in a world
-/// of its own: the property holds until the last move, and then it does not.
+/// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
+/// hold until the last move and fail after it.
 #[track_caller]
 fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
     let explored = checker.explore(&[property]);
@@ -91,7 +91,7 @@ fn orders(commands: &[(NodeId, Command)]) -> Vec<Vec<(NodeId, Command)>> {
     all
 }
 
-/// States without losses and copies, with a loss, with a copy, and with both.
+/// Bounds on lost and duplicated messages: neither, one loss, one duplicate, and both.
 const BOUNDS: [(u8, u8); 4] = [(0, 0), (1, 0), (0, 1), (1, 1)];
 
 #[test]
@@ -141,7 +141,7 @@ fn unlikes_and_a_lost_disk_break_no_promise_either() {
 
 #[test]
 fn when_everything_has_been_exchanged_all_servers_are_equal() {
-    // Each server syncs after both likes; nothing is lost, so in the end everybody has everything.
+    // Each server syncs after both likes and nothing is lost, so all servers converge.
     let story = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)];
     for merge in ["per-slot-max", "set-of-users"] {
         let checker = checker(&format!("merge={merge}"), story.clone());

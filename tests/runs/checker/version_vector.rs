@@ -1,8 +1,9 @@
-//! Version vectors: dots keep exactly what true causal histories leave standing, in every order of
-//! writes, syncs and arrivals, with loss and duplication; the others go wrong as soon as they can.
+//! Model checks of version vectors. Dotted version vectors keep exactly the versions that explicit
+//! causal histories keep, in every order of writes, syncs and arrivals, with loss and duplication.
+//! The other schemes have short counterexamples.
 //!
-//! Periodic syncs are off, so that a run ends. Messages may arrive in any order, which takes in
-//! every order of syncs as well.
+//! Periodic syncs are off so that runs are finite. Messages may arrive in any order, which also
+//! covers every order of syncs.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
@@ -36,7 +37,7 @@ fn checker(query: &str, commands: Vec<Asked>) -> Checker<VersionVectors> {
     Checker::new(VersionVectors::new(&values), commands)
 }
 
-/// Proves everything that these parameters promise; the number of states there are.
+/// Proves all guarantees of these parameters, and returns the number of states.
 #[track_caller]
 fn proves(checker: &Checker<VersionVectors>) -> u32 {
     let explored = checker.explore(&[]);
@@ -52,8 +53,8 @@ fn words(explored: &Explored<VersionVectors>, lesson: &VersionVectors) -> Vec<St
     violation.path.iter().map(|step| step.words(lesson)).collect()
 }
 
-/// Finds `property` broken by a shortest run, and plays that run again, move by move, in a world
-/// of its own: the property holds until the last move, and then it does not.
+/// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
+/// hold until the last move and fail after it.
 #[track_caller]
 fn breaks(checker: &Checker<VersionVectors>, property: &str) -> Vec<String> {
     let explored = checker.explore(&[property]);
@@ -88,7 +89,7 @@ fn orders(commands: &[Asked]) -> Vec<Vec<Asked>> {
     all
 }
 
-/// Every property that is promised, in every order of these commands; states in all.
+/// Proves all guarantees for every order of these commands, and returns the total number of states.
 fn proves_in_every_order(query: &str, commands: &[Asked], (drops, duplicates): (u8, u8)) -> u32 {
     let one = |order: Vec<Asked>| proves(&Checker { drops, duplicates, ..checker(query, order) });
     orders(commands).into_iter().map(one).sum()
@@ -173,7 +174,7 @@ fn a_time_loses_a_write_after_four_moves() {
             "Warehouse A → Warehouse B: RECORD 120 at A.1 arrives",
         ]
     );
-    // What is promised of it is kept all the same.
+    // The scheme's own guarantees still hold.
     assert_eq!(proves_in_every_order(lww, &story, (1, 1)), 3_842);
 }
 

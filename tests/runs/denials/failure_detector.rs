@@ -1,4 +1,4 @@
-//! The monitor's story, and that of members that watch each other.
+//! Checks the stories of the monitor and of SWIM against their traces.
 
 use super::seen::{announced, arrivals, bar, counted, figure, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
@@ -8,7 +8,7 @@ use patternscope::sim::{NodeId, Status};
 
 const MONITOR: &[Fact] = &[
     ("first-heartbeat", |trace| heartbeats(trace).next().map(|(at, ..)| at)),
-    // A connection that takes no longer than before has not got slower.
+    // A connection whose delay has not grown does not count as slower.
     ("slows", |trace| bar(trace, |words| words.ends_with(" connection"))),
     ("alert", |trace| announced(trace, "alerts").next()),
     ("late", |trace| announced(trace, "heard-late").next()),
@@ -39,8 +39,8 @@ const MEMBERS: &[Fact] = &[
     ("was-paused", |trace| announced(trace, "was-paused").next()),
 ];
 
-/// The heartbeats that came while the monitor did not collect garbage: at which event, who sent
-/// each, and at which event.
+/// Returns the heartbeats that arrived outside the monitor's GC pauses: the arrival event, the
+/// sender and the send event.
 fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
     let monitor = trace.node("M");
     let all = arrivals(trace).filter(|(_, letter)| letter.label.starts_with('♥'));
@@ -55,7 +55,7 @@ fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
     })
 }
 
-/// A heartbeat came of a process that had been started again.
+/// Returns the event at which a heartbeat from a restarted process arrived.
 fn new_instance(trace: &Trace) -> Option<u32> {
     let began = |at: u32, service| {
         let record = trace.record(at);
@@ -66,12 +66,12 @@ fn new_instance(trace: &Trace) -> Option<u32> {
     found.map(|(at, ..)| at)
 }
 
-/// A service crashed or was suspected, and in the end nothing is left of it.
+/// Returns the last event if a service crashed or was suspected, and everything has recovered.
 fn all_is_well(trace: &Trace) -> Option<u32> {
     let up = trace.stage().statuses(trace.last()).iter().all(|status| *status == Status::Up);
     let weather = |bar: &Bar| bar.what.words.ends_with(" connection");
     let rests = trace.bars.iter().all(|bar| bar.to.is_some() || weather(bar));
-    // Nor is a service about to be replaced.
+    // No replacement may be pending either.
     let cards = trace.stage().cards(trace.last());
     let mut rows = cards.iter().flat_map(|card| &card.rows);
     let rests = rests && !rows.any(|row| row.name.starts_with("orders for "));
@@ -79,7 +79,7 @@ fn all_is_well(trace: &Trace) -> Option<u32> {
     (troubled && up && rests).then_some(trace.last())
 }
 
-/// The first crash became known to all others, and whoever crashed stayed away.
+/// Finds where all members know of the first crash, provided that the crashed member stayed down.
 fn known(trace: &Trace) -> Option<u32> {
     let back = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
     let back = trace.stretches.iter().any(|one| back(&one.kind) && one.to.is_some());
@@ -92,14 +92,14 @@ fn the_monitor_denies_nothing_that_happened() {
         pattern: "failure-detector",
         facts: MONITOR,
         set: |link, _| {
-            // Without longer ways the words for them mean nothing.
+            // The slow and jittery conditions have no effect without longer delays.
             let link = link.with_param("slow", Some("700ms")).with_param("jitter", Some("400ms"));
             link.with_param("detector", None)
         },
         more: &[
             "slow=700ms&jitter=400ms&workload=empty",
             "slow=700ms&jitter=400ms&workload=probe",
-            // It reads nothing.
+            // The monitor receives nothing.
             "slow=700ms&jitter=400ms&do=0.crash.M",
             "slow=700ms&jitter=400ms&workload=empty&do=0.crash.M",
             "slow=700ms&jitter=400ms&workload=probe&do=0.crash.M",

@@ -1,4 +1,4 @@
-//! Federated queries: what queries, sub-queries and results show.
+//! Checks the story of federated queries against their queries, sub-queries and results.
 
 use super::seen::{announced, broken_promise, counted, figure, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
@@ -6,7 +6,7 @@ use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, StretchKind};
 use patternscope::sim::{NodeId, Time};
 
-/// So many queries are sent where they are measured: a run does not say how many it was to be.
+/// Number of queries in the probe workload. It is fixed here because a trace does not record it.
 const ASKS: &str = "5";
 
 const FACTS: &[Fact] = &[
@@ -49,10 +49,10 @@ fn arrived(trace: &Trace, letter: u32) -> Option<Time> {
     }
 }
 
-/// A result on prices of a replica that had not heard of a jump of the market. Only plain cases
-/// count: the replica heard nothing while it had the sub-query, and was asked alone.
+/// Finds a result based on a replica that had missed a price jump. Only clear cases count: the
+/// replica was the only one asked, and received no update while it had the sub-query.
 fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
-    // Times of messages say nothing of ages when clocks differ.
+    // Message times do not determine ages when clocks are skewed.
     if stretch(trace, |kind| matches!(kind, StretchKind::Skewed(_))).is_some() {
         return None;
     }
@@ -111,16 +111,16 @@ fn no_line_denies_what_happened_to_a_query() {
         events: 3_000,
         set: |link, _| link.with_param("asks", Some(ASKS)),
         more: &[
-            // The market moves when the result is there already.
+            // The market moves after the result has arrived.
             "latency=constant&skip=all&do=2s.ask.M~5s.tick.FB1.-8",
-            // The copy cannot be made, and then is not whole.
+            // The central copy cannot be made, so it is incomplete.
             "centralised=on&latency=constant&skip=all&do=0.crash.FB1~0.crash.FB2~14s.ask.M",
-            // Whoever asked does not wait any more.
+            // The client no longer waits for its query.
             "latency=constant&skip=all&do=2s.ask.M~2.015s.crash.M~2.02s.restart.M",
             // Fewer queries than were planned.
             "workload=probe&asks=5&latency=constant&do=2.5s.crash.M~2.6s.restart.M",
             "skip=all",
-            // There is nobody to copy anything to.
+            // The engine is down, so nothing can be copied to it.
             "centralised=on&do=0.crash.E",
         ],
         ..USUAL

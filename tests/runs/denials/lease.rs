@@ -1,4 +1,4 @@
-//! Leases: what the story denies did not happen, by what was announced, sent and lasted.
+//! Checks the story of leases against the announcements, messages and intervals of the trace.
 
 use super::seen::{announced, arrivals, counted, sent};
 use super::{Fact, Table, USUAL, never_denied};
@@ -6,15 +6,16 @@ use patternscope::run::Trace;
 use patternscope::run::trace::StretchKind;
 use patternscope::sim::NodeId;
 
-/// Whether a node had the lease after event `at`, and would still have it at event `then`, by its
-/// clock as it was set at the former.
+/// Whether `node` held the lease after event `at` and would still hold it at event `then`, by its
+/// clock settings at `at`.
 fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
     let time = trace.record(then).time;
     let lasts = trace.stage().lasting(at, node);
     lasts.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
 }
 
-/// The event at which this befell a node that had the lease and did not step down as it did.
+/// Returns the event at which this fault hit a lease holder that did not step down in the same
+/// event.
 fn befell_holder(trace: &Trace, which: fn(&StretchKind) -> Option<NodeId>) -> Option<u32> {
     let found = trace.stretches.iter().find(|stretch| {
         let (Some(node), at) = (which(&stretch.kind), stretch.from) else { return false };
@@ -28,11 +29,11 @@ fn befell_holder(trace: &Trace, which: fn(&StretchKind) -> Option<NodeId>) -> Op
 fn two_holders(trace: &Trace) -> Option<u32> {
     let bar = |at: u32| &trace.bars[at as usize];
     let all = trace.overlaps().into_iter().map(|it| (bar(it.bars.0).node, bar(it.bars.1).from));
-    // A clock that is set afterwards moves the end of what had lasted by it.
+    // Setting a clock later moves the end of an interval that was measured on it.
     all.into_iter().find(|(other, at)| holds(trace, *other, *at, *at)).map(|(_, at)| at)
 }
 
-/// The events at which a node began to hold, with who and its token: `#33`.
+/// Returns the events at which a node acquired the lease, with the node and its token.
 fn begun(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     let all = announced(trace, "holds").flat_map(|at| {
         let notes = trace.record(at).notes.iter().filter(|note| note.fact == "holds");
@@ -51,7 +52,7 @@ fn token(label: &str) -> Option<u32> {
     number(label.strip_prefix("WRITE ")?.split(' ').nth(1)?)
 }
 
-/// A write was on its way when a higher token was in use already.
+/// Finds a write in flight while a higher token was already in use.
 fn old_on_its_way(trace: &Trace) -> Option<u32> {
     let begun = begun(trace);
     let found = trace.letters.iter().filter_map(|letter| {
@@ -64,7 +65,7 @@ fn old_on_its_way(trace: &Trace) -> Option<u32> {
     found.min()
 }
 
-/// A write arrived after a node had begun to hold with a higher token.
+/// Finds a write that arrived after a node had acquired a higher token.
 fn old_arrived(trace: &Trace) -> Option<u32> {
     let begun = begun(trace);
     let mut all = arrivals(trace);
@@ -116,13 +117,13 @@ fn a_story_of_leases_denies_only_what_did_not_happen() {
         pattern: "lease",
         facts: FACTS,
         more: &[
-            // A coordinator that comes back, a pause in the middle of an update, two holders, and
-            // writes that are late by themselves.
+            // A coordinator restart, a pause during an update, two holders, and writes that are
+            // simply late.
             "do=1100ms.crash.L~1400ms.restart.L",
             "fencing=off&do=1s.update.A.95~1010ms.pause.A~6s.update.B.96~8s.resume.A",
             "skew=-40%&do=1s.cut.A-L",
             "work=300ms&delay=150ms",
-            // A node steps down, and crashes as it does.
+            // A node crashes in the step in which it steps down.
             "skip=all&do=1100ms.crash.L~1400ms.restart.L~2020ms.crash.A.1",
             // The clock of a node is set long after its lease has run out in a pause.
             "skip=all&do=1s.update.A.95~1010ms.pause.A~6062ms.clock.A.1896ms,150%~8s.resume.A",

@@ -1,8 +1,10 @@
-//! Of a part of the story that did not come a run says why. That line must not deny what happened.
+//! A run explains why each absent story part did not occur. These tests check that no such
+//! explanation denies something that happened.
 //!
-//! For every such line there is a fact, looked up in the events, messages, cards and verdicts of
-//! the run, and not in the story. In random runs, rules left out included, it is never there when
-//! the line is; and it is there in some run in which the part came, or nothing would be tested.
+//! Each explanation has an oracle that inspects the run's events, messages, cards and verdicts, but
+//! not its story. In random runs, including those with rules off, the oracle must find nothing when
+//! the part is absent. It must also fire in some run where the part occurs, so that the test is not
+//! vacuous.
 
 mod failure_detector;
 mod federated_query;
@@ -20,31 +22,31 @@ use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 
-/// The id of a part, or its title where it has none, and the first event at which what its absence
-/// denies is seen.
+/// The id of a part (or its title, if it has no id), and an oracle that returns the first event at
+/// which the part's subject happened.
 type Fact = (&'static str, fn(&Trace) -> Option<u32>);
 
-/// What the story of a pattern may deny, and the links in which that is looked for.
+/// The oracles of one pattern, and the links to test them on.
 struct Table {
     pattern: &'static str,
     facts: &'static [Fact],
-    /// Whether every line needs a fact here. If not, lines without one are passed over.
+    /// Whether every explanation needs an oracle. If not, those without one are skipped.
     whole: bool,
-    /// So many events of a run are looked at.
+    /// Event limit of one run.
     events: u32,
-    /// How an experiment of the pattern, or random parameters, are set before they are run; the
-    /// number is that of the link.
+    /// Adjusts an experiment or random link before it runs. The second argument is the link's
+    /// number.
     set: fn(Link, u64) -> Link,
-    /// More experiments, for what chance hardly finds; they are taken as they are.
+    /// Extra links for cases that random runs rarely reach. They are not adjusted.
     more: &'static [&'static str],
 }
 
-/// What most tables have in common.
+/// Defaults for a table.
 const USUAL: Table =
     Table { pattern: "", facts: &[], whole: true, events: 1_500, set: |link, _| link, more: &[] };
 
-/// After the experiments as they are come so many random links, just enough for every line: half of
-/// them are one of the experiments under another seed, the others have random parameters.
+/// Number of random links after the unmodified experiments, just enough to cover every explanation.
+/// Half are experiments with another seed, and half have random parameters.
 const RANDOM: u64 = 20;
 /// Number of further links under the nemesis: partitions, pauses, quick restarts and long delays,
 /// mostly with several rules off. `NEMESIS_RUNS` overrides it.
@@ -52,9 +54,10 @@ const NEMESIS_RUNS: u64 = 30;
 /// Interventions in one link, at most.
 const ACTS: u64 = 12;
 
-/// What was found of a table so far.
+/// The results for one table so far.
 struct Found {
-    /// Of every fact: in how many runs it was denied, and in how many it was told and seen.
+    /// For each fact: the number of runs that denied it, and the number that both narrated and
+    /// showed it.
     counts: Vec<(u32, u32)>,
     wrong: Vec<String>,
 }
@@ -69,7 +72,7 @@ impl Found {
                 continue;
             };
             let (denied, seen) = &mut self.counts[place];
-            // That the fact can be seen at all is known after the first time.
+            // One hit is enough to show that the oracle can fire.
             if told.at.is_some() && *seen > 0 {
                 continue;
             }
@@ -85,7 +88,7 @@ impl Found {
     }
 }
 
-/// Compares what is denied with the facts, in every link as it is set and after interventions.
+/// Compares the explanations with the oracles in every link, with and without interventions.
 #[track_caller]
 fn never_denied(table: &Table) {
     let catalog = catalog();

@@ -1,4 +1,4 @@
-//! Quorum reads and writes: what a story denies did not happen.
+//! Checks the story of quorum reads and writes against the trace.
 
 mod captions;
 
@@ -22,7 +22,7 @@ const FACTS: &[Fact] = &[
     }),
 ];
 
-/// The event at which a doctor asked for what ended at event `at`.
+/// Returns the event at which a doctor requested the operation that ended at event `at`.
 fn asked(trace: &Trace, at: u32) -> u32 {
     match (trace.record(at).kind, trace.record(at).cause) {
         (RecordKind::Command, _) | (_, None) => at,

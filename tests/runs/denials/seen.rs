@@ -1,5 +1,4 @@
-//! What is seen in a run, for facts of any pattern: who announced what, what was sent or arrived,
-//! what lasted, and what was counted.
+//! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
 use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, Message, Standing, StretchKind};
@@ -18,7 +17,7 @@ pub fn number(text: &str, words: &str) -> Option<u32> {
     rest[..end].parse().ok()
 }
 
-/// The event that sent the first message that `is` so.
+/// Returns the send event of the first message that satisfies `is`.
 pub fn sent(trace: &Trace, is: impl Fn(&Message) -> bool) -> Option<u32> {
     trace.letters.iter().find(|letter| is(letter)).map(|letter| letter.sent_by)
 }
@@ -30,12 +29,12 @@ pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
     all.filter(|(at, letter)| letter.ending == Ending::Arrived(*at))
 }
 
-/// The event at which the first stretch began that `is` so.
+/// Returns the start of the first stretch that satisfies `is`.
 pub fn stretch(trace: &Trace, is: impl Fn(&StretchKind) -> bool) -> Option<u32> {
     trace.stretches.iter().find(|stretch| is(&stretch.kind)).map(|stretch| stretch.from)
 }
 
-/// The event at which something first lasted at a node that `is` called so.
+/// Returns the start of the first bar whose label satisfies `is`.
 pub fn bar(trace: &Trace, is: impl Fn(&str) -> bool) -> Option<u32> {
     trace.bars.iter().find(|bar| is(&bar.what.words)).map(|bar| bar.from)
 }
@@ -46,7 +45,7 @@ pub fn of_kind(trace: &Trace, kind: &str) -> Vec<NodeId> {
     ids.filter(|(_, actor)| actor.kind == kind).map(|(id, _)| id).collect()
 }
 
-/// When each of `nodes` was down: from which event, and until which.
+/// Returns the downtimes of `nodes`, each with its start and end events.
 pub fn down(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> {
     let all = trace.stretches.iter().filter_map(|stretch| match stretch.kind {
         StretchKind::Down(node) if nodes.contains(&node) => Some((node, stretch.from, stretch.to)),
@@ -55,7 +54,7 @@ pub fn down(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> 
     all.collect()
 }
 
-/// The event at which a property was found broken, when it says why in words that are `so`.
+/// Returns the event at which a property was violated, if the reason satisfies `so`.
 pub fn broken(trace: &Trace, name: &str, so: impl Fn(&str) -> bool) -> Option<u32> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name).expect("a property");
     match &verdict.standing {
@@ -64,7 +63,7 @@ pub fn broken(trace: &Trace, name: &str, so: impl Fn(&str) -> bool) -> Option<u3
     }
 }
 
-/// The first event at which a property was found broken that is promised, and judged when it `is`.
+/// Returns the first violation of a guaranteed property whose kind satisfies `is`.
 pub fn broken_promise(trace: &Trace, is: impl Fn(&str) -> bool) -> Option<u32> {
     let promised = trace.verdicts.iter().filter(|it| it.promised.is_ok() && is(it.when));
     let broken = promised.filter_map(|verdict| match verdict.standing {
@@ -74,13 +73,13 @@ pub fn broken_promise(trace: &Trace, is: impl Fn(&str) -> bool) -> Option<u32> {
     broken.min()
 }
 
-/// A figure of the run; 0 where it has none.
+/// Returns a metric of the run, or 0 if it has no value.
 pub fn figure(trace: &Trace, name: &str) -> f64 {
     let metric = trace.metrics.iter().find(|metric| metric.name == name);
     metric.unwrap_or_else(|| panic!("no metric is called {name}")).value.unwrap_or_default()
 }
 
-/// The last event, when a figure is above zero: it is known when the run is over.
+/// Returns the last event if a metric is positive, because metrics are known only at the end.
 pub fn counted(trace: &Trace, name: &str) -> Option<u32> {
     (figure(trace, name) > 0.0).then_some(trace.last())
 }

@@ -1,5 +1,5 @@
-//! State machine replication: what a story denies did not happen, and what it passes over did not
-//! happen either.
+//! Checks that the story of state machine replication neither denies nor omits anything that
+//! happened.
 
 use super::seen::{announced, broken_promise, down, number, of_kind};
 use super::{Fact, Table, USUAL, never_denied};
@@ -11,7 +11,7 @@ use patternscope::run::trace::{Announcement, Ending, StretchKind};
 use patternscope::sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the story says did not happen, when it did not.
+/// The parts whose absence the story explains.
 const FACTS: &[Fact] = &[
     ("leads", |trace| announced(trace, "leads").next()),
     ("reading", |trace| announced(trace, "sends-reading").next()),
@@ -32,7 +32,7 @@ const FACTS: &[Fact] = &[
     ("read", |trace| announced(trace, "read-answered").next()),
 ];
 
-/// What the story tells when it happens, and says nothing of otherwise.
+/// The parts that the story mentions only when they occur.
 const MORE: &[Fact] = &[
     ("order", ordered),
     ("apart", |trace| {
@@ -48,7 +48,8 @@ const MORE: &[Fact] = &[
             let me = format!("follows {}", trace.cast[who.index()].code);
             let cards = trace.stage().cards(*at);
             let follow = cards.iter().filter(|card| card.line.ends_with(&me)).count();
-            // Who follows it in its term; the others follow it as they did in an earlier one.
+            // Count only followers in its current term. The others still follow it from an earlier
+            // term.
             let term = cards[who.index()].badge.clone();
             let later = cards.iter().filter(|card| card.line.ends_with(&me) && card.badge == term);
             (follow + 1 > nodes(trace).len() / 2 && later.count() == 0).then_some(*at)
@@ -77,7 +78,7 @@ const MORE: &[Fact] = &[
     }),
 ];
 
-/// Of a missing rule: the first event at which a guarantee broke that is judged at every event.
+/// The oracle for a disabled rule: the first violation of an invariant.
 const RULE: Fact = ("broken-rule", |trace| broken_promise(trace, |when| when == "always"));
 
 fn nodes(trace: &Trace) -> Vec<NodeId> {
@@ -90,17 +91,17 @@ fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &Announcement)> {
     all.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)))
 }
 
-/// The number after `words` of whoever announces `fact`.
+/// Returns the number after `words`, if the note announces `fact`.
 fn said(note: &Announcement, fact: &str, words: &str) -> Option<u32> {
     number(&note.text, words).filter(|_| note.fact == fact)
 }
 
-/// How far a node knows the log to be committed.
+/// Returns the commit index that the note announces.
 fn commits(note: &Announcement) -> Option<u32> {
     said(note, "commits", "entries up to ").or(said(note, "commits", "entry "))
 }
 
-/// The nodes that work at event `at`.
+/// Returns the nodes that are neither down nor paused at event `at`.
 fn up(trace: &Trace, at: u32) -> Vec<NodeId> {
     use patternscope::run::trace::StretchKind::{Down, Paused};
     let away = |id: &NodeId| {
@@ -133,12 +134,12 @@ fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
     crashes.filter(|crash| led(crash) == leader).map(|(_, from, _)| from).min()
 }
 
-/// The first event at which `so` is true of it, of the nodes that say that they have shut the
-/// machine down since they were last started, and of all that are up.
+/// Returns the first event that satisfies `so`. Its arguments are the event, the nodes that have
+/// announced a shutdown since their last start, and the nodes that are up.
 fn shut(trace: &Trace, so: impl Fn(u32, &[NodeId], &[NodeId]) -> bool) -> Option<u32> {
     let mut shut = BTreeSet::new();
     let crashes = down(trace, &nodes(trace));
-    // What a snapshot says of the machine is not announced.
+    // The machine state in a snapshot is not announced.
     let snapshots = ["takes-snapshot", "installs-snapshot"];
     let snapshot = snapshots.iter().filter_map(|fact| announced(trace, fact).next()).min();
     (0..=snapshot.map_or(trace.last(), |first| first.saturating_sub(1))).find(|at| {
@@ -192,7 +193,7 @@ fn without_winner(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// The first event at which a leader that is not the first commits a request that it took up.
+/// Returns the first event at which a later leader commits a request that it accepted.
 fn under_a_later_leader(trace: &Trace) -> Option<u32> {
     let (mut first, mut taken) = (None, BTreeMap::new());
     notes(trace).find_map(|(at, note)| {
@@ -212,7 +213,7 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// Every event at which a leader stepped down, with these words, and who that was.
+/// Returns the events at which a leader stepped down for this reason, each with the leader.
 fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
     let crashes = down(trace, &nodes(trace));
     let (mut leads, mut all) = (BTreeMap::new(), Vec::new());
@@ -231,8 +232,8 @@ fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
     all
 }
 
-/// The first event at which a leader puts a request behind that of another client, which it took up
-/// in the same term and does not know to be committed.
+/// Returns the first event at which a leader appends a request after another client's request from
+/// the same term that it does not know to be committed.
 fn ordered(trace: &Trace) -> Option<u32> {
     let mut last: BTreeMap<NodeId, (u32, NodeId)> = BTreeMap::new();
     notes(trace).find_map(|(at, note)| {
@@ -288,11 +289,11 @@ fn caught_up(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// The first event at which a leader knows that a majority has an entry from before its term, and
-/// no majority one of its own.
+/// Returns the first event at which a leader knows that a majority has an entry from an earlier
+/// term, but none from its own.
 fn old_majority(trace: &Trace) -> Option<u32> {
     let needed = nodes(trace).len() / 2 + 1;
-    // Of a leader: its term, the first entry of it, and who has told it how much it has.
+    // For each leader: its term, the first index of that term, and the matchIndex of each follower.
     let mut leads: BTreeMap<NodeId, (u32, u32, BTreeMap<NodeId, u32>)> = BTreeMap::new();
     let (mut commit, mut saved) = (BTreeMap::new(), BTreeMap::new());
     (0..=trace.last()).find(|at| {
@@ -341,10 +342,10 @@ fn a_story_of_raft_denies_only_what_did_not_happen() {
     never_denied(&Table {
         pattern: "state-machine-replication",
         facts: FACTS,
-        // With a rule missing these lines may speak of what the rule would have ruled out.
+        // With a rule off, these explanations may mention cases that the rule would prevent.
         set: |link, _| link.with_param("mistake", None).with_param("off", None),
         more: &[
-            // Nobody is there to stand for election.
+            // No node is up to become a candidate.
             "nodes=3&skip=all&do=0.crash.A~0.crash.B~0.crash.C~1s.alert.S1",
             "latency=constant&skip=all&do=350ms.alert.S1~376ms.crash.C",
             "latency=constant&skip=all&do=350ms.damage.A~400ms.crash.A~500ms.restart.A~\
@@ -354,7 +355,7 @@ fn a_story_of_raft_denies_only_what_did_not_happen() {
     });
 }
 
-/// A part that would have nothing to deny is told whenever that happens which it is about.
+/// A part without an explanation for its absence must occur whenever its subject happens.
 #[test]
 fn a_story_of_raft_passes_nothing_over() {
     const EVENTS: u32 = 1_500;

@@ -1,4 +1,4 @@
-//! Two-phase commit: what its logs, messages and votes show.
+//! Checks the story of two-phase commit against its logs, messages and votes.
 
 mod captions;
 
@@ -52,7 +52,7 @@ const FACTS: &[Fact] = &[
 
 #[test]
 fn no_line_denies_what_happened_to_a_transfer() {
-    // A rule that no event comes to, a debit that is rejected, and an order that is lost.
+    // A rule that no event reaches, a rejected debit, and a lost order.
     let more = &[
         "mistake=forget-prepared",
         "protocol=none&amount=3000",
@@ -102,7 +102,8 @@ fn on_disk(trace: &Trace, at: u32, node: NodeId, what: &str) -> bool {
     log(trace, at, node).any(|(value, keep)| keep == Durability::Durable && value == what)
 }
 
-/// The coordinator hears the last yes, before anything else has settled the transaction.
+/// Finds where the coordinator receives the last yes vote before the transaction is otherwise
+/// settled.
 fn every_yes(trace: &Trace) -> Option<u32> {
     let (mut asked, mut yes) = (BTreeMap::new(), BTreeMap::new());
     for letter in trace.letters.iter().filter(|letter| letter.label.starts_with("PREPARE")) {
@@ -127,7 +128,7 @@ fn every_yes(trace: &Trace) -> Option<u32> {
                 if *all == asked[tx] {
                     return Some(at);
                 }
-                // Without the rule that asks for all of them, some are enough.
+                // If the unanimity rule is off, some of the votes are enough.
                 if log(trace, at, C).any(|(what, _)| what.ends_with(&format!("COMMIT {tx}"))) {
                     settled.insert(tx);
                 }
@@ -199,8 +200,8 @@ fn committed(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// A promise that is on no disk, a decision that is on none, or an event that comes to a line which
-/// is off.
+/// Finds a vote or decision that was sent before it was durable, or an event that reaches a
+/// disabled line.
 fn rule_missed(trace: &Trace) -> Option<u32> {
     let early = |letter: &Message, record: &str| {
         let what = format!("{record} {}", transaction(&letter.label));
@@ -214,9 +215,9 @@ fn rule_missed(trace: &Trace) -> Option<u32> {
     vote.or(decision).or(off.map(|at| at as u32))
 }
 
-/// A node in doubt has been told by all its peers, since it asked them, that they are, too.
+/// Finds where an in-doubt node has heard from all the peers it asked that they are in doubt too.
 fn all_uncertain(trace: &Trace) -> Option<u32> {
-    // Who was asked, and who has answered so, by who asks and of what.
+    // The peers that were asked and those that answered, keyed by asker and transaction.
     type Asked = (BTreeSet<NodeId>, BTreeSet<NodeId>);
     let mut open: BTreeMap<(NodeId, &str), Asked> = BTreeMap::new();
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();

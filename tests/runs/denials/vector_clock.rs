@@ -1,4 +1,4 @@
-//! Vector clocks: what the versions on the cards show.
+//! Checks the story of vector clocks against the versions on the cards.
 
 use super::seen::{announced, arrivals, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
@@ -7,7 +7,7 @@ use patternscope::run::trace::{Message, StretchKind};
 use patternscope::sim::NodeId;
 use std::collections::BTreeMap;
 
-/// The version vector on a card, without what is 0.
+/// The version vector on a card, without zero entries.
 type Version = BTreeMap<String, u64>;
 
 const FACTS: &[Fact] = &[
@@ -90,7 +90,7 @@ fn apart(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// A message that says that a server has heard of something comes when all have heard of all.
+/// Finds an acknowledgment that arrives once all servers have seen every update.
 fn all_heard(trace: &Trace) -> Option<u32> {
     let gossips = trace.letters.iter().any(|message| message.label == "ACK");
     let says = |message: &Message| if gossips { message.label == "ACK" } else { is_state(message) };

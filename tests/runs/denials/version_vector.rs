@@ -1,4 +1,4 @@
-//! Version vectors: what the records on the cards show.
+//! Checks the story of version vectors against the records on the cards.
 
 use super::seen::{announced, arrivals, bar, broken, sent, stretch};
 use super::{Fact, Table, USUAL, never_denied};
@@ -10,7 +10,7 @@ use patternscope::run::trace::{Message, StretchKind};
 const FACTS: &[Fact] = &[
     ("write", |trace| first(trace, &MOVEMENTS)),
     ("builds-on", |trace| {
-        // What the people of a warehouse write replaces what is there, which they have read.
+        // A local write replaces the warehouse's current version, which its author has read.
         let reads = announced(trace, "records").filter(|at| trace.record(*at).message.is_none());
         reads.filter(|at| gone(trace, *at) == 1).min()
     }),
@@ -47,7 +47,7 @@ fn no_line_denies_what_happened_to_a_stock() {
         events: 300,
         more: &[
             "do=100ms.crash.B~200ms.restart.B",
-            // Records that are the same were counted in at other times, as clocks were set.
+            // Identical records have different timestamps, because clocks were changed.
             "prune=3&opening=644&delay=334.162ms&seed=5805517813330999&\
              do=10500us.crash.B.4~723462us.ship.B.195~14001us.clock.B.-1183ms,150%",
         ],
@@ -65,7 +65,7 @@ fn versions(card: &Card) -> Vec<&str> {
     card.rows.iter().filter_map(|row| row.name.strip_prefix("version ")).collect()
 }
 
-/// The card before and after event `at` of the node at which it was.
+/// Returns the card of the event's node before and after event `at`.
 fn cards(trace: &Trace, at: u32) -> [Card; 2] {
     let who = trace.record(at).node.expect("a node announces").index();
     [at - 1, at].map(|event| trace.stage().cards(event).swap_remove(who))
@@ -78,19 +78,19 @@ fn gone(trace: &Trace, at: u32) -> usize {
     versions(&before).into_iter().filter(|version| !after.contains(version)).count()
 }
 
-/// Whether there were versions, and there is one other in their place.
+/// Whether event `at` replaced all existing versions with one new version.
 fn replaced_by_one(trace: &Trace, at: u32) -> bool {
     let [before, after] = cards(trace, at);
     let (before, after) = (versions(&before), versions(&after));
     !before.is_empty() && after.len() == 1 && before != after
 }
 
-/// Whether vectors tell in this run what was heard of: none lost an entry, nothing was forgotten.
+/// Whether the vectors in this run are exact: no entry was pruned and no write was forgotten.
 fn intact(trace: &Trace) -> bool {
     announced(trace, "drops-entries").next().is_none() && broken(trace, KEEPS, |_| true).is_none()
 }
 
-/// What every warehouse has heard of after event `at`, by its vector.
+/// Returns the version vector of every warehouse after event `at`.
 fn vectors(trace: &Trace, at: u32) -> Vec<Vec<u64>> {
     let cards = trace.stage().cards(at).into_iter().zip(&trace.cast);
     let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");

@@ -3,7 +3,7 @@
 use super::client::{Client, GZIP};
 use super::{Folder, INDEX, Server, command, engine};
 
-/// Opens so many connections and sends `text` on each.
+/// Opens `count` connections and sends `text` on each.
 fn connections(server: &Server, count: usize, text: &str) -> Vec<Client> {
     let connect = |_| {
         let mut client = server.client();

@@ -49,7 +49,7 @@ fn engine() -> Vec<u8> {
     (0..25_000_u32).flat_map(|at| (at * at % 1_009).to_le_bytes()).collect()
 }
 
-/// The command `patternscope --serve address` in `folder`, limited to so many open files.
+/// Returns the command `patternscope --serve address` in `folder`, with a limit on open files.
 fn command(folder: &Path, address: &str, open_files: u32) -> Command {
     let mut command = Command::new("/bin/sh");
     command.arg("-c").arg(format!("ulimit -n {open_files} && exec \"$0\" \"$@\""));

@@ -1,9 +1,9 @@
-//! Claims 4, 9 to 11 and 13: thresholds, what watching costs in a growing group, what it is worth
-//! to ask others, and what a death costs.
+//! Claims 4, 9 to 11 and 13: thresholds, monitoring cost by group size, the benefit of indirect
+//! probes, and the cost of a crash.
 
 use super::{bent, falls, measured, rises};
 
-/// Hayashibara and others (2004): the higher the threshold, the fewer mistakes and the later.
+/// Hayashibara et al. (2004): a higher threshold gives fewer false alarms and later detection.
 #[test]
 fn claim_4_lower_thresholds_detect_faster_and_err_more() {
     let found = measured("failure-detector", "threshold");
@@ -30,8 +30,8 @@ fn claims_9_and_10_a_member_has_as_much_to_do_in_a_large_group() {
     assert_eq!(probed.meets_theory("first_probe", 0.0), 10);
 }
 
-/// Das, Gupta and Motivala (2002): (1 − d²)(1 − d⁴)^k of the probes fail when a message arrives
-/// with the chance d.
+/// Das, Gupta and Motivala (2002): a probe fails with probability (1 − d²)(1 − d⁴)^k if a message
+/// arrives with probability d.
 #[test]
 fn claim_11_others_find_a_way_around() {
     let found = measured("failure-detector", "relays");

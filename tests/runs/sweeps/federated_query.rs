@@ -25,7 +25,7 @@ fn claim_4_pushdown_saves_more_the_more_rows_there_are() {
     let saved: Vec<f64> = without.iter().zip(&with).map(|(all, few)| all / few).collect();
     assert!(saved.iter().all(|times| *times >= 1.0), "{saved:?}");
     assert!(saved[7] > 10.0 && saved[7] > 3.0 * saved[0], "{saved:?}");
-    // Whole tables are in proportion to their rows.
+    // The size of whole tables is proportional to their rows.
     let growth = without[7] / without[3];
     assert!((20.0..30.0).contains(&growth), "25 times the rows, {growth} times the bytes");
 }

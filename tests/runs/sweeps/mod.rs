@@ -1,5 +1,5 @@
-//! Every sweep of every pattern: it can be measured as it is declared, and what is measured has the
-//! shape that its claim says. One module a pattern.
+//! Runs every declared sweep and checks that its results have the claimed shape. There is one
+//! module per pattern.
 
 mod failure_detector;
 mod federated_query;
@@ -42,8 +42,9 @@ impl Measured {
         line.rows.iter().map(|row| row.summary(plot).expect("measured").mean).collect()
     }
 
-    /// That every mean is as theory expects: within twice the 95 % interval, that is, about four
-    /// standard errors, and a share of `slack` for what theory leaves out. How many were compared.
+    /// Asserts that every mean matches theory within twice the 95% interval (about four standard
+    /// errors), plus a relative `slack` for effects that the theory omits. Returns the number of
+    /// means compared.
     fn meets_theory(&self, metric: &str, slack: f64) -> usize {
         let (plot, mut compared) = (self.plot(metric), 0);
         for row in self.survey.rows() {
@@ -70,7 +71,7 @@ fn falls(values: &[f64]) -> bool {
     values.is_sorted_by(|a, b| a > b)
 }
 
-/// How far the values are from the straight line that fits them best, as a share of the greatest.
+/// Returns the deviation from the line of best fit, relative to the largest value.
 fn bent(xs: &[f64], ys: &[f64]) -> f64 {
     let mean = |all: &[f64]| all.iter().sum::<f64>() / all.len() as f64;
     let (x, y) = (mean(xs), mean(ys));
@@ -127,7 +128,7 @@ fn every_sweep_can_be_measured() {
     }
 }
 
-/// Later settings win, and what is done by hand is added up.
+/// Later parameters override earlier ones, and interventions accumulate.
 #[test]
 fn a_line_adds_to_the_base_link() {
     let sweep = Sweep {

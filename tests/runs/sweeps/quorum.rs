@@ -1,4 +1,4 @@
-//! Claims 4 and 7: what a quorum costs, and how fresh what it reads is.
+//! Claims 4 and 7: the cost of a quorum, and the freshness of its reads.
 
 use super::{measured, rises};
 
@@ -8,7 +8,7 @@ fn claim_7_larger_quorums_cost_latency() {
     for line in ["exponential", "uniform", "LinkedIn, solid state"] {
         assert!(rises(&quorums.means(line, "write_latency_ms")), "{line}");
     }
-    // The WARS figures are samples, too, of five thousand each.
+    // The WARS figures are estimates too, from 5,000 samples each.
     assert_eq!(quorums.meets_theory("write_latency_ms", 0.05), 15);
     assert_eq!(quorums.meets_theory("fresh", 0.01), 15);
 }

@@ -21,7 +21,8 @@ fn claim_12_consensus_costs_a_round_trip_and_a_forced_write() {
         assert!(rises(&commits.means(line, "messages")), "{line}");
     }
     assert!(commits.meets_theory("commit_ms", 0.005) == 18);
-    // Alone a node only writes; with one other it waits for that, with two for the faster.
+    // A single node only writes to disk. With one follower it waits for that one, and with two for
+    // the faster.
     let exponential = commits.means("exponential", "commit_ms");
     assert!(exponential[0] < exponential[2] && falls(&exponential[1..3]));
 }

@@ -20,8 +20,7 @@ fn claim_11_costs_grow_linearly_with_the_participants() {
     assert_eq!(costs.meets_theory("forced_writes", 0.0), 15);
 }
 
-/// All are asked at once, and the slowest decides: three times as many take less than a tenth
-/// longer.
+/// Participants are asked in parallel, so tripling their number adds less than 10% to the latency.
 #[test]
 fn claim_11_time_grows_slowly() {
     let costs = measured("two-phase-commit", "time");

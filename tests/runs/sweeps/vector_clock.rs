@@ -13,7 +13,7 @@ fn claim_9_clocks_grow_with_the_servers() {
         assert!(bytes[4] > 2.0 * bytes[0], "{line}: {bytes:?}");
         assert!(rises(&grown.means(line, "converge_ms")), "{line}");
     }
-    // With fewer links a message is told of later, and so are entries.
+    // With fewer links, updates spread more slowly, and so do clock entries.
     let [full, ring, line] = ["full", "ring", "line"].map(|one| grown.means(one, "clock_bytes"));
     assert!(full[4] > ring[4] && ring[4] > line[4], "{full:?} {ring:?} {line:?}");
     let [full, ring, line] = ["full", "ring", "line"].map(|one| grown.means(one, "converge_ms"));

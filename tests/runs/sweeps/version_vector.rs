@@ -15,7 +15,7 @@ fn claim_9_vectors_grow_with_the_warehouses() {
         assert_eq!(grown.means("last writer wins", metric), [12.0; 6]);
     }
     assert_eq!(grown.meets_theory("vector_bytes", 0.0), 18);
-    // On the way many versions stand side by side: dotted has one vector for all of them.
+    // Many siblings exist during the run, and the dotted scheme shares one vector among them.
     let dotted = grown.means("dotted", "sync_vector_bytes");
     let each = grown.means("version vector", "sync_vector_bytes");
     assert!(rises(&dotted) && bent(&WAREHOUSES, &dotted) < 0.02, "{dotted:?}");
@@ -29,8 +29,8 @@ fn claim_9_pruning_brings_false_conflicts_back() {
     for line in ["dotted", "version vector"] {
         let (bytes, wrong) =
             (pruned.means(line, "vector_bytes"), pruned.means(line, "false_conflicts"));
-        // With five warehouses an entry for each is enough, and nothing is cut; but entries that
-        // may be cut carry an age of 8 bytes.
+        // With five warehouses, five entries suffice and nothing is pruned. But each prunable entry
+        // carries an 8-byte age.
         assert_eq!((wrong[3], wrong[4], bytes[3], bytes[4]), (0.0, 0.0, 100.0, 60.0), "{line}");
         assert!(bytes[..3].iter().all(|bytes| *bytes > 60.0), "{line}: {bytes:?}");
         assert!(wrong[..3].iter().all(|wrong| *wrong > 1.0), "{line}: {wrong:?}");

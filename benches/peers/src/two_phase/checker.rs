@@ -1,11 +1,11 @@
 //! TwoPhase for the product's own checker, as a protocol like any other.
 //!
-//! A message arrives again and again, as what was once said can always be read. What a manager does
-//! by itself is a timer, and timers go off at any moment. A manager that can no longer do it takes
-//! the timer back, so that timers tell no states apart that the specification does not.
+//! A message can arrive repeatedly, because the specification never removes one. A manager's
+//! spontaneous actions are timers, which can fire at any moment. A manager cancels a timer once its
+//! action is disabled, so that timers distinguish no more states than the specification does.
 //!
-//! One thing is more work here than in the specification: votes also reach a transaction manager
-//! that has decided, which changes nothing.
+//! This model does slightly more work than the specification: votes also reach a transaction
+//! manager that has decided, where they have no effect.
 
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
 use patternscope::sim::protocol::{judged, promised};
@@ -22,7 +22,7 @@ const AT_ONCE: Span = Span(0);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    /// With tmPrepared: who is known to have prepared.
+    /// The set is tmPrepared: the managers known to have prepared.
     Transaction(Tm, SortedSet<NodeId>),
     Resource(Rm),
 }
@@ -34,7 +34,7 @@ pub enum Message {
     Abort,
 }
 
-/// What a manager does by itself. A resource manager that goes on prepares.
+/// A manager's spontaneous action. For a resource manager, `GoOn` means prepare.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Choice {
     GoOn,
@@ -148,7 +148,7 @@ fn resource(state: &mut Rm, input: Input<TwoPhase>, io: &mut Context<'_, TwoPhas
     decided(io);
 }
 
-/// Nothing is left that a manager may do by itself.
+/// Cancels all spontaneous actions of a manager.
 fn decided(io: &mut Context<'_, TwoPhase>) {
     io.disarm(Choice::GoOn);
     io.disarm(Choice::Abort);
@@ -161,12 +161,12 @@ fn rms(world: &World<TwoPhase>) -> impl Iterator<Item = Rm> + Clone {
     })
 }
 
-/// Without a sentence, which would have to be made for every state.
+/// The error has no message, to avoid formatting one in every state.
 fn told(holds: bool) -> Result<(), String> {
     if holds { Ok(()) } else { Err(String::new()) }
 }
 
-/// Everything that can happen, breadth first.
+/// Explores all reachable states, breadth first.
 pub fn explore(managers: u16) -> Graph {
     let plain = Checker::new(TwoPhase { managers }, Vec::new());
     let found = Checker { mail: Mail::Kept, states_max: u32::MAX, ..plain }.explore(&[]);

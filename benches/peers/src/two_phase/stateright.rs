@@ -1,6 +1,6 @@
 //! TwoPhase for Stateright: the variables and the actions of the specification, one to one.
 //!
-//! The state is laid out as in the example that Stateright brings along.
+//! The state has the same layout as in Stateright's own example.
 
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
 use stateright::{Checker, Model, Property};
@@ -22,7 +22,7 @@ pub enum Message {
     Abort,
 }
 
-/// By the names of the specification.
+/// The actions, named as in the specification.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     TmCommit,
@@ -103,7 +103,7 @@ impl Model for TwoPhase {
     }
 }
 
-/// Everything that can happen, breadth first and on one thread.
+/// Explores all reachable states, breadth first and on one thread.
 pub fn explore(managers: u16) -> Graph {
     let checker = TwoPhase { managers }.checker().threads(1).spawn_bfs().join();
     checker.assert_properties();

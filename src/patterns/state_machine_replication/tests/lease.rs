@@ -186,7 +186,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
     let text = late(&slow).expect("the part occurs");
-    assert!(text.contains("runs at 40%") && text.contains("Node D already leads term 2"), "{text}");
+    assert_eq!(text, story::late_lease((C, 400_000), (NodeId(3), 2), Machine::ShutDown));
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
         breaks(&slow, guarantee);

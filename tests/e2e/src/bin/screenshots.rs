@@ -1,4 +1,4 @@
-//! Photographs the page at every size and in both themes, for people to look at.
+//! Takes screenshots of the page at every size and in both themes, for visual review.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ const LINKS: [(&str, &str); 6] = [
     ("quorum-node", "#/quorum?at=17&select=B"),
     ("quorum-message", "#/quorum?at=17&select=A-B.1"),
 ];
-/// Shown first where rooms take turns, because that is where the link leads to.
+/// The tab to open for each link in the tabbed layout, because it shows the link's target.
 const ROOMS: [(&str, &str); 3] =
     [("quorum-question", "story"), ("quorum-node", "insight"), ("quorum-message", "insight")];
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];

@@ -1,10 +1,10 @@
-//! The page for everybody: rules that a program can check, focus to be seen, targets to be hit.
+//! Accessibility: automated rules, visible focus and target sizes.
 
 use e2e::{ColorScheme, Key, Page};
 
 use crate::panels;
 
-/// What a reader may have in front of them.
+/// The page states to check.
 const MOMENTS: [(&str, &str); 7] = [
     ("home", "#/"),
     ("the start", "#/quorum"),
@@ -19,7 +19,7 @@ const ROOMS: [&str; 4] = ["story", "code", "diagram", "more"];
 const DESK: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
 
-/// Every moment in every room there is, with everything unfolded; `check` names what is wrong.
+/// Runs `check` on every state and tab, with all sections expanded. `check` returns the problems.
 #[track_caller]
 fn everywhere(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page) -> Vec<String>) {
     let page = Page::open_sized("#/", size.0, size.1);
@@ -44,8 +44,8 @@ fn everywhere(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page) -> Ve
                 panels::open(&page, room);
             }
             compare(&page);
-            // The forms of a node lie over what is below, which would count as hidden: they have a
-            // test of their own.
+            // A node's forms cover other content, which would count as hidden, so they have their
+            // own test.
             page.exec(
                 "for (const one of document.querySelectorAll('details'))
                     one.open = one.checkVisibility() && !one.closest('.picked, .progress')",
@@ -57,7 +57,7 @@ fn everywhere(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page) -> Ve
     assert!(wrong.is_empty(), "{} things are wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Opens the comparison with everything in it, where it is offered.
+/// Opens the full comparison, if it is offered.
 fn compare(page: &Page) {
     if page.exec("return document.querySelector('[data-test=variants-run]')?.checkVisibility()")
         == true
@@ -88,7 +88,7 @@ fn axe_finds_nothing_on_a_phone_at_night() {
     everywhere(PHONE, ColorScheme::Dark, Page::axe);
 }
 
-/// Names what can be operated and is smaller than WCAG 2.2 asks for, links within text excepted.
+/// Lists the controls that are smaller than WCAG 2.2 requires, except for inline links.
 const SMALL: &str = "
     const all = document.querySelectorAll(
         'a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
@@ -137,7 +137,8 @@ const LOOKS: &str = "
     window.tour = { tops, look, plain };
     return tops.length";
 
-/// Where the focus is: the place in that order (-1 for what scrolls), and whether it is seen.
+/// Returns the focused element's index in the tab order (-1 for a scroll container), and whether
+/// the focus is visible.
 const HERE: &str = "
     const { tops, look, plain } = window.tour, one = document.activeElement;
     const name = one.dataset.test ?? one.getAttribute('class') ?? one.tagName;
@@ -179,7 +180,7 @@ fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
     tour("#/quorum?at=12&select=B", "[data-test=selected]");
 }
 
-/// Who uses the tab key is past the story at once, and sees what leads there.
+/// The first tab stop is a visible skip link past the story.
 #[test]
 fn the_first_stop_leads_past_the_story_to_the_stage() {
     for size in [DESK, PHONE] {

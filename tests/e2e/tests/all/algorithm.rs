@@ -1,4 +1,4 @@
-//! The algorithm beside the run: what is lit, what is switched off, and what that breaks.
+//! The algorithm beside the run: highlighted lines, disabled rules and the violations they cause.
 
 use e2e::{Key, Page};
 
@@ -37,7 +37,7 @@ fn a_rule_is_switched_off_and_on_again() {
     page.wait_text("[data-test=without-broken]", "The clinics ended up with different charts");
     page.wait_for("[data-test=with-and-without]");
     assert!(page.link().contains("off=read-repair"), "{}", page.link());
-    // A second one, by the keyboard: what is off is in one part of the link.
+    // Disable a second rule by keyboard. Both go into the same link parameter.
     page.exec("document.querySelector('[data-test=switch-save-first]').focus()");
     page.press(Key::Space);
     page.wait_for("[data-test=line-save-first].off");
@@ -62,7 +62,7 @@ fn the_banner_switches_the_rule_to_blame_back_on() {
     page.assert_no_console_errors();
 }
 
-/// Rules that are off unless somebody wants them do not stand in a newcomer's way.
+/// Rules that are off by default are hidden, so that they do not distract a newcomer.
 #[test]
 fn optional_rules_are_shown_when_asked_for() {
     let page = open("#/quorum");
@@ -77,7 +77,7 @@ fn optional_rules_are_shown_when_asked_for() {
     page.assert_no_console_errors();
 }
 
-/// A line says what it is for when its number is pressed.
+/// Clicking a line's number shows its purpose.
 #[test]
 fn a_line_says_what_it_is_for() {
     let page = open("#/quorum");

@@ -1,5 +1,5 @@
-//! Charts under the diagram: their levels are parameters to be dragged, what is beside them is read
-//! at the playhead; and a large cast: folded lanes, and fields in which a node is named.
+//! Charts under the diagram, with draggable thresholds and values at the playhead. Also large
+//! clusters, with folded lanes and fields for node names.
 
 use e2e::{Key, Page};
 
@@ -8,7 +8,7 @@ use crate::panels;
 const MONITOR: &str = "#/failure-detector?at=40";
 const LEVEL: &str = "[data-test=level-phi]";
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.click("[data-test=diagram-large]");
@@ -51,7 +51,7 @@ fn a_level_is_moved_by_keys() {
     page.wait_until("a lower threshold", "/[?&]phi=7/.test(location.hash)");
     page.press(Key::Up);
     page.wait_until("the one of before", "!location.hash.includes('phi=')");
-    // It is told to who does not see it, in the words of the parameter.
+    // Screen readers get the level as the parameter's text.
     assert_eq!(page.attr(LEVEL, "role").as_deref(), Some("slider"));
     assert_eq!(page.attr(LEVEL, "aria-valuetext").as_deref(), Some("8"));
     page.assert_no_console_errors();
@@ -92,7 +92,7 @@ fn a_parameter_is_asked_for_where_it_does_something() {
     panels::open(&page, "settings");
     page.wait_for("[data-test=param-members]");
     assert_eq!(page.count("[data-test=param-heartbeat]"), 0, "nor the monitor's");
-    // What a link says is never lost: it is there, and it is said that it does nothing.
+    // A parameter in the link is kept even if it does not apply, and is marked as having no effect.
     page.wait_text("[data-test=param-phi]", "Does nothing here.");
     let words = "[...document.querySelectorAll('#param-mistake option')].map(it => it.value)";
     let offered = page.exec(&format!("return {words}.join()"));
@@ -139,7 +139,7 @@ fn one_of_many_is_named_in_a_field() {
     name("m23");
     inspected("Member 23");
     page.wait_until("the address", "location.hash.includes('select=M23')");
-    // Who is nobody changes nothing, and the field says again who it is.
+    // An unknown name changes nothing, and the field reverts to the current node.
     name("Member 99");
     page.wait_until("the name", &format!("document.querySelector('{field}').value == 'Member 23'"));
     page.assert_no_console_errors();

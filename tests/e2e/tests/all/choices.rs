@@ -1,17 +1,17 @@
-//! Other choices: the same luck side by side, many runs without the story, and the way back.
+//! Comparing parameter values under the same seed, batches of runs without the story, and undo.
 
 use e2e::{Key, Page};
 
 use crate::panels;
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
     page
 }
 
-/// What the comparison says in the line with this label, column by column.
+/// Returns the cells of the comparison's row with this label.
 fn line(page: &Page, label: &str) -> Vec<String> {
     let script = format!(
         "const rows = [...document.querySelectorAll('[data-test=variants-table] tr')];
@@ -42,7 +42,7 @@ fn the_values_of_a_parameter_are_compared_and_one_is_gone_to() {
     page.click("[data-test=variants-same]");
     let same = line(&page, "Reads answered");
     assert_eq!(same.len(), 1, "{constant}: one cell for all");
-    // The figure in the column is the one that its own run says of itself.
+    // The figure in a column matches the one that the column's own run reports.
     page.click("[data-test=variant]:nth-child(5) a");
     page.wait_until("the address", "location.hash.startsWith('#/quorum?w=4')");
     page.wait_text("[data-test=variant].here", "4");
@@ -188,7 +188,7 @@ fn what_was_changed_is_undone_and_redone() {
     page.assert_no_console_errors();
 }
 
-/// What is typed is undone in its field, and a frame leaves the history of the page alone.
+/// In a text field, undo applies to the field. An embedded frame does not touch its host's history.
 #[test]
 fn fields_and_frames_keep_their_own_history() {
     let page = open("#/quorum");

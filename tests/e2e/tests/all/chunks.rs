@@ -1,4 +1,4 @@
-//! A pattern is loaded when it is opened, and what does not arrive can be asked for again.
+//! A pattern is loaded on demand, and a failed load can be retried.
 
 use std::env;
 use std::fs;
@@ -21,7 +21,7 @@ impl Site {
         for file in fs::read_dir(e2e::dist_folder()).expect("a built page").flatten() {
             fs::copy(file.path(), folder.join(file.file_name())).expect("a copy");
         }
-        // What is loaded for later must not answer for what is loaded now.
+        // The offline cache must not serve the files that these tests remove.
         fs::remove_file(folder.join("offline.js")).expect("a sealed page");
         let host = StaticServer::start(folder.clone()).expect("a host");
         let page = Page::start().expect("a browser");
@@ -34,7 +34,7 @@ impl Site {
         self.page.wait_until("the address", &format!("location.hash == '{link}'"));
     }
 
-    /// The part of this pattern.
+    /// Returns the path of this pattern's chunk.
     fn part(&self, pattern: &str) -> PathBuf {
         let end = format!("-{pattern}.wasm");
         let files = fs::read_dir(&self.folder).expect("a folder").flatten();
@@ -43,8 +43,8 @@ impl Site {
         paths.find(is_part).unwrap_or_else(|| panic!("{pattern} has no part of its own"))
     }
 
-    /// The names of the parts that were loaded, in order: `common quorum`. What nobody waits for
-    /// comes at its own time.
+    /// Returns the names of the loaded chunks, in order: `common quorum`. Chunks that load in the
+    /// background can arrive at any time.
     fn loaded(&self) -> String {
         let names = self.page.exec(
             "return performance.getEntriesByType('resource').map(e => e.name)\

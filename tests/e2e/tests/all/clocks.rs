@@ -1,11 +1,11 @@
-//! Vector clocks in the page: cells that light up, clocks beside events, two of them compared; and
-//! what is proved, tried out in the page itself.
+//! Vector clocks in the page: highlighted cells, clocks beside events and comparisons of two
+//! clocks. Also model checks that run in the page.
 
 use e2e::Page;
 
 use crate::panels;
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");

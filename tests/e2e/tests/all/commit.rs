@@ -1,11 +1,11 @@
-//! Two-phase commit in the page: logs as strips, spans of doubt, crashes put inside an event, and
-//! the protocols side by side.
+//! Two-phase commit in the page: log strips, in-doubt periods, crashes within an event, and the
+//! comparison of protocols.
 
 use e2e::Page;
 
 use crate::panels;
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -31,7 +31,7 @@ fn a_record_in_a_log_leads_to_its_event_and_a_crash_is_put_there() {
     page.click("[data-test=card] [data-test=cell]");
     page.wait_until("the address", "location.hash.includes('select=event.2')");
     page.wait_text("[data-test=selected]", "Event 2");
-    // There it was written; two events later it is durable.
+    // The record is written at this event, and is durable two events later.
     page.exec("location.hash = location.hash.replace('event.2', 'event.4')");
     page.wait_text("[data-test=selected]", "Event 4");
     choose(&page, "[data-test=crash-here]", "in it, before it sends anything");

@@ -1,4 +1,4 @@
-//! Phones, frames in other pages, and browsers that allow less than others.
+//! Phones, embedded frames and restrictive browsers.
 
 use std::{env, fs, process};
 
@@ -19,7 +19,7 @@ const PATTERNS: [&str; 8] = [
 ];
 const PHONES: [(u32, u32); 3] = [(390, 844), (360, 640), (844, 390)];
 
-/// Regions that lie over another, and what a tap on its middle would not reach.
+/// Lists overlapping regions, and controls that a tap on their center would miss.
 const COVERED: &str = "
     const seen = (css) => [...document.querySelectorAll(css)].filter((one) => {
         const { width, height } = one.getBoundingClientRect();
@@ -40,7 +40,7 @@ const COVERED: &str = "
     for (const one of seen('.lab :is(button, select, input, summary, a[href])')) {
         const { left, right, top, bottom } = box(one);
         const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-        // What has been scrolled away is reached by scrolling.
+        // Content that is scrolled out of view is still reachable.
         let room = one.parentElement;
         const out = () => {
             const { left, right, top, bottom } = box(room);
@@ -58,7 +58,7 @@ const COVERED: &str = "
     }
     return wrong";
 
-/// One room at a time, nothing over another, and every tab and button is reached by a tap.
+/// One tab shows at a time, nothing overlaps, and every tab and button can be tapped.
 #[test]
 fn on_a_phone_nothing_lies_over_anything_else() {
     let page = Page::open("#/quorum");
@@ -97,7 +97,7 @@ fn on_a_phone_nothing_lies_over_anything_else() {
     assert!(wrong.is_empty(), "{} things are wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Counts what is written to the history, as browsers do that allow only so much of it.
+/// Counts history writes, which some browsers rate-limit.
 const COUNT: &str = "
     window.written = { pushState: 0, replaceState: 0 };
     for (const name of Object.keys(written)) {
@@ -138,7 +138,7 @@ fn drag(page: &Page) -> Value {
     page.exec(&format!("{SLIDER}{release}"))
 }
 
-/// Safari allows 100 entries and changes of them in ten seconds.
+/// Safari allows 100 history pushes and replacements in ten seconds.
 #[test]
 fn a_drag_is_one_entry_and_the_address_is_right_when_the_hand_is_lifted() {
     let page = Page::open("#/failure-detector");
@@ -174,7 +174,7 @@ fn playing_and_stepping_rarely_write_the_address() {
             for (let step = 0; step < 90; step += 1) {
                 const key = { key: 'ArrowRight', bubbles: true };
                 document.body.dispatchEvent(new KeyboardEvent('keydown', key));
-                // Pressed again and again is as bad as held down.
+                // Repeated presses must be throttled like a held key.
                 if (step % 3 == 0) document.body.dispatchEvent(new KeyboardEvent('keyup', key));
                 await wait(20);
             }
@@ -182,13 +182,13 @@ fn playing_and_stepping_rarely_write_the_address() {
         })()";
     let took = page.exec(steps).as_u64().expect("a time");
     let count = page.exec(written).as_u64().expect("a number");
-    // Half of what Safari allows.
+    // Half of Safari's limit.
     assert!((1..=3 + took / 200).contains(&count), "{count} times in {took} ms");
     page.wait_text("[data-test=position]", "event 90 /");
     page.wait_until("the address", "location.hash.includes('at=90')");
 }
 
-/// A browser that refuses changes the page's address, not the page.
+/// If the browser rejects history writes, only the address is affected.
 #[test]
 fn a_history_that_refuses_breaks_nothing() {
     let page = Page::open("#/quorum");
@@ -217,8 +217,8 @@ fn a_frame_starts_no_service_worker_and_tells_of_no_version() {
     assert_eq!(page.count("[data-test=update]"), 0);
 }
 
-/// A page of another host may show a run in a frame that is allowed scripts and nothing else, also
-/// by a document that it writes itself.
+/// Another site can embed a run in a frame that allows only scripts, including through a document
+/// that it writes itself.
 #[test]
 fn a_frame_with_scripts_only_works() {
     let host = StaticServer::start(e2e::dist_folder()).expect("a host");
@@ -246,12 +246,12 @@ fn a_frame_with_scripts_only_works() {
     }
 }
 
-/// What a canvas cannot hold is made smaller, and said.
+/// A picture that is too large for a canvas is scaled down, with a notice.
 #[test]
 fn a_large_picture_is_scaled_and_a_long_text_announced() {
     let page = Page::open("#/failure-detector?detector=swim&members=200");
     page.wait_for("[data-test=stage] .node");
-    // The page's own policy lets nobody fetch what is saved, so it is caught on its way.
+    // The page's content security policy forbids fetching a saved blob, so intercept it.
     page.exec(
         "const blobs = new Map(), make = URL.createObjectURL;
         URL.createObjectURL = (blob) => {
@@ -277,7 +277,7 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
     assert_eq!(page.count("[data-test=caution]"), 0, "a short run is not warned of");
 }
 
-/// The next question is already open, or the answer is jumped over: both are judged.
+/// An answer is judged even if the next question is already open or the user jumps past the result.
 #[test]
 fn every_answer_is_judged_whatever_comes_next() {
     let page = Page::open("#/vector-clock?seed=1&at=3");
@@ -291,7 +291,7 @@ fn every_answer_is_judged_whatever_comes_next() {
     answer();
     page.press(Key::Right);
     page.wait_text("[data-test=answer]", "your answer");
-    // To the end, past whatever shows the next answers.
+    // Jump to the end, past the events that reveal the next answers.
     page.press(Key::End);
     page.wait_until("both", "document.querySelectorAll('[data-test=answer]').length == 2");
     page.visit("#/two-phase-commit?seed=1&at=4");

@@ -1,8 +1,8 @@
-//! Moving pictures leave the page: a GIF of a stretch of the run, a picture for a slide.
+//! Exporting an animation of part of a run, and a picture for a slide.
 
 use e2e::{Key, Page};
 
-/// Keeps what the page saves in `saved` instead of handing it on.
+/// Captures saved files in `saved` instead of downloading them.
 const CATCH: &str = r"
     window.saved = [];
     const blobs = new Map(), make = URL.createObjectURL.bind(URL);
@@ -16,7 +16,7 @@ const CATCH: &str = r"
     };
 ";
 
-/// The page with the form open.
+/// Opens the page and its export form.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -45,7 +45,7 @@ fn a_stretch_of_a_run_is_saved_as_a_gif() {
     page.click("[data-test=film-make]");
     page.wait_until("a film", "window.saved.length == 1");
     page.wait_text("[data-test=film-status]", "Saved as quorum.gif. It has ");
-    // A frame begins with how long it stands.
+    // Each frame begins with its delay.
     let film = page.exec(
         "const { name, type, bytes } = window.saved[0];
          const view = new DataView(bytes.buffer), text = new TextDecoder('latin1').decode(bytes);
@@ -58,7 +58,7 @@ fn a_stretch_of_a_run_is_saved_as_a_gif() {
     assert_eq!((film[3].as_u64(), film[4].as_u64()), (Some(640), Some(640)), "{film}");
     assert!(film[5].as_u64().is_some_and(|frames| frames > 5), "{film}");
     assert!(film[6].as_u64().is_some_and(|bytes| bytes < 400_000), "{film}");
-    // The button that was pressed is there again, and the dialog still hears the keyboard.
+    // The pressed button has the focus again, and the dialog still handles keys.
     page.wait_until("it in focus", "document.activeElement.dataset.test == 'film-make'");
     page.press(Key::Escape);
     page.wait_until("a closed dialog", "!document.querySelector('[data-test=shared]').open");
@@ -103,7 +103,7 @@ fn a_video_is_one_that_the_browser_plays() {
     let file = page.exec("const { name, type, bytes } = saved[0]; return [name, type, [...bytes]]");
     let ending = file[0].as_str().and_then(|name| name.strip_prefix("quorum.")).expect("a name");
     assert_eq!(file[1], format!("video/{ending}"));
-    // The policy of the lab's own page lets nothing play.
+    // The lab's content security policy blocks video playback, so use another document.
     page.visit("icon.svg");
     page.exec(&format!(
         "const [, type, bytes] = {file};
@@ -144,7 +144,7 @@ fn a_failed_or_empty_recording_is_not_saved() {
     page.assert_no_console_errors();
 }
 
-/// What a part tells of has happened when the story stops there.
+/// A part's range ends at the event where the story stops for it.
 #[test]
 fn this_part_is_what_led_to_its_stop() {
     for (link, from, to) in [("#/quorum?at=19", "12", "19"), ("#/quorum?at=10", "2", "10")] {
@@ -155,7 +155,7 @@ fn this_part_is_what_led_to_its_stop() {
     }
 }
 
-/// A chat takes it.
+/// The file is small enough to post in a chat.
 #[test]
 fn the_film_of_a_whole_story_is_small() {
     let page = open("#/quorum");
@@ -185,7 +185,7 @@ fn a_film_that_is_too_long_is_refused_beforehand() {
     page.assert_no_console_errors();
 }
 
-/// Everything is reached by keyboard, and closing the dialog gives a film up.
+/// The form works by keyboard, and closing the dialog cancels the export.
 #[test]
 fn a_film_can_be_stopped() {
     let page = open("#/quorum");

@@ -1,4 +1,4 @@
-//! The way in, the end of a story, and the pages that are read.
+//! The home page, the end of a story, and the guide's pages.
 
 use e2e::{Key, Page};
 
@@ -102,7 +102,7 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
     page.assert_no_console_errors();
 }
 
-/// Another run has other moments, and is told in its own words.
+/// The closing summary of a modified run describes that run.
 #[test]
 fn the_end_of_another_run_tells_of_that_run() {
     let page = Page::open("#/quorum?r=1&w=1&at=end");

@@ -1,10 +1,10 @@
-//! The harness itself: what it claims to see and to do, in whichever browser it runs.
+//! Tests the harness itself in the selected browser.
 
 use std::fs;
 
 use e2e::{Browser, Key, Page};
 
-/// A page of this text; its files are below the build's own folder and stay there.
+/// Opens a page with this body. Its files stay in the target folder.
 fn open(name: &str, body: &str) -> Page {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let head = "<meta name=viewport content='width=device-width'><link rel=icon href=data:,>";
@@ -63,7 +63,7 @@ fn hands_do_what_they_say() {
     page.click("#g");
     page.wait_until("a click in the drawing", "seen.filter((one) => one == 'click').length == 1");
     page.wheel("#a", 0, 40);
-    // Chromium may scroll before it tells whom the wheel was turned over.
+    // Chromium may scroll before it dispatches the wheel event.
     page.wait_until("the wheel turned", "seen.some((one) => one.startsWith('wheel'))");
     page.wait_until("the page scrolled", "scrollY > 0");
     page.wait_still("#a");
@@ -126,7 +126,7 @@ fn a_screen_can_be_any_and_paper() {
     assert_eq!(matches("print"), true);
 }
 
-/// Most often the second page is in the browser of the first.
+/// The second page usually reuses the browser of the first.
 #[test]
 fn a_page_finds_nothing_of_the_one_before() {
     let traces = "return [localStorage.length, sessionStorage.length, history.length > 5,

@@ -1,11 +1,11 @@
-//! The diagram as an instrument: one cursor everywhere, relations, cuts, zoom and pan; the story as
-//! a tour that lets go; the keyboard.
+//! Working with the diagram: the shared cursor, relations, cuts, zoom and pan. Also the story tour
+//! and the keyboard.
 
 use e2e::{Key, Page};
 
 use crate::{PLAYING, panels};
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=diagram] .event");
@@ -73,7 +73,7 @@ fn a_cut_is_dragged_and_judged() {
     let page = open_zoomed_out("#/quorum?at=14");
     page.click("[data-test=cut]");
     page.wait_text("[data-test=cut-words]", "Consistent");
-    // The sender's part of the cut goes back before the sending, the receiver's stays.
+    // Move the cut to before the send on the sender's lane, and leave the receiver's lane alone.
     let from = page.centre("[data-test=diagram] [data-grip=c0]");
     let (x, ..) = page.rect("[data-test=diagram] .lane[data-target=n0] .lane-line");
     page.drag_from_to(from, (x + 20.0, from.1));
@@ -115,7 +115,7 @@ fn the_story_is_a_tour_and_lets_go() {
     let page = open("#/quorum");
     page.press_with(Key::Shift, Key::Right);
     page.wait_text("[data-test=beat-count]", "of");
-    // It plays to the next part; pressed once more it is there at once.
+    // The first click plays to the next part, and a second click jumps there.
     page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
     page.click("[data-test=beat-next]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
@@ -142,7 +142,7 @@ fn the_keyboard_does_everything_and_shows_its_map() {
     page.wait_until("the map", "document.querySelector('dialog[data-test=keys]').open");
     page.press(Key::Escape);
     page.wait_until("no map", "!document.querySelector('dialog[data-test=keys]').open");
-    // The browser takes the focus out of what it has hidden with its next picture.
+    // The browser removes the focus from a hidden element on the next frame.
     page.wait_until("the focus back", "!document.activeElement.closest('dialog')");
     page.press('n');
     page.wait_for("[data-test=stage] .node.selected");
@@ -221,7 +221,7 @@ fn a_question_is_asked_before_it_is_answered() {
     page.wait_for("[data-test=costs]");
 }
 
-/// The line says what can be done with what is pointed at, and nothing moves when it does.
+/// The hint describes the hovered element, and changing it does not shift the layout.
 #[test]
 fn a_hint_fits_what_is_pointed_at_and_moves_nothing() {
     let page = open("#/quorum?at=26");

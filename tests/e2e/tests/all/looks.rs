@@ -1,11 +1,11 @@
-//! How the page looks on every screen, enlarged, on paper and at rest: by boxes, not by pixels.
+//! Layout at every screen size, zoomed, in print and at rest. Compares boxes, not pixels.
 
 use e2e::Page;
 
 use crate::panels;
 use serde_json::{Value, json};
 
-/// One line for everything that is not where it should be.
+/// A script that returns one line per misplaced element.
 const LOOK: &str = include_str!("looks.js");
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];
 const LINKS: [&str; 6] = [
@@ -19,10 +19,10 @@ const LINKS: [&str; 6] = [
 const ROOMS: [(&str, &str); 4] =
     [("story", "column"), ("code", "base"), ("diagram", "diagram"), ("more", "opened")];
 const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
-/// Where columns become rooms that take turns.
+/// The width below which the columns become tabs.
 const NARROW: u32 = 960;
 
-/// What is wrong right now; `where_` says where that is.
+/// Returns the current layout problems, each labeled with `where_`.
 fn wrong(page: &Page, paper: bool, where_: &str) -> Vec<String> {
     let found = page.exec(&format!("return (function () {{ {LOOK} }})({paper})"));
     let lines = found.as_array().expect("looks.js returns a list");
@@ -34,7 +34,7 @@ fn none(wrong: &[String]) {
     assert!(wrong.is_empty(), "{} things are wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// The rooms of a pattern's page, one after the other where they take turns.
+/// Checks the layout of a pattern's page, tab by tab if it has tabs.
 fn look_at_rooms(page: &Page, where_: &str) -> Vec<String> {
     page.wait_for("[data-test=stage] .node");
     // On a phone, a chapter's text and its Next button replace the caption and the player.
@@ -89,7 +89,7 @@ fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
     none(&found);
 }
 
-/// WCAG 1.4.4: a desk of 1440 by 900 at 200 % has as many pixels as half of it.
+/// WCAG 1.4.4: a 1440 by 900 window at 200% zoom has half as many CSS pixels each way.
 #[test]
 fn nothing_is_lost_at_twice_the_size() {
     let page = Page::open("#/quorum?at=14");
@@ -112,7 +112,7 @@ fn the_story_and_both_drawings_come_out_on_paper() {
     let lanes = "return document.querySelector('[data-test=diagram] svg').getAttribute('height')";
     let on_screen = page.exec(lanes);
     page.emulate_print();
-    // A desk's width, and that of a sheet of A4 with margins.
+    // The width of a desktop, and of an A4 sheet with margins.
     for width in [1440, 718] {
         page.set_viewport(width, 1000);
         for part in ["stage", "caption", "diagram", "printed", "card"] {
@@ -178,7 +178,8 @@ fn a_step_is_at_its_end_at_once_for_who_wants_less_motion() {
     }
 }
 
-/// In a frame of a usual size the stage shows cards, the diagram every lane, and nothing is cut.
+/// In a frame of a common size, the stage shows cards, the diagram shows every lane, and nothing is
+/// clipped.
 #[test]
 fn frames_of_usual_sizes_show_cards_and_every_lane() {
     let page = Page::open("#/");
@@ -201,7 +202,7 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
     }
 }
 
-/// The map of the keyboard is within reach on the smallest screen, too.
+/// The list of keyboard shortcuts is reachable on the smallest screen.
 #[test]
 fn help_is_reached_on_the_smallest_screen() {
     let page = Page::open_sized("#/quorum", 360, 640);

@@ -1,5 +1,5 @@
-//! The page in use, one file for each thing that readers do with it. It is one program, so that no
-//! core waits for the last test of a file.
+//! Browser tests, with one file per user activity. They form one binary, so that no core idles
+//! while the last test of a file finishes.
 
 mod access;
 mod algorithm;

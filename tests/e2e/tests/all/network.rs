@@ -1,4 +1,4 @@
-//! You are the network: what is done to messages, nodes and links by hand, in the drawings.
+//! Manual interventions on messages, nodes and links in the drawings.
 
 use e2e::Page;
 
@@ -6,7 +6,7 @@ use crate::panels;
 
 const WRITE: &str = "#/quorum?skip=all&do=6ms.write.A.penicillin";
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -67,7 +67,7 @@ fn a_message_that_has_arrived_is_dropped_when_it_is_sent() {
 fn a_line_across_the_stage_splits_the_network() {
     let page = open(&format!("{WRITE}&at=2"));
     let (x, y, width, height) = page.rect("[data-test=stage]");
-    // From above to below, left of the middle: there A and B stand.
+    // A vertical line left of the center, where A and B are.
     let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
     page.drag_from_to(line.0, line.1);
     page.wait_text("[data-test=knife]", "|");

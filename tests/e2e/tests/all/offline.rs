@@ -1,6 +1,6 @@
-//! The page on a host that goes away, changes or is broken, and the page keeping to itself.
+//! The page on a host that goes offline, updates or is broken, and its content security policy.
 //!
-//! No test here speaks the protocol of one browser: they are for every browser.
+//! These tests use no browser-specific protocol, so they run in every browser.
 
 use std::collections::BTreeSet;
 use std::env;
@@ -43,7 +43,7 @@ impl Site {
         self.page.wait_until("the address", &format!("location.search == '{query}'"));
     }
 
-    /// Visits until the page is one that its service worker has answered.
+    /// Reloads until the service worker serves the page.
     fn visit_kept(&self, link: &str) {
         self.visit(link);
         self.page.wait_for("h1");
@@ -57,7 +57,7 @@ impl Site {
         self.page.wait_text("[data-test=position]", &format!("event {event} /"));
     }
 
-    /// What the page says it is.
+    /// Returns the version that the page declares.
     fn version(&self) -> String {
         let meta = self.page.attr("meta[name=offline]", "content").expect("a sealed page");
         meta.split_once('?').expect("a version").1.to_owned()
@@ -73,13 +73,13 @@ impl Site {
         fs::rename(draft, path).expect("a file to replace");
     }
 
-    /// Runs a script of the host before all others.
+    /// Injects a script that runs before all others.
     fn run_first(&self, script: &str) {
         fs::write(self.folder.join("first.js"), script).expect("a file to write");
         self.change("index.html", "<script ", "<script src=\"first.js\"></script><script ");
     }
 
-    /// The one file of the build whose name ends so.
+    /// Returns the only file of the build whose name ends with `end`.
     fn file(&self, end: &str) -> PathBuf {
         let mut paths = names(&self.folder).into_iter().filter(|name| name.ends_with(end));
         self.folder.join(paths.next().expect("a file of this kind"))
@@ -194,7 +194,8 @@ fn a_newer_version_is_offered_and_never_forced() {
     site.page.reload();
     site.wait_event(6);
     if site.version() == new {
-        // Firefox may let the old version go between the two pages; nothing was forced on a run.
+        // Firefox may release the old version between the two page loads. No running page was
+        // forced to update.
         assert_eq!(site.page.browser(), Browser::Firefox, "a reload is not a yes");
         assert_eq!(site.page.link(), "#/quorum?at=6");
         return;
@@ -264,7 +265,7 @@ fn what_is_not_ours_is_refused() {
     for (directive, attempt) in [
         ("script-src-elem", add("script", "textContent", "window.theirs = true")),
         ("script-src-elem", add("script", "src", "http://127.0.0.1:9/theirs.js")),
-        // It may be looked at only when it is needed.
+        // The browser may evaluate the handler lazily.
         (
             "script-src-attr",
             "const e = document.createElement('i'); e.setAttribute('onclick', 'theirs = true'); \

@@ -1,4 +1,4 @@
-//! The page opened where it cannot run, by somebody who does not know yet that it needs a server.
+//! The page opened as a local file, without the server that it needs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use e2e::{Browser, Page};
 use serde_json::json;
 
-/// The sources: what a newcomer finds in the project's folder.
+/// Returns the repository root, where a newcomer might open the page.
 fn sources() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
@@ -22,7 +22,8 @@ fn open_file(file: &Path) -> Option<Page> {
     Some(page)
 }
 
-/// It tells what is needed and by which command, blames nothing else, and waits for nothing.
+/// Asserts that the page says it needs a server and gives the command, with no other error and no
+/// loading state.
 fn assert_explains(page: &Page) {
     page.wait_text("[data-test=failure] h1", "needs a web server");
     page.wait_text("[data-test=failure]", "cargo xtask serve");

@@ -1,10 +1,10 @@
-//! The page as a reader meets it, in a real browser.
+//! Basic use of the page in a real browser.
 
 use e2e::{ColorScheme, Key, Page};
 
 use crate::{PLAYING, panels};
 
-/// The event the transport says it is at.
+/// Returns the event number that the playback controls show.
 fn position(page: &Page) -> u32 {
     let text = page.text("[data-test=position]");
     let number = text.split_whitespace().nth(1).and_then(|word| word.parse().ok());
@@ -88,7 +88,7 @@ fn the_keyboard_steps_plays_and_jumps() {
     page.wait_for("[aria-live=polite]");
 }
 
-/// Who clicks "Crash" and then presses the space bar wants to see what comes of it.
+/// After a click on "Crash", the space bar plays the run instead of pressing the button again.
 #[test]
 fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     let page = Page::open("#/lease?at=20");

@@ -1,4 +1,4 @@
-//! The row of words beside the run: what a test looks for behind one of them is opened first.
+//! Opens the panels beside the run.
 
 use e2e::Page;
 

@@ -1,4 +1,4 @@
-//! Links as mail, chats and people leave them, opened by the address of the page.
+//! Opens links that mail clients, chats or users have mangled.
 
 #[path = "../../../support/pasted.rs"]
 mod forms;
@@ -6,7 +6,7 @@ mod forms;
 use e2e::{Key, Page};
 use forms::{SHARED, WITHIN};
 
-/// The link of the table with the digest that this page writes.
+/// Returns the test link with the digest that this page adds.
 fn shared() -> String {
     let page = Page::open(&format!("#{SHARED}"));
     page.wait_for("[data-test=stage] .node");
@@ -23,7 +23,7 @@ fn every_form_of_a_shared_link_shows_its_run() {
     let link = shared();
     let page = Page::open("#/");
     for (name, form) in WITHIN {
-        // Home in between, so that nothing is left of the form before.
+        // Visit the home page in between, so that no state remains from the previous variant.
         page.visit("#/");
         page.wait_for("[data-test=catalog]");
         let text = form(&link);
@@ -35,8 +35,8 @@ fn every_form_of_a_shared_link_shows_its_run() {
     page.assert_no_console_errors();
 }
 
-/// What was typed stays in the address until something changes; then the address is exact, and Back
-/// leads to where the reader came from.
+/// The address stays as typed until the first change, which makes it canonical. Back still returns
+/// to the previous page.
 #[test]
 fn the_address_becomes_exact_with_the_first_change() {
     let page = Page::open("#/");

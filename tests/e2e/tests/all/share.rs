@@ -1,8 +1,8 @@
-//! What leaves the page: links, an embed, pictures and texts.
+//! Sharing and exports: links, embeds, pictures and texts.
 
 use e2e::{Key, Page};
 
-/// Keeps what the page copies and saves in `copied` and `saved` instead of handing it on.
+/// Captures clipboard writes in `copied` and downloads in `saved`.
 const CATCH: &str = r#"
     window.copied = [];
     window.saved = [];
@@ -22,7 +22,7 @@ const CATCH: &str = r#"
     };
 "#;
 
-/// The page with the dialog open, and nothing leaving it.
+/// Opens the share dialog, with the clipboard and downloads captured.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -41,7 +41,7 @@ fn copied(page: &Page, button: &str) -> String {
     text.as_str().unwrap_or_default().to_owned()
 }
 
-/// Saves by this button; `says` is a JavaScript expression about `file`.
+/// Clicks `button` and checks the saved file. `says` is a JavaScript expression about `file`.
 fn saves(page: &Page, button: &str, name: &str, says: &str) {
     page.exec("window.saved = []");
     page.click(&format!("[data-test={button}]"));
@@ -126,7 +126,7 @@ fn pictures_are_saved_as_svg_and_png() {
         saves(&page, &format!("save-{picture}-svg"), &format!("quorum.{picture}.svg"), svg);
         png(picture);
     }
-    // What is in it: more than paper.
+    // The picture is not blank.
     page.exec(
         "createImageBitmap(new Blob([window.saved[0].bytes])).then(image => {
              const canvas = document.createElement('canvas');
@@ -142,7 +142,7 @@ fn pictures_are_saved_as_svg_and_png() {
     page.assert_no_console_errors();
 }
 
-/// It is a picture of the run, not of how far somebody has come.
+/// The picture shows the whole run, regardless of the playhead.
 #[test]
 fn a_saved_diagram_is_the_same_wherever_one_stands() {
     let diagram = |link: &str| {
@@ -204,7 +204,7 @@ fn the_dialog_is_left_by_keyboard_and_by_mouse() {
         && document.activeElement.ariaExpanded == 'false'";
     page.wait_until("the link in focus", "document.activeElement.id == 'share-link'");
     page.wait_until("it to be said", "document.querySelector('[aria-expanded=true]')");
-    // Keys are the dialog's own: nothing steps behind it, and Escape only closes it.
+    // The dialog captures keys: the run does not step behind it, and Escape only closes it.
     page.press(Key::Tab);
     page.press(Key::Right);
     page.press(Key::Escape);
@@ -221,7 +221,7 @@ fn the_dialog_is_left_by_keyboard_and_by_mouse() {
     page.wait_until("a closed dialog", closed);
     page.press(Key::Right);
     page.wait_text("[data-test=position]", "event 5 /");
-    // A button that is gone has taken the focus along: the keys are the dialog's all the same.
+    // The dialog still handles keys after the focused button is removed.
     page.click("[data-test=share]");
     page.wait_until("the link in focus", "document.activeElement.id == 'share-link'");
     page.exec("document.activeElement.blur()");

@@ -1,18 +1,18 @@
-//! The story as a reader meets it: one part at a time, one button that goes on, and every answer
-//! judged. With `seed=1` in its link, a default run is told like any other run, not as a chapter.
+//! The story: one part at a time, one button to continue, and a verdict on every answer. With
+//! `seed=1` in its link, a default run is narrated like any other run, not as a chapter.
 
 use e2e::{Key, Page};
 
 use crate::PLAYING;
 
-/// Whether what is told is in sight, and how many titles there are.
+/// A script that reports whether the current part is visible, and the number of titles.
 const TOLD: &str = "
     const told = [...document.querySelectorAll('.telling h2')];
     const room = document.querySelector('.column').getBoundingClientRect();
     const { top, bottom } = told[0].getBoundingClientRect();
     return [told.length, top >= room.top - 1 && bottom <= room.bottom + 1]";
 
-/// "Part 7 of 23" is 7 and 23.
+/// Parses "Part 7 of 23" as (7, 23).
 fn part(page: &Page) -> (usize, usize) {
     let words = page.text("[data-test=beat-count]");
     let numbers: Vec<usize> = words.split(' ').filter_map(|word| word.parse().ok()).collect();
@@ -23,8 +23,7 @@ fn part(page: &Page) -> (usize, usize) {
     }
 }
 
-/// Whoever presses the one button until the end has been told every part that came, each once and
-/// in sight.
+/// Pressing Next until the end shows every part that occurred, exactly once and within view.
 #[test]
 fn next_skips_no_part_and_shows_each() {
     let page = Page::open("#/state-machine-replication?seed=1");
@@ -37,7 +36,7 @@ fn next_skips_no_part_and_shows_each() {
             assert_eq!(now, of, "the story ends before its last part");
             return;
         }
-        // It plays to the next part, or, pressed again, is there at once.
+        // The first press plays to the next part, and a second press jumps there.
         page.press_with(Key::Shift, Key::Right);
         let next = "document.querySelector('[data-test=beat-count]').textContent";
         page.wait_until(
@@ -51,7 +50,7 @@ fn next_skips_no_part_and_shows_each() {
     panic!("the story does not end");
 }
 
-/// On a phone the story is what one sees first, at the part that is told.
+/// On a phone the story tab opens first, at the current part.
 #[test]
 fn the_room_of_the_story_opens_where_it_is_told() {
     let page = Page::open_sized("#/state-machine-replication?seed=1&at=250", 390, 844);
@@ -60,12 +59,12 @@ fn the_room_of_the_story_opens_where_it_is_told() {
     page.wait_for("[data-test=diagram] .event");
     page.click("[data-test=tab-story]");
     page.wait_until("the part that is told", &format!("(() => {{ {TOLD} }})()[1]"));
-    // The same button, where a thumb is.
+    // The Next button is also available within reach of a thumb.
     page.wait_during("playing", PLAYING, || page.click("[data-test=next-part]"));
     page.assert_no_console_errors();
 }
 
-/// The state of what is selected is a click on its name away.
+/// Clicking the name of the selected node shows its state.
 #[test]
 fn the_name_of_what_is_selected_leads_to_its_state() {
     let page = Page::open("#/quorum?at=12");
@@ -79,7 +78,7 @@ fn the_name_of_what_is_selected_leads_to_its_state() {
     page.assert_no_console_errors();
 }
 
-/// The answer to a question may come when the next one is asked: it is told all the same.
+/// The verdict on an answer is shown even if the next question is asked at the same event.
 #[test]
 fn the_verdict_on_an_answer_outlives_its_question() {
     let page = Page::open("#/vector-clock?seed=1");
@@ -99,7 +98,7 @@ fn the_verdict_on_an_answer_outlives_its_question() {
     panic!("no answer is ever judged");
 }
 
-/// A wrong answer gets its reason, and a run in which it is the right one.
+/// A wrong answer gets an explanation, and a link to a run in which it is right.
 #[test]
 fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
     let page = Page::open("#/quorum?seed=1&at=12");
@@ -118,8 +117,8 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
     page.assert_no_console_errors();
 }
 
-/// For a room full of people: large, with the question, its answers by digits, and the next stop by
-/// the space bar.
+/// The projector view is large and shows the question. Digits choose an answer, and the space bar
+/// goes to the next stop.
 #[test]
 fn a_lecture_is_large_and_led_by_keys() {
     let page = Page::open("#/quorum?seed=1&at=12");
@@ -156,7 +155,7 @@ fn a_lecture_is_large_and_led_by_keys() {
     page.assert_no_console_errors();
 }
 
-/// Two answers, a part and a verdict: all of it is seen, and so is the button that goes on.
+/// Two answers, a part and a verdict all fit, along with the Next button.
 #[test]
 fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
     let page = Page::open("#/quorum?seed=1&at=11");
@@ -188,7 +187,7 @@ fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
     page.assert_no_console_errors();
 }
 
-/// The space bar does what the button says, also at the end.
+/// The space bar does the same as the button, including at the end.
 #[test]
 fn a_lecture_ends_with_what_was_seen() {
     let page = Page::open("#/quorum?seed=1&at=26");
@@ -206,7 +205,7 @@ fn a_lecture_ends_with_what_was_seen() {
     page.assert_no_console_errors();
 }
 
-/// The list of parts goes away when it has served, and the focus is where it was.
+/// The list of parts closes after a choice, and the focus returns to where it was.
 #[test]
 fn the_list_of_parts_closes() {
     let page = Page::open("#/quorum?seed=1&at=20&select=B");
@@ -217,7 +216,7 @@ fn the_list_of_parts_closes() {
     page.wait_for(".progress details[open]");
     page.press(Key::Escape);
     page.wait_until("a closed list", closed);
-    // Escape has closed the list and no more.
+    // Escape closed only the list and kept the selection.
     page.wait_for("[data-test=selected]");
     page.click("[data-test=beat-count]");
     page.click(".parts li:nth-child(3) button");

@@ -1,11 +1,10 @@
-//! What a pattern declares to be measured: started, stopped, gone on with, looked at, and every
-//! point a way to a run.
+//! Sweeps: starting, stopping, resuming and reading them, and opening the run behind a point.
 
 use e2e::{Key, Page};
 
 use crate::panels;
 
-/// The page on a desk.
+/// Opens the page at desktop size.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -19,7 +18,7 @@ fn a_sweep_is_measured_drawn_and_leads_to_its_runs() {
     page.click("[data-test=sweep-run]");
     page.wait_for("[data-test=sweep] .curve-theory");
     page.wait_text("[data-test=sweep-run]", "Measure");
-    // Two charts; two lines over six lengths of a lease in each.
+    // Two charts, each with two lines over six lease durations.
     page.wait_count("[data-test=plot]", 2);
     page.wait_count("[data-test=sweep-dot]", 24);
     let label = page.attr("[data-test=plot] svg", "aria-label").expect("a label");
@@ -60,7 +59,7 @@ fn the_figures_are_a_table_that_a_keyboard_reaches() {
     page.press(Key::Enter);
     page.wait_until("its run", "location.hash.includes('participants=2')");
     page.wait_for("[data-test=sweep-figures] table");
-    // Another pattern, and nothing is left of it.
+    // Switching to another pattern discards the results.
     page.visit("#/quorum");
     panels::open(&page, "measure");
     page.wait_text("[data-test=sweep]", "quorum");
@@ -68,7 +67,7 @@ fn the_figures_are_a_table_that_a_keyboard_reaches() {
     page.assert_no_console_errors();
 }
 
-/// The end of a figure would be read as the next one.
+/// A wrapped figure would be misread as two.
 #[test]
 fn on_a_phone_every_figure_keeps_to_one_line() {
     let page = open("#/quorum");
@@ -113,13 +112,13 @@ fn a_sweep_is_stopped_and_gone_on_with() {
     page.wait_text("[data-test=sweep-run]", "Stop");
     page.wait_for("[data-test=sweep] progress");
     page.wait_least("[data-test=sweep-dot]", dots); // nothing is forgotten
-    // Another question is measured beside it.
+    // A second sweep runs at the same time.
     page.exec("document.querySelectorAll('[data-test=sweep-run]')[1].click()");
     page.wait_count("[data-test=sweep] progress", 2);
     page.assert_no_console_errors();
 }
 
-/// The default story is no what-if, and a what-if says what it is there to show.
+/// Only experiments have a banner, which says what to watch for.
 #[test]
 fn a_banner_stands_above_what_ifs_alone() {
     let page = open("#/version-vector");

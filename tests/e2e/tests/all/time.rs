@@ -1,11 +1,11 @@
-//! Time in the page: a clock's dial that is turned by hand and by keyboard, ticks that bend, and
-//! windows as each side counts them.
+//! Time in the page: setting a clock's dial by pointer and keyboard, skewed ticks, and intervals as
+//! each side measures them.
 
 use e2e::{Key, Page};
 
 use crate::panels;
 
-/// The page on a desk, with the clock of the selected node at hand.
+/// Opens the page at desktop size, with the selected node's clock visible.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.click("[data-test=selected] [data-test=more] summary");
@@ -42,7 +42,7 @@ fn a_dial_is_turned_by_the_keyboard_and_is_one_intervention() {
     panels::open(&page, "settings");
     page.wait_text("[data-test=acts]", "Node A's clock is set to +1 s and 119% speed");
     page.wait_for("[data-test=diagram] .local-time.jump");
-    // Where it is focused, keys turn the dial and nothing else.
+    // While the dial has the focus, keys affect only the dial.
     focus(&page, RING);
     let position = page.text("[data-test=position]");
     page.press(Key::Home);
@@ -58,7 +58,7 @@ fn a_dial_is_turned_by_the_pointer() {
     let page = open("#/lease?latency=constant&at=6&select=A");
     let (left, top, width, height) = page.rect("[data-test=dial]");
     let place = |x: f64, y: f64| (left + width * (0.5 + x), top + height * (0.5 + y));
-    // A quarter of once round, which is 20 s.
+    // A quarter turn. A full turn is 20 s.
     page.drag_from_to(place(0.0, -0.2), place(0.2, 0.0));
     page.wait_until(
         "an offset of about 5 s",
@@ -93,7 +93,7 @@ fn ticks_and_windows_are_drawn_where_time_matters() {
     let page = Page::open(&format!("{slow}&at=4"));
     page.wait_for("[data-test=diagram] .local-ticks");
     page.wait_for("[data-test=diagram] .bar-until");
-    // What is to come is not told while a question is open.
+    // The future is hidden while a question is open.
     page.exec("location.hash = location.hash.replace('at=4', 'at=999')");
     let label = "[...document.querySelectorAll('[data-test=diagram] .overlap title')]
         .some((it) => it.textContent.includes('Node A and Node B both have the lease'))";

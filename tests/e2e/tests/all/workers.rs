@@ -1,10 +1,10 @@
-//! What takes long is worked out beside the page; where a browser has no workers, by the page.
+//! Long computations run in workers, or on the main thread if the browser has none.
 
 use e2e::Page;
 
 use crate::panels;
 
-/// The panel that measures and proves, after `script` has changed the browser.
+/// Runs `script` to alter the browser, then opens the Measure panel.
 fn open(link: &str, script: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
@@ -13,7 +13,7 @@ fn open(link: &str, script: &str) -> Page {
     page
 }
 
-/// Asks for one of everything at the same time, and waits for all answers.
+/// Starts one job of each kind at the same time, and waits for all results.
 fn ask(page: &Page) -> [String; 3] {
     // In one script, because `Page::click` would wait for work that runs in the page.
     page.exec(

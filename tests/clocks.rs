@@ -258,6 +258,7 @@ fn what_no_clock_carries_is_named() {
     let (tells, hears) = (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
     let silent = told(tells, hears);
     assert_eq!(silent.accord, Accord::Unseen);
+    assert_ne!(silent.record, person.record);
     assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
 }
 

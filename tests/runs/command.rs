@@ -138,12 +138,19 @@ fn the_command_prints_a_line_per_seed() {
     }
 }
 
+/// Returns the label under which the run of `link` shows a metric.
+fn label(link: &str, metric: &str) -> &'static str {
+    let trace = catalog().run(&Link::parse(link)).expect("a pattern");
+    trace.metrics.iter().find(|it| it.name == metric).expect("a metric").label
+}
+
 #[test]
 fn the_command_compares_the_values_of_a_parameter() {
     let text = out(&command(&["--variants", "w", "quorum?n=4&w=1"]));
     let (differs, same) = text.split_once("The same for all values").expect("two parts");
     assert!(differs.starts_with("/quorum?n=4&w=1\n") && differs.contains("1*"), "{text}");
-    let latency = differs.lines().find(|line| line.starts_with("Write latency")).expect("a line");
+    let name = label("quorum", "write_latency_ms");
+    let latency = differs.lines().find(|line| line.starts_with(name)).expect("a line");
     let figures: Vec<f64> = latency.split_whitespace().filter_map(|it| it.parse().ok()).collect();
     assert!(figures.len() == 3 && figures[0] < figures[2], "more answers take longer: {latency}");
     assert!(latency.ends_with('–'), "one of four is down: {latency}");
@@ -154,7 +161,8 @@ fn the_command_compares_the_values_of_a_parameter() {
 fn the_command_prints_what_a_pattern_declares_to_be_measured() {
     let text = out(&command(&["--sweep", "duration", "lease"]));
     assert!(text.contains("one coordinator: /lease?workload=crash\n"), "{text}");
-    let table = text.split_once("No holder after a crash, ms\n").expect("a table").1;
+    let heading = format!("{}\n", label("lease?workload=crash", "unavailable_ms"));
+    let table = text.split_once(&heading).expect("a table").1;
     let row = table.lines().find(|line| line.trim_start().starts_with("5s")).expect("a row");
     assert_eq!(row.matches(" = ").count(), 1, "theory is known for one of two lines: {row}");
     assert!(row.contains('(') && row.contains('–'), "an interval: {row}");

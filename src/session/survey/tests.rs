@@ -87,7 +87,9 @@ fn a_declared_survey_is_made_of_links() {
     let mut survey = Survey::declared(lesson, &SWEEP);
     assert_eq!(survey.label("fresh"), "", "nothing is known before the first run");
     while survey.advance(lesson) {}
-    assert_eq!(survey.label("fresh"), "First read is up to date");
+    let metrics = lesson.run(&Link::parse("quorum?workload=probe")).metrics;
+    let fresh = metrics.iter().find(|metric| metric.name == "fresh").expect("a metric");
+    assert_eq!(survey.label("fresh"), fresh.label);
     let links: Vec<String> =
         survey.lines.iter().map(|line| line.rows[2].link(1).to_string()).collect();
     let base = "/quorum?workload=probe&latency=exponential&";

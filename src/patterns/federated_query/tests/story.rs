@@ -292,10 +292,10 @@ fn command_captions_describe_their_effect() {
         let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
         text_of(&trace, (0..=trace.last()).find(of).expect("the note is emitted"))
     };
-    assert_eq!(said("no-own-prices"), "Feed B replica is asked for new prices.");
-    assert_eq!(said("asks"), "The portfolio manager sends the query.");
+    assert_eq!(said("no-own-prices"), text::asked("Feed B replica", false, &Command::Tick(5)));
+    assert_eq!(said("asks"), text::asked("Portfolio manager", false, &Command::Ask));
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
-    assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
+    assert!(all.contains(&text::asked("Feed B", true, &Command::Tick(-8)).as_str()), "{all:?}");
     let manager = trace.name(trace.node("M").expect("the manager"));
     let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
     let void = |text: &&&str| text.starts_with(common_prefix(&one, &other));

@@ -7,6 +7,7 @@ use crate::patterns::state_machine_replication::paper::{
     FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE,
 };
 use crate::patterns::state_machine_replication::rules::Refusal;
+use crate::patterns::state_machine_replication::text::broken;
 use crate::patterns::testing::{assert_no_violations, breaks, promised};
 use crate::sim::NodeId;
 
@@ -102,7 +103,7 @@ fn figure_8_with_the_mistake_loses_a_committed_entry() {
         breaks(&trace, property);
     }
     let why = breaks(&trace, COMPLETE);
-    assert_eq!(why, "Node E leads term 5 without entry 2, committed in term 4");
+    assert_eq!(why, broken::complete(E, 5, 2, 4));
 }
 
 /// Returns the panels that a run reaches, in order.

@@ -256,7 +256,7 @@ fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
 fn a_precommitted_node_is_not_in_doubt() {
     let trace = run("protocol=three-phase&latency=constant");
     assert_eq!(bar(&trace, "in doubt"), Some((25_000, Some(55_000))));
-    assert_eq!(bar(&trace, "ready to commit"), Some((55_000, Some(95_000))));
+    assert_eq!(bar(&trace, words::READY), Some((55_000, Some(95_000))));
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(60.0));
     assert_eq!(metric(&trace, "longest_doubt_ms"), Some(30.0));
     let ready = trace.records.partition_point(|record| record.time.0 <= 70_000) as u32 - 1;

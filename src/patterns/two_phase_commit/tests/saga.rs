@@ -182,7 +182,7 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     assert_eq!(breaks(&audit, ISOLATED), broken::audit(4_000, 5_000));
     let seen = run(link("saga-seen"));
     assert_eq!(balances(&seen), ["$2,500", "$2,500"], "$2,000 could have been paid");
-    assert_eq!(breaks(&seen, ISOLATED), broken::isolated(N1, TRANSFER, SECOND));
+    assert_eq!(breaks(&seen, ISOLATED), broken::isolated(N1, "Transfer 1", SECOND));
     // Under locks the same audit waits, and the same payment is made.
     let locked = run("latency=constant&do=30ms.audit.C");
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));

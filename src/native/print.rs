@@ -139,7 +139,8 @@ fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String 
     let params = lesson.params();
     let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
     format!(
-        "--variants needs a parameter with more than one value, not “{name}”; choose one of: {known}"
+        "--variants needs a parameter with more than one value, not “{name}”; choose one of: \
+         {known}"
     )
 }
 

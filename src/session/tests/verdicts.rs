@@ -2,7 +2,7 @@
 //! measurements.
 
 use super::*;
-use crate::lesson::text::split_vectors;
+use crate::lesson::text::{capital, split_vectors};
 use crate::session::blame::Blame;
 use crate::session::survey::Survey;
 use crate::session::variants::{Outcome, Variants};
@@ -27,14 +27,16 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
 #[test]
 fn a_violation_is_reported_from_its_event_on() {
     let violation = banner(STALE, &[]).expect("a stale read");
-    assert_eq!(violation.headline, "A doctor saw an outdated chart");
+    let statements = catalog().get("quorum").expect("a pattern").statements();
+    assert_eq!(violation.headline, capital(statements.happened("fresh").expect("a statement")));
     assert!(violation.unpromised.is_some() && violation.culprit.is_none());
     let at = |event| after(STALE, &[Action::Go(event)]);
     assert_eq!(at(violation.event).violation(&Blame::default()).as_ref(), Some(&violation));
     let before = at(violation.event - 1);
     assert_eq!(before.violation(&Blame::default()), None);
     let fresh = &before.trace.verdicts[0];
-    assert_eq!(before.stands(fresh).words, "No doctor has seen an outdated chart yet");
+    let absent = capital(statements.absent("fresh").expect("a statement"));
+    assert_eq!(before.stands(fresh).words, format!("{absent} yet"));
 }
 
 #[test]
@@ -97,12 +99,13 @@ fn findings_name_the_violation() {
     assert!(variants.findings(lesson).is_empty());
     while variants.advance(lesson) {}
     let first = &variants.findings(lesson)[0];
-    assert!(first.ends_with(" set to 1, a doctor saw an outdated chart."), "{first}");
+    let outdated = lesson.statements().happened("fresh").expect("a statement");
+    assert!(first.ends_with(&format!(" 1, {outdated}.")), "{first}");
 
     let mut survey = Survey::new(lesson, &link, None, 3);
     while survey.advance(lesson) {}
     let findings = survey.findings(lesson);
-    let stale = findings.iter().find(|it| it.statement == "a doctor saw an outdated chart");
+    let stale = findings.iter().find(|it| it.statement == outdated);
     assert_eq!(stale.map(|it| (it.count, survey.has(&it.example))), Some((3, true)));
 }
 

@@ -52,6 +52,7 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("src/check/", &[CONSUMERS]),
     ("src/exercise/", CORE),
     ("src/export/", CORE),
+    ("src/worksheet/", CORE),
     ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),
     ("src/view/", &[&["World<", "crate::patterns", "crate::session"], BROWSER, CHANCE]),
     ("src/view/", &[FLOATS]),

@@ -13,7 +13,7 @@ pub mod two_phase_commit;
 pub mod vector_clock;
 pub mod version_vector;
 
-use crate::lesson::Catalog;
+use crate::lesson::{Catalog, Lesson, sort_by_key};
 
 registry::register! {
     vector_clock::VectorClocks,
@@ -35,4 +35,12 @@ pub fn catalog() -> Catalog {
 /// has the exercises of patterns that are not loaded, so that other visits do not download them.
 pub fn catalog_with_exercises() -> Catalog {
     all::<true>()
+}
+
+/// Returns the file of each pattern's ready worksheet, in the order of the learning path. The files
+/// are not part of the catalog, so that a first visit does not download them.
+pub fn ready_worksheets() -> impl Iterator<Item = &'static str> {
+    let mut worksheets = WORKSHEETS.to_vec();
+    sort_by_key(&mut worksheets, |(rank, _)| *rank);
+    worksheets.into_iter().map(|(_, file)| file()).filter(|file| !file.is_empty())
 }

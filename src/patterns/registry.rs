@@ -24,13 +24,18 @@ pub(crate) struct Profile {
     pub(crate) closing: &'static str,
 }
 
-/// Defines `PROFILES` and `all` from one `folder::Type` for each pattern.
+/// Defines `PROFILES`, `WORKSHEETS` and `all` from one `folder::Type` for each pattern.
 ///
 /// The modules are declared outside this macro, because rustfmt would not find them in it.
 macro_rules! register {
     ($($folder:ident :: $lesson:ident,)*) => {
         /// The profile of every pattern, in the order of the catalog.
         pub(crate) const PROFILES: &[registry::Profile] = &[$($folder::guide::PROFILE),*];
+
+        /// The rank on the learning path and the ready worksheet of every pattern.
+        const WORKSHEETS: &[(u32, fn() -> &'static str)] = &[$(
+            ($folder::guide::PROFILE.path_rank, <$folder::$lesson as Lesson>::worksheet)
+        ),*];
 
         fn all<const EXERCISES: bool>() -> Catalog {
             Catalog::new(vec![$(

@@ -1,6 +1,7 @@
 //! Keeps a draft in step with the author's run, and keeps the draft that a new one replaces.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
+use crate::exercise::altered::goal_without_record;
 use crate::exercise::{Allowed, Exercise};
 use crate::link::{Link, intervention};
 use crate::session::Session;
@@ -162,7 +163,7 @@ impl Draft {
             Some((param.name.to_string(), param.text(values.get(param.name))))
         };
         // A link's own text is read, so that an invalid part shows up in the form.
-        let goals: Vec<String> = match &session.link.goal {
+        let goals: Vec<String> = match &goal_without_record(&session.link) {
             Some(text) => entries(text).map(String::from).collect(),
             None => exercise.goals.iter().map(ToString::to_string).collect(),
         };
